@@ -245,7 +245,7 @@ build: target/built
 # MODULE=kafka-log, or any other folder with a POM, tests that module alone. Others are compiled if it needs them.
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 test: need-jdk
-	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=thorough \
+	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=thorough -Dsimulated.maxSeeds=1 \
 		-Dtest=$(call classes-of,$(MODULE)) -Dsurefire.failIfNoSpecifiedTests=false,spotless:check)
 
 javadoc: need-jdk

@@ -65,12 +65,14 @@
       Tests are many short programs one after the other: a quick compiler, and memory that is rarely cleaned up. Large pages
       are Linux's alone. What is exported are the virtual threads' insides: each simulated WebAssembly node is one.
     -->
-    <tests.jvmOptions>-XX:+UseSerialGC -Xmn600m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED</tests.jvmOptions>
+    <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED</tests.jvmOptions>
     <!-- How many classes of tests run side by side, for each core. -->
     <tests.perCore>1.5</tests.perCore>
     <!-- JUnit's tags of the tests to run, and of those to leave out; see the profiles. -->
     <groups/>
     <excludedGroups>thorough</excludedGroups>
+    <!-- With how many seeds a test tries what has to hold with each; with all of its own if empty. -->
+    <simulated.maxSeeds>1</simulated.maxSeeds>
   </properties>
 
   <dependencyManagement>
@@ -213,7 +215,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${tests.jvmOptions}</argLine>
+            <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds}</argLine>
             <!--
               Classes side by side, each one's tests one after the other: most of the real-time ones wait, and so
               those that take longest have an @Order and come first. No test has a time limit of its own, which a busy
@@ -486,14 +488,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- `mvn test -Pthorough`: the tests that search, measure, or start browsers, compilers and many processes. -->
+    <!-- `mvn test -Pthorough`: all tests with all their seeds, also those that search, measure, or start browsers, compilers and many processes. -->
     <profile>
       <id>thorough</id>
       <properties>
-        <groups>thorough</groups>
         <excludedGroups/>
-        <!-- A class may have tests of both kinds. -->
-        <surefire.reportNameSuffix>thorough</surefire.reportNameSuffix>
+        <simulated.maxSeeds/>
       </properties>
     </profile>
     <!-- `-Dtest=SomeTest` runs all that this class has. -->
@@ -506,6 +506,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <simulated.maxSeeds/>
       </properties>
     </profile>
     <!--

@@ -37,7 +37,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress test -DexcludedGroups= -Dsimulated.times=20 -Dglomers.histories=100000 -Dglomers.transactions=200000
+      - run: mvn --batch-mode --no-transfer-progress test -Pthorough -Dsimulated.times=20 -Dglomers.histories=100000 -Dglomers.transactions=200000
 
   swarm:
     name: swarm, shard ${{ matrix.shard }}

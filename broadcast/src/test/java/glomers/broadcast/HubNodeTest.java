@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,7 @@ class HubNodeTest {
     assertAllHave(cluster, 200);
   }
 
+  @Tag("thorough")
   @Test
   void the_largest_value_reaches_all_nodes_and_is_there_when_all_were_killed() {
     ScriptedCluster cluster = ScriptedCluster.of(new HubProgram(), 2, 1, "--data", "simulated");
@@ -157,6 +159,7 @@ class HubNodeTest {
     assertThat(perOperation).isLessThan(1.03 * limit);
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(ints = {260, 1_100})
   void ways_that_take_now_this_long_now_that_cost_few_messages_more(int roundMillis) {
@@ -209,6 +212,7 @@ class HubNodeTest {
     assertAllHave(cluster, 4);
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(ints = {250, 950})
   void after_a_partition_an_operation_costs_what_it_did_before(int roundMillis) {
@@ -294,7 +298,7 @@ class HubNodeTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 25})
   void nothing_is_lost_or_invented_under_partitions_loss_and_duplication(int size) {
-    for (int seed = 0; seed < 200 / size; seed++) {
+    for (int seed = 0; seed < Seeds.times(200 / size); seed++) {
       ScriptedCluster cluster = cluster(size, seed, 280).chaos(0.2, 0.2);
       Random random = new Random(seed);
       int values = 0;
@@ -386,6 +390,7 @@ class HubNodeTest {
     Seeds.of(Path.of("src/test/resources/late", plan + ".json")).areValid(new HubProgram());
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(ints = {20_000, 1_000_000})
   void large_values_come_through_in_messages_of_bounded_length(int bytes) {

@@ -10,8 +10,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
@@ -104,26 +102,21 @@ enum BrokenRule {
         .hasSize(2);
     String name = raft.contains(right) ? "RaftNode.java" : "Membership.java";
     String source = raft.contains(right) ? raft : membership;
-    Path folder = Files.createDirectories(FOLDER.resolve(name()));
+    Path folder = Files.createTempDirectory(Files.createDirectories(FOLDER), name());
     Path changed = Files.writeString(folder.resolve(name), source.replace(right, wrong));
-    try (Stream<Path> others = Files.list(SOURCES)) {
-      List<String> files =
-          Stream.concat(others.filter(file -> !file.endsWith(name)), Stream.of(changed))
-              .map(Path::toString)
-              .toList();
-      String[] options = {"-nowarn", "-proc:full", "-d", folder.toString()};
-      String[] command = Stream.concat(Stream.of(options), files.stream()).toArray(String[]::new);
-      assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, command)).isZero();
-    }
+    String[] command = {"-nowarn", "-proc:none", "-d", folder.toString(), changed.toString()};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, command)).isZero();
     Class<?> main = new Loader(folder.toUri().toURL()).loadClass(KafkaProgram.class.getName());
     return Nodes.programOf(
         commandLine -> main.getMethod("main", String[].class).invoke(null, (Object) commandLine));
   }
 
-  /** Takes the log's classes from the folder, and all others from where they are. */
+  /** Loads the log's classes anew: those in the folder take the place of the right ones. */
   private static final class Loader extends URLClassLoader {
     Loader(URL folder) {
-      super(new URL[] {folder}, BrokenRule.class.getClassLoader());
+      super(
+          new URL[] {folder, RaftNode.class.getProtectionDomain().getCodeSource().getLocation()},
+          BrokenRule.class.getClassLoader());
     }
 
     @Override

@@ -124,10 +124,10 @@ class BrokenRuleTest {
 
   /** Figure 8 of the Raft paper. */
   private static void settleEarly(NodeProgram<?, ?> program, long seed) {
-    Scenario log = Scenario.of(program, 3, seed);
+    Scenario log = Scenario.of(program, 3, seed, "--max-message-bytes", "1000");
     // Epoch 2: n0 has a record that nobody else has. It fills a message by itself.
     log.connectOnly("n1-n2");
-    log.cluster().ask("n0", new Send("k", StringNode.valueOf("x".repeat(1_200_000))), SendOk.class);
+    log.cluster().ask("n0", new Send("k", StringNode.valueOf("x".repeat(1_200))), SendOk.class);
     // Epoch 3: another leads, and has an entry that nobody else has.
     String third = log.runUntilSaid("n", " grants a vote for epoch 3", 3_000);
     String second = third.equals("n1") ? "n2" : "n1";

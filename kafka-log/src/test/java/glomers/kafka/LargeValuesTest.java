@@ -60,6 +60,7 @@ class LargeValuesTest {
         .isEqualTo(read(log, "n0", valueChars));
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({"20_000, 300", "1_000_000, 10"})
   void a_node_that_was_cut_off_catches_up_although_messages_are_lost(String chars, String count) {

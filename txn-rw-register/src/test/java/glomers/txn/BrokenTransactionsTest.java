@@ -9,6 +9,7 @@ import static glomers.txn.Txns.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.core.testing.SilentWhileBusy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ final class BrokenTransactionsTest {
     alone("strict-serializable").first(1).areValid(TxnProgram.deltas());
   }
 
+  @Tag("thorough")
   @Test
   void the_real_program_stays_fresh_and_one_that_is_silent_while_busy_does_not() {
     busy("causal-cerone").first(1).keepingFresh().areValid(TxnProgram.deltas());

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.script.ScriptedCluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,7 @@ class LadderTest {
     assertThat(readTexts(cluster, "n1", "x")).containsExactly("null");
   }
 
+  @Tag("thorough")
   @Test
   void read_uncommitted_lets_values_be_seen_that_are_overwritten_at_once_and_no_write_cycle() {
     storm("read-uncommitted").first(2).areValid(step("read-uncommitted"));
@@ -87,6 +89,7 @@ class LadderTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void read_committed_shows_whole_transactions_and_effects_without_their_causes() {
     storm("read-committed").first(2).areValid(step("read-committed"));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.script.ScriptedCluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -183,6 +184,7 @@ class GossipTest {
     }
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 6, 9})
   void two_sides_of_a_healed_partition_meet_within_three_seconds_while_adds_keep_coming(int size) {

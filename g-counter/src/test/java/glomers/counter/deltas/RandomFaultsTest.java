@@ -3,6 +3,7 @@ package glomers.counter.deltas;
 import static glomers.counter.Counters.readAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.CounterVerbs.Add;
 import glomers.core.message.CounterVerbs.AddOk;
@@ -22,7 +23,7 @@ class RandomFaultsTest {
 
   @Test
   void every_final_read_is_exact() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed = 0; seed < Seeds.times(SEEDS); seed++) {
       var random = new SplittableRandom(seed);
       ScriptedCluster cluster = ScriptedCluster.of(new DeltaProgram(), 1 + random.nextInt(6), seed);
       long added = addUnderFaults(cluster, random);

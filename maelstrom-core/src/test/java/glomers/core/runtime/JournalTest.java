@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class JournalTest {
   @JsonTypeName("text")
   record Text(String text) implements PeerMessage {}
 
+  @Tag("thorough")
   @Test
   void a_record_of_any_length_is_read_again() {
     var stored = new ByteArrayOutputStream();

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Scanner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -199,6 +200,7 @@ class StdioRuntimeTest {
     return new ProcessBuilder(command).start();
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"the loop", "another thread"})
   void a_node_that_ends_itself_ends_with_its_own_status(String who) throws Exception {
@@ -229,6 +231,7 @@ class StdioRuntimeTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void a_process_that_gets_a_signal_finishes_and_ends_with_status_0() throws Exception {
     Process process = start(EchoProgram.class);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ final class BrokenOffRunTest {
     return Files.exists(file) ? Files.readAllLines(file).size() : 0;
   }
 
+  @Tag("thorough")
   @Test
   void a_bench_that_is_killed_leaves_what_it_wrote_and_report_and_check_read_it()
       throws IOException, InterruptedException {

@@ -132,6 +132,7 @@ final class ProcessesTest {
         .containsPattern("duplicate-id: (n\\d) returned \"\\1-\\d+\" at .* s, \\1 again at ");
   }
 
+  @Tag("thorough")
   @Test
   void a_paused_process_answers_late_but_answers() throws IOException {
     BenchCli bench =
@@ -146,6 +147,7 @@ final class ProcessesTest {
         .contains("pause n");
   }
 
+  @Tag("thorough")
   @Test
   void a_node_that_never_answers_init_breaks_the_run_off() throws IOException {
     String deaf = "#!/bin/sh\necho waiting for a quorum that never comes >&2\ncat > /dev/null\n";
@@ -160,6 +162,7 @@ final class ProcessesTest {
             "Its last lines on STDERR:\n    waiting for a quorum that never comes");
   }
 
+  @Tag("thorough")
   @Test
   void an_answer_that_names_its_request_wrongly_is_shown() throws IOException {
     BenchCli bench =
@@ -264,6 +267,7 @@ final class ProcessesTest {
     assertThat(bench.status()).as(bench.toString()).isZero();
   }
 
+  @Tag("thorough")
   @Test
   void a_line_without_end_breaks_the_run_off() throws IOException {
     String endless = ShellNode.echo().replace("done", "yes | tr -d '\\n'\ndone");

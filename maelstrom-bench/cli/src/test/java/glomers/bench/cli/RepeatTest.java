@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.sweep.SeedOutcome;
 import glomers.bench.verdict.Validity;
@@ -51,6 +52,7 @@ final class RepeatTest {
         .contains("seed 1: not-repeatable (stricter than Maelstrom): ", "1 not repeatable");
   }
 
+  @Tag("thorough")
   @Test
   void a_seed_that_fails_is_told_to_be_not_repeatable_besides() {
     String lossy = BROADCAST + source("IdentitySet.java") + " --loss 0.1 --seed 2";
@@ -109,7 +111,9 @@ final class RepeatTest {
     BenchCli bench =
         BenchCli.run(
             "test --simulate -w unique-ids --node-count 3 --time-limit 10"
-                + " --rate 100 --nemesis kill,partition --runs 60 --seed 1 --bin "
+                + " --rate 100 --nemesis kill,partition --seed 1 --runs "
+                + Seeds.times(60)
+                + " --bin "
                 + ProgramFolder.naming(UniqueIdsProgram.class, directory));
     assertThat(bench.status()).as(bench.toString()).isZero();
     assertThat(bench.out()).doesNotContain("repeatable", "is static");

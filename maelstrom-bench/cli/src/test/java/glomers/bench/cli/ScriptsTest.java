@@ -35,7 +35,7 @@ final class ScriptsTest {
 
   /** The bench runs the first seed twice, and compares. */
   @ParameterizedTest
-  @ValueSource(strings = {"gossip.py", "gossip.js", "gossip.ts"})
+  @ValueSource(strings = {"gossip.py", "gossip.js"})
   void threads_timers_and_chance_repeat_with_the_seed(String node) {
     BenchCli bench =
         simulate(
@@ -45,6 +45,13 @@ final class ScriptsTest {
     assertThat(bench.out()).contains("1 of 1 seeds valid");
   }
 
+  @Tag("thorough")
+  @Test
+  void so_they_do_in_typescript() {
+    threads_timers_and_chance_repeat_with_the_seed("gossip.ts");
+  }
+
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -65,6 +72,7 @@ final class ScriptsTest {
     assertThat(outputOf(name, line)).contains(" exited with status 1 at 0 s", place);
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"disk.py", "disk.js"})
   void a_kill_leaves_what_a_node_has_synced(String node) {
@@ -76,6 +84,7 @@ final class ScriptsTest {
         .contains("no node has it");
   }
 
+  @Tag("thorough")
   @Test
   void no_more_seeds_are_tried_than_needed_unless_somebody_puts_them_together() throws IOException {
     Path node = Files.writeString(folder.resolve("node.py"), "def f(:\n");
@@ -115,6 +124,7 @@ final class ScriptsTest {
     return simulate(node, "-w echo --node-count 2 --no-shrink").out();
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -137,6 +147,7 @@ final class ScriptsTest {
     assertThat(outputOf(name, line)).contains(" exited with status 0", logged);
   }
 
+  @Tag("thorough")
   @Test
   void the_project_s_own_interpreter_has_its_packages() throws IOException, InterruptedException {
     new ProcessBuilder("python3", "-m", "venv", "--without-pip", folder + "/.venv")

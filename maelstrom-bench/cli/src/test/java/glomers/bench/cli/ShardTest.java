@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ final class ShardTest {
         .doesNotContain("--results");
   }
 
+  @Tag("thorough")
   @Test
   void a_suite_and_a_swarm_have_shards_as_well() throws IOException {
     Path list = file("list.txt");

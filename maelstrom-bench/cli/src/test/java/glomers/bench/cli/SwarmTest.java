@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -78,6 +79,7 @@ final class SwarmTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void a_swarm_ends_when_its_time_is_over_and_says_what_it_covered() throws IOException {
     BenchCli bench = BenchCli.run(swarm() + " --time 2 --seed-time 1");
@@ -86,6 +88,7 @@ final class SwarmTest {
         .containsPattern("\\d+ of \\d+ seeds (valid|failed)"); // some may take longer than a second
   }
 
+  @Tag("thorough")
   @Test
   void a_seed_that_takes_too_long_is_told_and_the_others_go_on() throws IOException {
     BenchCli bench =

@@ -15,7 +15,6 @@ import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.InflaterInputStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,14 +32,11 @@ final class PageWriterTest {
     }
   }
 
-  /** A minute with more messages than there is room for what they say. */
-  private static Written longRun;
-
   @TempDir static Path folder;
 
-  @BeforeAll
-  static void write() throws IOException {
-    longRun = Written.of(Pages.large(folder, 60_000, 5), OptionalDouble.of(40e9));
+  /** A minute with more messages than there is room for what they say. */
+  private static Written longRun() throws IOException {
+    return Written.of(Pages.large(folder, 60_000, 5), OptionalDouble.of(40e9));
   }
 
   private static JsonNode dataOf(String html) throws IOException {
@@ -80,7 +76,7 @@ final class PageWriterTest {
   void a_run_of_any_length_makes_a_page_below_five_megabytes_that_has_all_of_it()
       throws IOException {
     Written manyNodes = Written.of(Pages.large(folder, 20_000, 25), OptionalDouble.empty());
-    for (Written written : List.of(longRun, manyNodes)) {
+    for (Written written : List.of(longRun(), manyNodes)) {
       assertThat(written.html().length()).isLessThan(5_000_000);
       assertThat(written.data().at("/messages/id")).hasSize(written.run().messages().size());
       assertThat(written.data().at("/operations/index")).hasSize(written.run().history().size());
@@ -101,8 +97,10 @@ final class PageWriterTest {
     assertThat(written.data().at("/stable/value").toString()).isEqualTo("[8]");
   }
 
+  @Tag("thorough")
   @Test
-  void of_too_many_messages_those_around_the_wanted_moment_have_their_words() {
+  void of_too_many_messages_those_around_the_wanted_moment_have_their_words() throws IOException {
+    Written longRun = longRun();
     JsonNode messages = longRun.data().path("messages");
     assertThat(messages.path("body").valueStream().filter(body -> !body.asString().isEmpty()))
         .hasSize(50_000);

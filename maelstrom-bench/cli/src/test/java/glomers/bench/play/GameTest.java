@@ -104,6 +104,7 @@ final class GameTest {
     assertThat(hub.after(again).isBroken()).isFalse();
   }
 
+  @Tag("thorough")
   @Test
   void a_step_is_known_by_what_it_survives_and_what_it_costs() {
     StepReport flood = StepReport.of(game("broadcast", "--step", "flood"));

@@ -77,6 +77,9 @@ public final class Seeds {
   /** How many times as many seeds to try as the test says. */
   private static final String TIMES_PROPERTY = "simulated.times";
 
+  /** With how many seeds at most to try what has to hold with each. */
+  private static final String MAX_SEEDS_PROPERTY = "simulated.maxSeeds";
+
   /** For how many seconds a seed that failed is made smaller. */
   private static final String SHRINK_PROPERTY = "simulated.shrinkSeconds";
 
@@ -116,7 +119,7 @@ public final class Seeds {
     TestOptions options = options(conditions, words);
     Long only = Long.getLong(SEED_PROPERTY);
     long first = only != null ? only : options.seed();
-    long count = only != null ? 1 : times(Integer.parseInt(runs));
+    long count = only != null ? 1 : multiplied(Integer.parseInt(runs));
     return new Seeds(
         options,
         LongStream.range(first, first + count).toArray(),
@@ -143,10 +146,25 @@ public final class Seeds {
 
   /**
    * How many a test looks at of what it could look at without end: as many as it says, and for a
-   * long night, with {@code simulated.times}, that many times as many.
+   * long night, with {@code simulated.times}, that many times as many; but no more than {@code
+   * simulated.maxSeeds}.
    */
   public static long times(int few) {
+    return Math.min(multiplied(few), maxSeeds());
+  }
+
+  private static long multiplied(int few) {
     return (long) few * Integer.getInteger(TIMES_PROPERTY, 1);
+  }
+
+  private static long maxSeeds() {
+    return Math.max(1, Long.getLong(MAX_SEEDS_PROPERTY, Long.MAX_VALUE));
+  }
+
+  /** The seeds with which to try what has to hold with each. */
+  private Seeds limited() {
+    long[] few = Arrays.stream(seeds).limit(maxSeeds()).toArray();
+    return new Seeds(options, few, arguments, test, plan);
   }
 
   /**
@@ -156,7 +174,7 @@ public final class Seeds {
   public Seeds first(int few) {
     return new Seeds(
         options,
-        plan.isPresent() ? seeds : LongStream.range(seeds[0], seeds[0] + times(few)).toArray(),
+        plan.isPresent() ? seeds : LongStream.range(seeds[0], seeds[0] + multiplied(few)).toArray(),
         arguments,
         test,
         plan);
@@ -255,7 +273,8 @@ public final class Seeds {
   }
 
   private void expectValid(ProgramSource program) {
-    first(program, run -> run.judgement().validity() != Validity.VALID)
+    limited()
+        .first(program, run -> run.judgement().validity() != Validity.VALID)
         .ifPresent(run -> fail(test(program, seed(run)), run));
   }
 
@@ -295,7 +314,8 @@ public final class Seeds {
   }
 
   private void expectInAll(String anomaly, ProgramSource program) {
-    first(program, run -> !types(run).contains(anomaly))
+    limited()
+        .first(program, run -> !types(run).contains(anomaly))
         .ifPresent(
             run -> fail("seed " + seed(run) + " does not show " + anomaly + ", but " + types(run)));
   }
@@ -310,7 +330,8 @@ public final class Seeds {
   }
 
   private void expectOnlyInAll(String anomaly, ProgramSource program) {
-    first(program, run -> !types(run).equals(Set.of(anomaly)))
+    limited()
+        .first(program, run -> !types(run).equals(Set.of(anomaly)))
         .ifPresent(run ->
             fail("seed " + seed(run) + " shows not only " + anomaly + ", but " + types(run)));
   }

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * elements' own defaults.
  *
  * <p>With the system property {@code simulated.seed} that one seed is run and no other; with {@code
- * simulated.times}, for a long night, that many times as many seeds.
+ * simulated.times}, for a long night, that many times as many seeds. {@code simulated.maxSeeds}
+ * shortens a test of what has to hold with each seed.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

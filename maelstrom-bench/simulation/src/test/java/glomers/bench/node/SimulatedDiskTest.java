@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.json.Json;
+import glomers.bench.junit.Seeds;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
@@ -153,7 +154,7 @@ final class SimulatedDiskTest {
   }
 
   /** The seeds whose runs are not valid. */
-  private static Stream<SeedTest> failures(SeedTest test, int seeds) {
+  private static Stream<SeedTest> failures(SeedTest test, long seeds) {
     return LongStream.rangeClosed(1, seeds)
         .mapToObj(test::withSeed)
         .filter(one -> SeedRun.of(one, Repetition.NEVER).judgement().validity() != Validity.VALID);
@@ -161,12 +162,13 @@ final class SimulatedDiskTest {
 
   @Test
   void what_was_synced_survives_kills_full_disks_and_errors() {
-    assertThat(failures(test(Flaw.NONE, NemesisKind.KILL, NemesisKind.DISK), 50)).isEmpty();
+    assertThat(failures(test(Flaw.NONE, NemesisKind.KILL, NemesisKind.DISK), Seeds.times(50)))
+        .isEmpty();
   }
 
   @Test
   void a_paused_node_says_nothing_when_its_disk_is_done() {
-    for (long seed = 1; seed <= 20; seed++) {
+    for (long seed = 1; seed <= Seeds.times(20); seed++) {
       SeedTest test =
           SeedTest.of(
               test(Flaw.NONE, NemesisKind.PAUSE).withSeed(seed).toPlan(), program(Flaw.NONE));
@@ -226,6 +228,7 @@ final class SimulatedDiskTest {
     return failures(test, 50).findFirst().isPresent();
   }
 
+  @Tag("thorough")
   @Test
   void what_is_read_back_has_to_be_synced() {
     assertThat(
@@ -253,6 +256,7 @@ final class SimulatedDiskTest {
     };
   }
 
+  @Tag("thorough")
   @Test
   void a_journal_syncs_what_it_reads_back() {
     var program = NodeProgram.of(SetVerbs.Request.class, SimulatedDiskTest::journaledSet);

@@ -6,6 +6,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.JudgedRun;
 import glomers.bench.history.Operation;
+import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.MessageJournal;
@@ -52,7 +53,7 @@ final class BroadcastFixturesTest {
                 Set.of(NemesisKind.PARTITION, NemesisKind.PAUSE),
                 3,
                 OptionalInt.empty()));
-    for (long seed = 0; seed < 10; seed++) {
+    for (long seed = 0; seed < Seeds.times(10); seed++) {
       JudgedRun run =
           JudgedRun.of(options.withSeed(seed).withMaxStale(3), BroadcastFixtures.GOOD)
               .assertValid();

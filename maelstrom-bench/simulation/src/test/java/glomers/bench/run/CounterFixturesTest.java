@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.JudgedRun;
+import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
@@ -29,7 +30,7 @@ final class CounterFixturesTest {
                 Set.of(NemesisKind.PARTITION, NemesisKind.PAUSE),
                 2,
                 OptionalInt.empty()));
-    for (long seed = 0; seed < 10; seed++) {
+    for (long seed = 0; seed < Seeds.times(10); seed++) {
       JudgedRun run = JudgedRun.of(options.withSeed(seed), CounterFixtures.GOOD).assertValid();
       run =
           JudgedRun.of(options.withSeed(seed).withMaxStale(2), CounterFixtures.GOOD).assertValid();

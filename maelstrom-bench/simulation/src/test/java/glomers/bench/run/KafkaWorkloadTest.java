@@ -21,6 +21,8 @@ final class KafkaWorkloadTest {
   private static final TestOptions OPTIONS =
       TestOptions.defaults("kafka", 1).withLoad(new TestOptions.Load(2, 20, 1000, 10));
 
+  private static final JudgedRun GOOD = JudgedRun.of(OPTIONS, KafkaFixtures.GOOD);
+
   private static double share(List<Operation> history, String function) {
     return (double) history.stream().filter(op -> op.function().equals(function)).count()
         / history.size();
@@ -28,7 +30,7 @@ final class KafkaWorkloadTest {
 
   @Test
   void a_log_in_memory_is_valid_and_all_of_it_is_polled_at_the_end() {
-    JudgedRun run = JudgedRun.of(OPTIONS, KafkaFixtures.GOOD).assertValid();
+    JudgedRun run = GOOD.assertValid();
     assertThat(run.judgement().results().get("workload")).containsEntry("unseen-count", 0L);
     assertThat((double) run.judgement().results().get("availability").get("ok-fraction"))
         .isBetween(0.998, 0.99999);
@@ -36,7 +38,7 @@ final class KafkaWorkloadTest {
 
   @Test
   void sends_and_polls_are_equal_parts_with_some_assignments_and_a_few_crashes() {
-    List<Operation> history = JudgedRun.of(OPTIONS, KafkaFixtures.GOOD).history();
+    List<Operation> history = GOOD.history();
     assertThat(share(history, "send")).isCloseTo(0.49, within(0.02));
     assertThat(share(history, "poll")).isCloseTo(0.49, within(0.02));
     assertThat(share(history, "assign")).isCloseTo(1 / 64.0, within(0.005));
@@ -53,7 +55,7 @@ final class KafkaWorkloadTest {
   void a_client_polls_on_from_where_it_is_and_a_fresh_one_from_0_whatever_was_committed() {
     Map<Integer, Map<String, Long>> expected = new HashMap<>();
     Set<Long> committed = new HashSet<>();
-    for (Operation operation : JudgedRun.of(OPTIONS, KafkaFixtures.GOOD).history()) {
+    for (Operation operation : GOOD.history()) {
       Map<String, Long> offsets =
           expected.computeIfAbsent(operation.process(), unused -> new HashMap<>());
       if (operation.function().equals("poll") && operation.isOk()) {
@@ -90,7 +92,8 @@ final class KafkaWorkloadTest {
 
   @Test
   void a_dropped_message_is_a_lost_write() {
-    JudgedRun run = JudgedRun.of(OPTIONS, KafkaFixtures.DROPS_SOME).assertInvalid();
+    TestOptions brief = OPTIONS.withLoad(new TestOptions.Load(2, 2, 1000, 10));
+    JudgedRun run = JudgedRun.of(brief, KafkaFixtures.DROPS_SOME).assertInvalid();
     assertThat(run.reasons()).isNotEmpty();
   }
 }

@@ -6,6 +6,7 @@ import glomers.bench.fixture.JudgedRun;
 import glomers.bench.fixture.LinKvFixtures;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LinKvWorkloadTest {
@@ -46,7 +48,7 @@ final class LinKvWorkloadTest {
                 Set.of(NemesisKind.PARTITION, NemesisKind.KILL, NemesisKind.PAUSE),
                 2,
                 OptionalInt.empty()));
-    for (long seed = 0; seed < 5; seed++) {
+    for (long seed = 0; seed < Seeds.times(5); seed++) {
       JudgedRun run = run(harmed.withSeed(seed), "lin-kv").assertValid();
       assertThat(run.history()).anyMatch(operation -> operation.outcome() == Outcome.INFO);
     }
@@ -59,6 +61,7 @@ final class LinKvWorkloadTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void half_of_the_clients_read_and_the_others_write_once_for_two_compare_and_sets() {
     Map<String, Integer> counts = new HashMap<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.JudgedRun;
 import glomers.bench.fixture.SetFixtures;
+import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
@@ -30,7 +31,7 @@ final class SetFixturesTest {
                     2,
                     OptionalInt.empty()))
             .withMaxStale(2);
-    for (long seed = 0; seed < 5; seed++) {
+    for (long seed = 0; seed < Seeds.times(5); seed++) {
       JudgedRun run = JudgedRun.of(options.withSeed(seed), SetFixtures.GOOD).assertValid();
       assertThat((int) run.judgement().results().get("stale").get("checked-read-count"))
           .isPositive();

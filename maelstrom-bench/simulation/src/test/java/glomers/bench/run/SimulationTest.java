@@ -6,6 +6,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.node.ProgramSource;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SimulationTest {
@@ -48,7 +50,7 @@ final class SimulationTest {
   @Test
   void the_same_seed_gives_the_same_history_to_the_byte() throws IOException {
     Set<String> hashes = new HashSet<>();
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i <= Seeds.times(20); i++) {
       hashes.add(hash(run(UNIQUE_IDS.withSeed(42))));
     }
     assertThat(hashes).hasSize(1);
@@ -63,6 +65,7 @@ final class SimulationTest {
     assertThat(run(delayed).faults().getFirst().timeNanos()).isEqualTo(4_000_000_000L);
   }
 
+  @Tag("thorough")
   @Test
   void operations_come_at_the_wanted_rate_spread_over_the_nodes() {
     TestOptions options =

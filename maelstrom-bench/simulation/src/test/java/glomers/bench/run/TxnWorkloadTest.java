@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.JudgedRun;
 import glomers.bench.fixture.RegisterFixtures;
 import glomers.bench.history.Operation;
+import glomers.bench.junit.Seeds;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
@@ -13,6 +14,7 @@ import glomers.bench.sweep.SeedRun;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class TxnWorkloadTest {
@@ -34,6 +36,7 @@ final class TxnWorkloadTest {
     run(1, RegisterFixtures.LOCAL).assertValid();
   }
 
+  @Tag("thorough")
   @Test
   void nodes_that_replicate_nothing_are_found_to_differ() {
     Set<String> types = new TreeSet<>();
@@ -47,7 +50,7 @@ final class TxnWorkloadTest {
 
   @Test
   void a_brief_judgement_finds_the_same_anomalies() {
-    for (long seed = 0; seed < 5; seed++) {
+    for (long seed = 0; seed < Seeds.times(5); seed++) {
       TestOptions options =
           TestOptions.defaults("txn-rw-register", 2)
               .withLoad(new Load(4, 5, 100, 10))

@@ -21,6 +21,7 @@ import glomers.core.node.Options;
 import glomers.core.node.ReplyCache;
 import glomers.core.node.RequestFailed;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.StringNode;
 
@@ -96,6 +97,7 @@ class ReplyCacheTest {
     assertThat(ask("c1", 7)).isEqualTo(1);
   }
 
+  @Tag("thorough")
   @Test
   void large_answers_are_forgotten_sooner_and_what_they_answered_is_not_done_twice() {
     int bytes = (int) ReplyCache.MAX_BYTES / 2;

@@ -118,6 +118,7 @@ final class HostileProgramsTest {
         "n0 exited with status 58"); // not supported
   }
 
+  @Tag("thorough")
   @Test
   void a_line_without_an_end_is_no_message() {
     assertEnd(

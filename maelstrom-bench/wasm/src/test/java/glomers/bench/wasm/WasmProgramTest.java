@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ final class WasmProgramTest {
     assertThat(run.difference()).isEmpty();
   }
 
+  @Tag("thorough")
   @Test
   void killed_and_paused_nodes_answer_again_and_the_run_can_be_repeated() {
     SeedRun run =

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class ElleComparisonTest {
   private static final String RESOURCE = "elle-verdicts.jsonl";
 
+  @Tag("thorough")
   @Test
   void what_elle_refuses_is_never_accepted_and_more_is_refused() throws IOException {
     List<Judged> histories = histories();
@@ -58,6 +60,7 @@ class ElleComparisonTest {
     assertThat(table.get("causal-cerone")).containsKey("Elle: true, checker: false");
   }
 
+  @Tag("thorough")
   @Test
   void the_verdict_by_maelstroms_rules_is_what_elle_says() throws IOException {
     List<String> differing = new ArrayList<>();
