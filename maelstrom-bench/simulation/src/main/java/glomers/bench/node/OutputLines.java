@@ -28,7 +28,7 @@ public final class OutputLines extends OutputStream {
   private final String name;
   private final Consumer<byte[]> lines;
   private final ByteArrayOutputStream open = new ByteArrayOutputStream(256);
-  private final Deque<String> kept = new ArrayDeque<>();
+  private final Deque<byte[]> kept = new ArrayDeque<>();
 
   /**
    * A stream.
@@ -74,7 +74,7 @@ public final class OutputLines extends OutputStream {
       if (kept.size() == MAX_KEPT_LINES) {
         kept.removeFirst();
       }
-      kept.addLast(shown(line));
+      kept.addLast(beginning(line));
     }
     lines.accept(line);
   }
@@ -90,10 +90,13 @@ public final class OutputLines extends OutputStream {
     return open.toByteArray();
   }
 
+  /** Enough to show it: no character takes more than four bytes. */
+  private static byte[] beginning(byte[] line) {
+    return Arrays.copyOf(line, Math.min(line.length, 4 * MAX_KEPT_CHARS + 4));
+  }
+
   private static String shown(byte[] line) {
-    // No character takes more than four bytes.
-    byte[] start = Arrays.copyOf(line, Math.min(line.length, 4 * MAX_KEPT_CHARS + 4));
-    return shown(new String(start, StandardCharsets.UTF_8), MAX_KEPT_CHARS);
+    return shown(new String(beginning(line), StandardCharsets.UTF_8), MAX_KEPT_CHARS);
   }
 
   /** A line as people can be shown it, cut. */
@@ -109,7 +112,9 @@ public final class OutputLines extends OutputStream {
       return "\n  It wrote nothing to " + name + ".";
     }
     String heading = "\n  Its last lines on " + name + ":\n    ";
-    return (kept.isEmpty() ? "" : kept.stream().collect(joining("\n    ", heading, "")))
+    return (kept.isEmpty()
+            ? ""
+            : kept.stream().map(OutputLines::shown).collect(joining("\n    ", heading, "")))
         + (open.size() == 0
             ? ""
             : "\n  It wrote this to " + name + " without a newline:\n    " + shown(open()));

@@ -74,6 +74,7 @@ public final class LockstepProgram implements ProgramSource {
   private static final AtomicInteger STARTED = new AtomicInteger();
 
   private final Path program;
+  private final List<String> command;
   private final Path folder;
   private final boolean keepsFiles;
 
@@ -87,6 +88,7 @@ public final class LockstepProgram implements ProgramSource {
 
   private LockstepProgram(Path program, Path folder, boolean keepsFiles, int launchers) {
     this.program = program;
+    this.command = command(program);
     this.launchers = launchers;
     this.folder = folder;
     this.keepsFiles = keepsFiles;
@@ -184,7 +186,6 @@ public final class LockstepProgram implements ProgramSource {
 
   /** An interpreter for a node; those whose numbers are near each other have other salts. */
   private Interpreter interpreter(List<String> arguments, int number) {
-    List<String> command = command(program);
     boolean isNodeJs =
         command.stream().limit(command.size() - 1L).anyMatch(word -> word.endsWith("node"));
     int salt = isNodeJs ? 0 : number % SALTS;

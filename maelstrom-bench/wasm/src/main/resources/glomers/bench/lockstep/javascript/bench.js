@@ -19,12 +19,13 @@ const bench = (module.exports = {
   refuse,
 });
 
-let said = [];
+let said = Buffer.alloc(1 << 16), saidBytes = 0;
 let answer = Buffer.alloc(1 << 16);
+const waiting = Buffer.alloc(9);
 
 /** Begins a node's life; returns what the bench says of its surroundings. */
 function begin(descriptor) {
-  said = [];
+  saidBytes = 0;
   Object.assign(bench, { channel: descriptor, looks: 0, unread: [] });
   listen();
   return bench.unread.shift().toString();
@@ -59,30 +60,29 @@ function listen() {
   return true;
 }
 
-/** Says something, at the latest when the program next waits. */
+/** Says a text or bytes, at the latest when the program next waits. */
 function say(kind, content) {
-  const bytes = Buffer.from(content);
-  const head = Buffer.allocUnsafe(5);
-  head.write(kind);
-  head.writeUInt32BE(bytes.length, 1);
-  said.push(head, bytes);
+  const start = saidBytes + 5, most = start + 3 * content.length;
+  if (most > said.length) said = Buffer.concat([said], most + said.length);
+  const size = typeof content === 'string' ? said.write(content, start) : content.copy(said, start);
+  said[saidBytes] = kind.charCodeAt(0);
+  said.writeUInt32BE(size, saidBytes + 1);
+  saidBytes = start + size;
   if (process._exiting) flush();
 }
 
 function flush() {
-  const text = Buffer.concat(said);
-  said = [];
-  for (let done = 0; done < text.length; ) {
-    done += writeSync(bench.channel, text, done);
+  for (let done = 0; done < saidBytes; ) {
+    done += writeSync(bench.channel, said, done, saidBytes - done);
   }
+  saidBytes = 0;
 }
 
 /** Says that nothing can go on before there is input, or it is late enough; returns false if the node was killed. */
 function wait(forInput, due) {
-  const words = Buffer.allocUnsafe(9);
-  words.writeBigInt64BE(due === Infinity ? NEVER : BigInt(due));
-  words[8] = forInput ? 1 : 0;
-  say('w', words);
+  waiting.writeBigInt64BE(due === Infinity ? NEVER : BigInt(due));
+  waiting[8] = forInput ? 1 : 0;
+  say('w', waiting);
   flush();
   return listen();
 }

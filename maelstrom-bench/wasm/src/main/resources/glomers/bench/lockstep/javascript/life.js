@@ -83,17 +83,23 @@ parentPort.on('message', descriptor => {
 
 /** Runs when all that came of the last thing has been done: does the next, or waits for it. */
 function turn() {
-  if (pool.isBusy()) return pool.after(() => realImmediate(turn));
-  const next = clock.next() ?? streams.next();
-  if (next) {
-    realImmediate(turn); // even if this one fails
-    next.run();
-  } else if (!streams.isWaiting() && !clock.isWaiting()) {
-    process.exit();
-  } else if (bench.wait(streams.wantsInput(), clock.due())) {
-    realImmediate(turn);
-  } else {
-    rest();
+  while (!pool.isBusy()) {
+    const next = clock.next() ?? streams.next();
+    if (next) run(next);
+    else if (!streams.isWaiting() && !clock.isWaiting()) process.exit();
+    else if (!bench.wait(streams.wantsInput(), clock.due())) return rest();
+  }
+  pool.after(() => realImmediate(turn));
+}
+
+/** Does one thing, and the ticks and promises that come of it. The event loop would take longer, and report an error twice. */
+function run(next) {
+  try {
+    next?.run();
+    process._tickCallback();
+  } catch (error) {
+    process._fatalException(error); // ends the node, unless it handles 'uncaughtException'
+    run();
   }
 }
 

@@ -30,13 +30,14 @@ exports.next = () => (bench.unread.length && readers.length ? { run: readers.shi
 
 function take(mostBytes) {
   const first = bench.unread.shift() ?? Buffer.alloc(0);
-  if (first.length > mostBytes) bench.unread.unshift(first.subarray(mostBytes));
+  if (first.length <= mostBytes) return first;
+  bench.unread.unshift(first.subarray(mostBytes));
   return first.subarray(0, mostBytes);
 }
 
 function output(descriptor) {
-  const write = (bytes, encoding, done) => (bench.say('oe'[descriptor - 1], bytes), done());
-  return Object.assign(new Writable({ write }), { fd: descriptor, _type: 'pipe', _handle: { fd: descriptor, setBlocking: () => 0 } });
+  const write = (text, encoding, done) => (bench.say('oe'[descriptor - 1], encoding === 'utf8' ? text : Buffer.from(text, encoding)), done());
+  return Object.assign(new Writable({ write, decodeStrings: false }), { fd: descriptor, _type: 'pipe', _handle: { fd: descriptor, setBlocking: () => 0 } });
 }
 
 const part = (view, from, size) => Buffer.from(view.buffer, view.byteOffset + (from ?? 0), size ?? view.byteLength - (from ?? 0));

@@ -8,10 +8,12 @@ import faulthandler
 import gc
 import os
 import select
+import struct
 from types import MethodType
 
 NEVER = (1 << 63) - 1
 MAX_STEP_SECONDS = 5
+TURN, FRAME, WAIT = struct.Struct(">qi"), struct.Struct(">ci"), struct.Struct(">ciq?")
 
 now = 0  # in nanoseconds, on a clock that only the bench sets
 turns = 0  # how often the bench has let the node go on
@@ -22,12 +24,13 @@ seed = 0
 number = 0  # that of the process, once it is a node
 keeps_files = False
 folder = ""  # where this node's files are
+unread = bytearray()  # what has come for STDIN, and is not in its pipe
+direct = {}  # descriptors that bypass their pipes, for speed, with the kinds of their frames
 
 at_begin = []  # what a node has to do first
 
-_said = []
+_said = bytearray()
 _is_ending = False
-_unread = bytearray()  # for which STDIN had no room
 _address = os.environ.pop("LOCKSTEP")
 starts_here = os.getcwd() == os.path.realpath(os.path.dirname(_address) + "/../start")  # rather than where a script has gone
 _server = _socket.socket(_socket.AF_UNIX, _socket.SOCK_STREAM)
@@ -66,6 +69,7 @@ def begin():
     gc.freeze()
     _channel = _next_node()
     _connect(0, 1, 2)
+    direct.update({0: b"", 1: b"o", 2: b"e"})
     faulthandler.enable(_channel)
     faulthandler.register(_signal.SIGPROF, _channel, chain=True)
     words = _listen().decode().split(" ", 4)
@@ -114,38 +118,34 @@ def _tell_end(node, channel):
     status = os.waitpid(node, 0)[1]
     code = -os.WTERMSIG(status) if os.WIFSIGNALED(status) else os.WEXITSTATUS(status)
     try:
-        _write(channel, _frame(b"x", code.to_bytes(4, "big", signed=True)))
+        _write(channel, struct.pack(">cii", b"x", 4, code))
     except OSError:
         pass  # the bench has killed it
     os.close(channel)
 
 
-def _frame(kind, content):
-    return kind + len(content).to_bytes(4, "big") + content
-
-
 def say(kind, content):
-    """Says something, at the latest when the program next waits."""
-    _said.append(_frame(kind, content))
+    """Says something, at the latest when the program next waits. Returns its length."""
+    size = len(content)
+    _said.extend(FRAME.pack(kind, size) + content)
     if _is_ending:
         flush()
+    return size
 
 
 def flush():
-    text = b"".join(_said)
     try:
-        while text:
-            text = text[_write(_channel, text) :]
+        while _said:
+            del _said[: _write(_channel, _said)]
     except OSError:
         _exit(0)  # the bench has killed it
-    _said.clear()
 
 
-def _receive(count):
-    answer = b""
+def _receive(count, answer=b""):
+    """Reads until there is at least so much."""
     while len(answer) < count:
         try:
-            more = _read(_channel, count - len(answer))
+            more = _read(_channel, max(count, 4096))
         except OSError:
             more = b""
         if not more:
@@ -158,18 +158,18 @@ def _listen():
     """Waits until the bench lets the program go on; returns what comes on STDIN."""
     global now, turns, is_waiting
     is_waiting = True
-    head = _receive(12)
-    now = int.from_bytes(head[:8], "big")
+    turn = _receive(TURN.size)
+    now, size = TURN.unpack_from(turn)
     turns += 1
     is_waiting = False
-    return _receive(int.from_bytes(head[8:], "big"))
+    return _receive(size, turn[TURN.size :])
 
 
 def feed():
     """Puts into STDIN what has come for it, as far as there is room."""
-    if _unread:
+    if unread:
         try:
-            del _unread[: _write(_stdin, _unread)]
+            del unread[: _write(_stdin, unread)]
         except BlockingIOError:
             pass
 
@@ -181,12 +181,12 @@ def due_in(seconds):
 def wait(for_input, due):
     """Says that nothing can go on before there is input, or it is late enough."""
     global looks
-    say(b"w", due.to_bytes(8, "big") + (b"\1" if for_input else b"\0"))
+    _said.extend(WAIT.pack(b"w", 9, due, for_input))
     flush()
     text = _listen()
     if text:
         looks = 0
-        _unread.extend(text)
+        unread.extend(text)
 
 
 def ask(kind, content=b""):

@@ -22,7 +22,7 @@ def nanos():
     bench.looks += 1
     _ahead = max(_ahead, bench.now) + (1_000 if bench.looks <= 1_000 else MAX_AHEAD)  # who looks that often is waiting
     if _ahead - bench.now > MAX_AHEAD:
-        threads.until(threads.no, _ahead)
+        threads.until(due=_ahead)
     return _ahead
 
 
@@ -30,7 +30,7 @@ def sleep(real, seconds):
     if seconds <= 0:
         real(seconds)
     bench.begin()
-    threads.until(threads.no, bench.due_in(seconds))
+    threads.until(due=bench.due_in(seconds))
 
 
 def clock_gettime_ns(real, clock):

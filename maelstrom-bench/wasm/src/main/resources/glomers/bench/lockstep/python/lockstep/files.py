@@ -15,11 +15,11 @@ import sys
 from types import FunctionType, MethodType
 
 from lockstep import bench, clock
-from lockstep.bench import due_in, instead, refuse
-from lockstep.threads import may_switch, no, until
+from lockstep.bench import direct, due_in, instead, refuse, unread
+from lockstep.threads import may_switch, until
 
 _select = select.select
-_outputs = {}
+_outputs = {}  # the kinds of frames, by inode and device
 
 
 # ------------------------------------------------------------------------------------------ places
@@ -116,13 +116,19 @@ class File(io.FileIO):
 
     def __init__(self, file, mode="r", closefd=True, opener=None):
         super().__init__(file, mode, closefd, opener or (lambda path, flags: os.open(path, flags, 0o666)))
+        if closefd and file in (0, 1, 2):
+            forget(file)  # it will be closed
 
     def readinto(self, target):
+        if self.fileno() == 0 and awaits_directly():
+            size = min(len(target), len(unread))
+            target[:size], unread[:size] = unread[:size], b""
+            return size
         await_input(self.fileno())
         return super().readinto(target)
 
     def write(self, text):
-        return os.write(self.fileno(), text)
+        return write(posix.write, self.fileno(), text)
 
 
 class Text(io.TextIOWrapper):
@@ -133,14 +139,28 @@ class Text(io.TextIOWrapper):
         return super().write(text)
 
 
+def forget(*descriptors):
+    """These go through their pipes from now on."""
+    bench.begin()
+    for descriptor in descriptors:
+        direct.pop(descriptor, None)
+
+
 def ready(descriptor):
     return _select([descriptor], [], [], 0)[0]
 
 
+def awaits_directly():
+    """Waits for input past the pipe; says no if the program uses that, or has begun to meanwhile."""
+    bench.begin()
+    return 0 in direct and os.get_blocking(0) and until(lambda: unread or 0 not in direct, for_input=True) and 0 in direct
+
+
 def until_input(check, seconds=None):
+    forget(0)  # it may wait for the pipe
     if seconds == 0:
         clock.nanos()  # who asks again and again lets time pass
-    return until(check, due_in(seconds), True)
+    return until(lambda: bench.feed() or check(), due_in(seconds), True)
 
 
 def await_input(descriptor):
@@ -154,14 +174,10 @@ def read(real, descriptor, what):
 
 
 def write(real, descriptor, text):
-    bench.begin()
-    state = os.fstat(descriptor)
-    kind = _outputs.get((state.st_dev, state.st_ino))
+    kind = direct.get(descriptor) or bench.begin() or _outputs.get(os.fstat(descriptor)[1:3])
     if kind:
-        text = bytes(text)
-        bench.say(kind, text)
-        return len(text)
-    if stat.S_ISREG(state.st_mode):
+        return bench.say(kind, bytes(text))
+    if bench.keeps_files and stat.S_ISREG(os.fstat(descriptor).st_mode):
         check_disk()
     return real(descriptor, text)
 
@@ -170,7 +186,7 @@ def fsync(real, descriptor):
     """Takes a while; the bench says how long."""
     if bench.keeps_files:
         inode = os.fstat(descriptor if isinstance(descriptor, int) else descriptor.fileno()).st_ino
-        until(no, bench.ask(b"s", inode.to_bytes(8, "big")))
+        until(due=bench.ask(b"s", inode.to_bytes(8, "big")))
 
 
 def select_(real, readers, writers, others, timeout=None):
@@ -231,9 +247,7 @@ for name in "recv", "recv_into", "recvfrom", "recvfrom_into", "recvmsg", "recvms
 
 @bench.at_begin.append
 def _begin():
-    for descriptor, kind in (1, b"o"), (2, b"e"):
-        state = os.fstat(descriptor)
-        _outputs[state.st_dev, state.st_ino] = kind
+    _outputs.update({os.fstat(descriptor)[1:3]: direct[descriptor] for descriptor in (1, 2)})
     _make(bench.folder)
     os.environ["TMPDIR"] = bench.folder
     if bench.starts_here:
@@ -266,7 +280,9 @@ instead(os, "read readv", read)
 instead(os, "write", write)
 instead(os, "writev", lambda real, descriptor, texts: os.write(descriptor, b"".join(texts)))
 instead(os, "fsync fdatasync", fsync)
-instead(os, "pipe pipe2 dup dup2 eventfd", first)
+instead(os, "pipe pipe2 dup eventfd", first)
+instead(os, "dup2 closerange", lambda real, *words, **named: forget(0, 1, 2) or real(*words, **named))
+instead(os, "close", lambda real, descriptor: descriptor in direct and forget(descriptor) or real(descriptor))
 instead(os, "fork forkpty execv execve posix_spawn posix_spawnp system", refuse("other processes"))
 instead(_posixsubprocess, "fork_exec", refuse("other processes"))
 instead(_socket, "getaddrinfo gethostbyname gethostbyname_ex gethostbyaddr getnameinfo", refuse("sockets"))

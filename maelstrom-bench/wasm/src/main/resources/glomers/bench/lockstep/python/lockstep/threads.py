@@ -22,17 +22,13 @@ _handled = 0  # how many it has
 _alarm = NEVER, 0  # when it rings, and after how many seconds again
 
 
-def no():
-    return False
-
-
 class Task:
     """A thread, and what it waits for."""
 
     is_over, is_daemon = False, True
 
     def __init__(self, ident=None):
-        self.ident, self.check, self.due, self.for_input = ident, no, 0, False
+        self.ident, self.check, self.due, self.for_input = ident, None, 0, False
         self.turn = _allocate()
         self.turn.acquire()
 
@@ -55,19 +51,22 @@ def _next():
     """Whose turn it is. While all wait, the bench lets time pass."""
     global _alarm
     while True:
-        bench.feed()
         if _alarm[0] <= bench.now:
             _signals.append(_signal.SIGALRM)
             _alarm = due_in(_alarm[1]) if _alarm[1] else NEVER, _alarm[1]
+        for_input, due = False, _alarm[0]
         first = int(_chance.random() * len(_tasks)) if len(_tasks) > 1 else 0
         for task in _tasks[first:] + _tasks[:first]:
-            task.answer = task.check()
+            task.answer = task.check and task.check()
             if task.answer or task.due <= bench.now or _signals and task is _main:
                 return task
-        bench.wait(any(task.for_input for task in _tasks), min(_alarm[0], *(task.due for task in _tasks)))
+            for_input |= task.for_input
+            if task.due < due:
+                due = task.due
+        bench.wait(for_input, due)
 
 
-def until(check, due=NEVER, for_input=False):
+def until(check=None, due=NEVER, for_input=False):
     """Waits until a check says more than no, or it is late enough; returns what it has said."""
     global _current, _handled
     bench.begin()
@@ -88,7 +87,7 @@ def until(check, due=NEVER, for_input=False):
 
 def may_switch():
     if len(_tasks) > 1 and _chance.random() < SWITCHES:
-        until(no, 0)
+        until(due=0)
 
 
 class Lock:
@@ -105,8 +104,7 @@ class Lock:
         free = self._real.acquire(False)
         return free or blocking and until(lambda: self._real.acquire(False), due_in(timeout))
 
-    def __enter__(self):
-        return self.acquire()
+    __enter__ = acquire
 
     def __exit__(self, *error):
         self._real.release()
@@ -153,7 +151,7 @@ def kill(real, process, number):
         raise ProcessLookupError(errno.ESRCH, os.strerror(errno.ESRCH))
     if number:
         _signals.append(number)
-        until(no, 0)
+        until(due=0)
 
 
 def setitimer(real, which, seconds, interval=0.0):
