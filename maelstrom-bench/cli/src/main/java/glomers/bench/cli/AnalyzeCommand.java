@@ -1,7 +1,6 @@
 package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
-import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyType;
@@ -11,7 +10,6 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunResult;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
-import glomers.bench.store.RunReport;
 import glomers.bench.sweep.Difference;
 import glomers.bench.sweep.SeedRun;
 import glomers.bench.verdict.Judgement;
@@ -26,34 +24,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /**
  * {@code analyze}: Maelstrom's command of the same name, which is {@code check} for a stored run.
  */
 @Command(name = "analyze", sortOptions = false)
-final class AnalyzeCommand implements Callable<Integer> {
+final class AnalyzeCommand extends Subcommand {
 
   @Option(
       names = {"-t", "--test"},
-      paramLabel = "RUN",
-      defaultValue = "-1")
-  String test;
+      paramLabel = "RUN")
+  String test = "-1";
 
   @Option(names = "--store", paramLabel = "DIR", defaultValue = "store")
   Path store;
-
-  @ParentCommand Main main;
-
-  @Spec CommandSpec spec;
 
   /** Results of older benches don't say who was connected when, and what nodes waited for. */
   private static final Set<String> UNSEEN_IN_OLD_FILES =
@@ -68,20 +56,18 @@ final class AnalyzeCommand implements Callable<Integer> {
     } catch (IOException | IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
-    Optional<TestOptions> known = run.options().or(() -> optionsOfCommand(run));
-    if (known.isEmpty()) {
-      return check(run);
+    CheckCommand check = new CheckCommand(); // judges, prints and stores
+    check.main = main;
+    check.store = store;
+    Optional<TestOptions> options = run.options().or(() -> optionsOfCommand(run));
+    if (options.isEmpty()) {
+      return checkHistory(run, check);
     }
-    TestOptions options = known.get();
     RunResult result = run.result();
-    Judgement judgement = withTheRest(CheckCommand.judge(main, options, result), run);
-    String title =
-        format("%s, %,d operations of %s", options.workload(), result.history().size(), folder);
+    Judgement judgement = withTheRest(check.judge(options.get(), result), run);
     String command = CommandText.of("analyze", "--test", folder.toString());
-    boolean isSimulated = run.results().path("simulated").asBoolean(false);
-    var report =
-        new RunReport(title, command, isSimulated, new SeedRun(options, result, judgement));
-    return CheckCommand.conclude(main, Optional.of(store), report);
+    return check.conclude(
+        new SeedRun(options.get(), result, judgement), folder, command, run.isSimulated());
   }
 
   /** Maelstrom's runs, and those of older benches, have their options in their command alone. */
@@ -90,12 +76,9 @@ final class AnalyzeCommand implements Callable<Integer> {
     if (!words.contains("test")) {
       return Optional.empty();
     }
-    TestFlags flags = new TestFlags();
     try {
-      new CommandLine(flags)
-          .setUnmatchedArgumentsAllowed(true)
-          .setOverwrittenOptionsAllowed(true)
-          .parseArgs(words.stream().skip(words.indexOf("test") + 1L).toArray(String[]::new));
+      TestFlags flags =
+          TestFlags.parse(words.subList(words.indexOf("test") + 1, words.size()), true);
       flags.simulate = true;
       flags.bin = run.folder().path(); // any existing file will do: nothing is started
       return Optional.of(flags.read(run.results().path("seed").asLong(0)));
@@ -104,19 +87,16 @@ final class AnalyzeCommand implements Callable<Integer> {
     }
   }
 
-  /** A run whose options are unknown is only checked, as by the command {@code check}. */
-  private int check(FinishedRun run) {
+  /** Of a run whose options are unknown only the history is checked. */
+  private static int checkHistory(FinishedRun run, CheckCommand check) throws IOException {
     JsonNode options = run.results().path("options");
     List<String> models =
         options.path("consistency-models").valueStream().map(JsonNode::asString).toList();
     Path folder = run.folder().path().toAbsolutePath();
-    List<String> words = new ArrayList<>(List.of("check", "--store", store.toString(), "-w"));
-    words.add(options.path("workload").asString(folder.getParent().getFileName().toString()));
-    if (!models.isEmpty()) {
-      words.addAll(List.of("--consistency-models", String.join(",", models)));
-    }
-    words.add(folder.resolve(run.isMaelstroms() ? "history.edn" : "history.jsonl").toString());
-    return spec.commandLine().getParent().execute(words.toArray(String[]::new));
+    check.workload = options.path("workload").asString(folder.getParent().getFileName().toString());
+    check.consistencyModels = models.isEmpty() ? null : String.join(",", models);
+    check.file = folder.resolve(run.isMaelstroms() ? "history.edn" : "history.jsonl").toString();
+    return check.call();
   }
 
   /** Adds what was found when the run was tested, and cannot be seen in its files. */
@@ -125,7 +105,7 @@ final class AnalyzeCommand implements Callable<Integer> {
     JsonNode net = run.results().path("net");
     if (net.path("all").path("send-count").asLong(0) > 0) {
       Map<String, Object> known = new LinkedHashMap<>();
-      net.properties().forEach(figure -> known.put(figure.getKey(), plain(figure.getValue())));
+      net.forEachEntry((name, figure) -> known.put(name, Json.convert(figure, Object.class)));
       figures.put("net", known);
     }
     List<Remark> remarks = new ArrayList<>(judgement.remarks());
@@ -145,19 +125,12 @@ final class AnalyzeCommand implements Callable<Integer> {
           type.equals(Difference.NOT_REPEATABLE)
               || run.options().isEmpty() && UNSEEN_IN_OLD_FILES.contains(type);
       if (isSeenInRunAlone && !whole.anomalyCounts().containsKey(type)) {
-        whole =
-            whole.with(
-                new Anomaly(
-                    AnomalyType.ours(type),
-                    anomaly.path("description").asString(),
-                    anomaly.path("operations").valueStream().map(RunLines::operation).toList()));
+        String description = anomaly.path("description").asString();
+        var operations = anomaly.path("operations").valueStream().map(RunLines::operation).toList();
+        whole = whole.with(new Anomaly(AnomalyType.ours(type), description, operations));
       }
     }
     return whole;
-  }
-
-  private static Object plain(JsonNode figure) {
-    return Json.convert(figure, Object.class);
   }
 
   /** A folder, or, as on Maelstrom, a file in it. */
@@ -173,10 +146,8 @@ final class AnalyzeCommand implements Callable<Integer> {
             .sorted(Comparator.comparing(run -> run.getFileName().toString())) // which is its time
             .toList();
     int place = number < 0 ? runs.size() + number : number;
-    if (place < 0 || place >= runs.size()) {
-      throw new UsageException(
-          "There is no run %d in %s, which has %d.".formatted(number, store, runs.size()));
-    }
+    boolean exists = place >= 0 && place < runs.size();
+    require(exists, "There is no run %d in %s, which has %d.", number, store, runs.size());
     return runs.get(place);
   }
 }

@@ -10,6 +10,7 @@ import glomers.bench.exchange.Vocabulary;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.options.TestOptions;
+import glomers.bench.page.PageWriter;
 import glomers.bench.run.RunResult;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
@@ -30,19 +31,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code check}: judges a history from any source. */
 @Command(name = "check", sortOptions = false)
-final class CheckCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class CheckCommand extends Subcommand {
 
   @Option(
       names = {"-w", "--workload"},
@@ -53,8 +50,8 @@ final class CheckCommand implements Callable<Integer> {
   @Option(names = "--node-count", paramLabel = "NUM")
   Integer nodeCount;
 
-  @Option(names = "--concurrency", paramLabel = "NUM", defaultValue = "1n")
-  String concurrency;
+  @Option(names = "--concurrency", paramLabel = "NUM")
+  String concurrency = "1n";
 
   @Option(names = "--consistency-models", paramLabel = "LIST")
   String consistencyModels;
@@ -79,14 +76,11 @@ final class CheckCommand implements Callable<Integer> {
       throw new UsageException(e.getMessage());
     }
     RunResult result = RunResult.written(history, List.of(), List.of(), Optional.empty());
-    String title = format("%s, %,d operations of %s", workload, history.size(), name());
-    SeedRun run = new SeedRun(options, result, judge(main, options, result));
-    RunReport report = new RunReport(title, command(), false, run);
-    return conclude(main, noStore ? Optional.empty() : Optional.of(store), report);
+    return conclude(new SeedRun(options, result, judge(options, result)), name(), command(), false);
   }
 
   /** Judges a run that is known from files alone. */
-  static Judgement judge(Main main, TestOptions options, RunResult result) {
+  Judgement judge(TestOptions options, RunResult result) {
     Consumer<String> analysis = main.terminal.analysis(result.history().size(), false);
     Judgement judgement = Judge.judge(options, result, false, analysis);
     return judgement.validity().compareTo(Validity.INVALID) < 0
@@ -95,18 +89,24 @@ final class CheckCommand implements Callable<Integer> {
         : judgement;
   }
 
-  /** Tells the verdict, and writes it down if there is a store. */
-  static int conclude(Main main, Optional<Path> store, RunReport report) throws IOException {
-    Judgement judgement = report.run().judgement();
-    Optional<Path> page = Optional.empty();
-    if (store.isPresent()) {
-      String workload = report.run().options().workload();
-      page = Optional.of(RunFiles.writePage(report.write(RunFolder.create(store.get(), workload))));
+  /**
+   * Prints the verdict, writes it to the store, and returns the exit status.
+   *
+   * @param source where the run was read from
+   */
+  int conclude(SeedRun run, Object source, String command, boolean isSimulated) throws IOException {
+    String tested = run.options().workload();
+    String title =
+        format("%s, %,d operations of %s", tested, run.result().history().size(), source);
+    List<String> lines =
+        new ArrayList<>(Summary.lines(title, run.judgement(), List.of(), hasColor()));
+    if (!noStore) {
+      RunFolder folder = RunFolder.create(store, tested);
+      RunFiles.write(new RunReport(title, command, isSimulated, run), folder);
+      lines.add("  page          " + folder.path().resolve(PageWriter.NAME));
     }
-    Summary.lines(report.title(), judgement, List.of(), main.terminal.hasColor())
-        .forEach(main.terminal::println);
-    page.ifPresent(file -> main.terminal.println("  page          " + file));
-    return judgement.validity().exitStatus();
+    print(lines);
+    return run.judgement().validity().exitStatus();
   }
 
   /** UNKNOWN instead of VALID, for a history in which no answer could have been wrong. */
@@ -140,16 +140,14 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   private List<Operation> history() {
-    if (Files.isDirectory(Path.of(file))) {
-      throw new UsageException(
-          "%s is a folder. For a stored run: %s"
-              .formatted(file, CommandText.of("analyze", "--test", file)));
-    }
+    String analyze = CommandText.of("analyze", "--test", file);
+    require(
+        !Files.isDirectory(Path.of(file)), "%s is a folder. For a stored run: %s", file, analyze);
     List<String> nodes =
         IntStream.range(0, nodeCount == null ? 0 : nodeCount)
             .mapToObj(number -> "n" + number)
             .toList();
-    int clients = TestFlags.concurrency(concurrency, Math.max(1, nodes.size()));
+    int clients = clients(Math.max(1, nodes.size()));
     try (Reader reader =
         UserText.reader(file.equals("-") ? System.in : Files.newInputStream(Path.of(file)))) {
       List<Operation> all = HistoryReader.read(reader, name(), nodes, clients, this::note);
@@ -164,8 +162,18 @@ final class CheckCommand implements Callable<Integer> {
     }
   }
 
+  /** How many clients an option such as {@code 10} or {@code 2n} stands for. */
+  private int clients(int nodes) {
+    var options = Map.of("--node-count", "" + nodes, "--concurrency", concurrency);
+    try {
+      return TestOptions.read(options).load().concurrency();
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage() + ".");
+    }
+  }
+
   private void note(String sentence) {
-    main.terminal.println("  " + name() + ": " + sentence + ".");
+    print("  " + name() + ": " + sentence + ".");
   }
 
   /** Options that fit a history. If it has final reads, only the nodes that got one count. */

@@ -1,57 +1,51 @@
 package glomers.bench.cli;
 
-import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A command line as it can be pasted into a shell. */
 final class CommandText {
 
-  private CommandText() {}
+  /** The launcher of the Java that runs this program. */
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   /** What says which seeds of a sweep to run, not what a test is like. */
   private static final Set<String> REPETITIONS =
       Set.of("--seed", "--runs", "--test-count", "--shard", "--results");
 
+  private CommandText() {}
+
   /** The command of this program that these words make. */
   static String of(List<String> arguments) {
-    return arguments.stream()
-        .map(CommandText::quote)
-        .collect(Collectors.joining(" ", program() + " ", ""));
+    return program() + " " + String.join(" ", arguments.stream().map(CommandText::quote).toList());
   }
 
   static String of(String... arguments) {
     return of(List.of(arguments));
   }
 
-  /** The command that repeats one seed of a test, once. */
-  static String repeating(List<String> arguments, long seed) {
-    return repeating(arguments, "--seed " + seed);
-  }
-
-  /** The command that sweeps over one seed alone, and so repeats it even if it is valid. */
-  static String sweepingOver(List<String> arguments, long seed) {
-    return repeating(arguments, "--seed " + seed + " --runs 1");
-  }
-
-  private static String repeating(List<String> arguments, String repetition) {
+  /**
+   * The command that repeats one seed of a test, once.
+   *
+   * @param more options to add
+   */
+  static String repeating(List<String> arguments, long seed, String... more) {
     int end = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
     List<String> words = new ArrayList<>();
-    for (Iterator<String> options = arguments.subList(0, end).iterator(); options.hasNext(); ) {
-      String word = options.next();
-      if (REPETITIONS.contains(word)) {
-        options.next();
-      } else if (REPETITIONS.stream().noneMatch(option -> word.startsWith(option + "="))) {
+    for (int i = 0; i < end; i++) {
+      String word = arguments.get(i);
+      if (!REPETITIONS.contains(word.replaceFirst("(?s)=.*", ""))) {
         words.add(word);
+      } else if (!word.contains("=")) {
+        i++; // its value is the next word
       }
     }
-    words.addAll(List.of(repetition.split(" ")));
+    words.addAll(List.of("--seed", "" + seed));
+    words.addAll(List.of(more));
     words.addAll(arguments.subList(end, arguments.size()));
     return of(words);
   }
@@ -72,22 +66,18 @@ final class CommandText {
 
   /** The words that start this very program anew, with the memory and the compiler that it has. */
   static List<String> ownCommand() {
-    List<String> command = new ArrayList<>();
-    command.add(ProcessHandle.current().info().command().orElse("java"));
+    String classPath = System.getProperty("java.class.path", "");
+    Path jar = Path.of(classPath).toAbsolutePath();
+    boolean isJar = Files.isRegularFile(jar);
+    if (isJar && Files.isExecutable(jar)) {
+      return List.of(jar.toString());
+    }
+    List<String> command = new ArrayList<>(List.of(JAVA));
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> option.startsWith("-X"))
         .forEach(command::add);
-    String classPath = System.getProperty("java.class.path", "");
-    Path jar = Path.of(classPath.split(File.pathSeparator)[0]);
-    if (!Files.isRegularFile(jar) || classPath.contains(File.pathSeparator)) {
-      command.addAll(List.of("-cp", classPath, Main.class.getName()));
-      return command;
-    }
-    String file = jar.toAbsolutePath().toString();
-    if (Files.isExecutable(jar)) {
-      return List.of(file);
-    }
-    command.addAll(List.of("-jar", file));
+    command.addAll(
+        isJar ? List.of("-jar", jar.toString()) : List.of("-cp", classPath, Main.class.getName()));
     return command;
   }
 

@@ -12,17 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code limits}: holds a finished run against a scenario's limits, whichever harness ran it. */
 @Command(name = "limits")
-final class LimitsCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class LimitsCommand extends Subcommand {
 
   @Parameters(paramLabel = "FOLDER")
   Path folder;
@@ -43,18 +39,17 @@ final class LimitsCommand implements Callable<Integer> {
         !limits.equals(Limits.NONE),
         "Give a limit: --messages-per-operation, --median-millis or --max-millis.");
     require(Files.isDirectory(folder), "There is no folder " + folder + ". Run a test first.");
-    RunFigures figures;
     try {
-      figures = FinishedRun.figures(folder);
+      RunFigures figures = FinishedRun.figures(folder);
+      limits.compare(figures).forEach(line -> print(line.toString()));
+      if (!figures.isValid()) {
+        print("The run is not valid.");
+      }
+      noteOnPage(folder, limits).ifPresent(this::print);
+      return figures.isValid() && limits.areKept(figures) ? 0 : 1;
     } catch (IOException e) {
       throw new UsageException(e.getMessage());
     }
-    limits.compare(figures).forEach(line -> main.terminal.println(line.toString()));
-    if (!figures.isValid()) {
-      main.terminal.println("The run is not valid.");
-    }
-    noteOnPage(folder, limits).ifPresent(main.terminal::println);
-    return figures.isValid() && limits.areKept(figures) ? 0 : 1;
   }
 
   /**

@@ -61,19 +61,17 @@ public final class Main implements Runnable {
     Locale.setDefault(Locale.ROOT); // numbers are written the same everywhere
     PrintWriter err = new PrintWriter(System.err, true);
     MemoryShortage.endsTheProcess(STATUS_BROKEN, err);
-    int status;
     try {
-      status = run(List.of(arguments), Terminal.standard(), err);
+      System.exit(run(List.of(arguments), Terminal.standard(), err));
     } catch (Error e) { // out of memory, for one; the JVM's own status 1 would mean "not valid"
-      status = breakdown(e, err);
+      System.exit(breakdown(e, err));
     }
-    System.exit(status);
   }
 
   private static int breakdown(Throwable e, PrintWriter err) {
     if (MemoryShortage.isCauseOf(e)) {
       ShutdownHook.killDescendants(); // the run's own cleanup may have lacked the memory
-      MemoryShortage.tellOnce(MemoryShortage.sentence(), err);
+      MemoryShortage.tellOnce(err);
       return STATUS_BROKEN;
     }
     err.println("maelstrom-bench crashed. This is a bug, please report it:");
@@ -87,18 +85,14 @@ public final class Main implements Runnable {
    * @param err where complaints about the command line go
    */
   static int run(List<String> arguments, Terminal terminal, PrintWriter err) {
-    return program(arguments, terminal, err).execute(words(arguments));
-  }
-
-  /** The words of a command line; those behind {@code --} are the node's own, {@code @} or not. */
-  private static String[] words(List<String> arguments) {
-    int end = arguments.indexOf("--");
     List<String> words = new ArrayList<>(arguments);
-    if (end >= 0) {
-      // picocli reads @name as a file of arguments, and @@name as the word @name.
-      words.subList(end, words.size()).replaceAll(word -> word.startsWith("@") ? "@" + word : word);
+    // Words behind -- are the node's own. picocli reads @name as a file, and @@name as @name.
+    if (words.contains("--")) {
+      words
+          .subList(words.indexOf("--"), words.size())
+          .replaceAll(word -> word.replaceFirst("^@", "@@"));
     }
-    return words.toArray(String[]::new);
+    return program(arguments, terminal, err).execute(words.toArray(String[]::new));
   }
 
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {
@@ -107,11 +101,7 @@ public final class Main implements Runnable {
         .setOverwrittenOptionsAllowed(true) // the last one counts, as on Maelstrom
         .setColorScheme(Help.defaultColorScheme(terminal.hasColor() ? Help.Ansi.ON : Help.Ansi.OFF))
         .setParameterExceptionHandler((e, unused) -> {
-          err.println(
-              explain(e)
-                  + " All options: "
-                  + e.getCommandLine().getCommandSpec().qualifiedName()
-                  + " --help");
+          err.println(explain(e, e.getCommandLine().getCommandSpec().qualifiedName()));
           return STATUS_USAGE;
         })
         .setExecutionExceptionHandler((e, unused, parsed) -> {
@@ -123,39 +113,33 @@ public final class Main implements Runnable {
         });
   }
 
-  /** What is wrong with a command line, and what may have been meant. */
-  static String explain(ParameterException e) {
-    return sentence(e) + "." + suggestions(e);
+  /** What is wrong with a command's words, what may have been meant, and where to read more. */
+  static String explain(ParameterException e, String command) {
+    List<String> similar =
+        e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
+            ? unmatched.getSuggestions()
+            : List.of();
+    String guess = similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
+    return "%s.%s All options: %s --help".formatted(sentence(e), guess, command);
   }
 
   /** What is wrong, without the words of programmers. */
   private static String sentence(ParameterException e) {
-    CommandLine command = e.getCommandLine();
+
     if (e.getMessage().indexOf(UNREADABLE) >= 0) {
       return "The locale cannot represent the command line. Put LC_ALL=C.UTF-8 before it";
     }
     if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
-      if (command.getSubcommands().isEmpty()) {
-        return "'" + unmatched.getUnmatched().getFirst() + "' is not expected here";
-      }
-      return "Unknown command '"
-          + unmatched.getUnmatched().getFirst()
-          + "'. Known: "
-          + String.join(", ", command.getSubcommands().keySet());
+      String word = unmatched.getUnmatched().getFirst();
+      String commands = String.join(", ", e.getCommandLine().getSubcommands().keySet());
+      return commands.isEmpty()
+          ? "'" + word + "' is not expected here"
+          : "Unknown command '" + word + "'. Known: " + commands;
     }
     return e.getMessage()
         .replaceFirst("\\.\\z", "")
         .replaceAll("is not an? (int|long)$", "is not a whole number")
         .replaceAll("is not a double$", "is not a number");
-  }
-
-  /** What may have been meant by an option that is unknown. */
-  private static String suggestions(ParameterException e) {
-    List<String> similar =
-        e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
-            ? unmatched.getSuggestions()
-            : List.of();
-    return similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** What is to be said and done when the bench has no memory left. */
 final class MemoryShortage {
@@ -16,6 +15,13 @@ final class MemoryShortage {
   /** Shorter for tests, which would burn a core for ten seconds to see it. */
   private static final long LOOK_MILLIS = Long.getLong("glomers.collectorLookMillis", 2_000);
 
+  private static final long MEBIBYTES = Runtime.getRuntime().maxMemory() / MEBIBYTE;
+
+  private static final String SENTENCE =
+      ("maelstrom-bench ran out of its %,d MiB of memory. Lower --rate, --time-limit or"
+              + " --concurrency, or set GLOMERS_JVM_OPTIONS=-Xmx%dm.")
+          .formatted(MEBIBYTES, 2 * MEBIBYTES);
+
   private static final AtomicBoolean IS_TOLD = new AtomicBoolean();
 
   /** Given up when memory runs out, so that there is some to say so. */
@@ -23,24 +29,16 @@ final class MemoryShortage {
 
   private MemoryShortage() {}
 
-  /** Whether this is why something broke down. */
+  /** Whether this is why something broke down. Needs no memory. */
   static boolean isCauseOf(Throwable failure) {
-    return Stream.iterate(failure, e -> e != null, Throwable::getCause)
-        .anyMatch(OutOfMemoryError.class::isInstance);
-  }
-
-  /** What can be done about it. */
-  static String sentence() {
-    long mebibytes = Runtime.getRuntime().maxMemory() / MEBIBYTE;
-    return ("maelstrom-bench ran out of its %,d MiB of memory. Lower --rate, --time-limit or"
-            + " --concurrency, or set GLOMERS_JVM_OPTIONS=-Xmx%dm.")
-        .formatted(mebibytes, 2 * mebibytes);
+    return failure instanceof OutOfMemoryError || failure != null && isCauseOf(failure.getCause());
   }
 
   /** Says it, unless another thread, which has no memory left either, has said so already. */
-  static void tellOnce(String sentence, PrintWriter err) {
+  static void tellOnce(PrintWriter err) {
+    reserve = null;
     if (IS_TOLD.compareAndSet(false, true)) {
-      err.println(sentence);
+      err.println(SENTENCE);
     }
   }
 
@@ -53,11 +51,10 @@ final class MemoryShortage {
    */
   static void endsTheProcess(int status, PrintWriter err) {
     reserve = new byte[MEBIBYTE];
-    String sentence = sentence();
+
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-      if (failure instanceof OutOfMemoryError || isCauseOf(failure)) {
-        reserve = null;
-        tellOnce(sentence, err);
+      if (isCauseOf(failure)) {
+        tellOnce(err);
         System.exit(status); // its hook kills the nodes
       }
       err.println("Exception in thread \"" + thread.getName() + "\"");
@@ -68,8 +65,7 @@ final class MemoryShortage {
         .name("memory watch")
         .start(() -> {
           awaitOverload();
-          reserve = null;
-          tellOnce(sentence, err);
+          tellOnce(err);
           System.exit(status);
         });
   }
@@ -88,17 +84,13 @@ final class MemoryShortage {
           ManagementFactory.getGarbageCollectorMXBeans().stream()
               .mapToLong(GarbageCollectorMXBean::getCollectionTime)
               .sum();
+      Runtime heap = Runtime.getRuntime();
+      boolean isFull = heap.totalMemory() - heap.freeMemory() >= 0.8 * heap.maxMemory();
       boolean isOverloaded =
-          (millis - collectedMillis) * 1e6 >= 0.9 * (nanos - lastNanos) && usedPart() >= 0.8;
+          (millis - collectedMillis) * 1e6 >= 0.9 * (nanos - lastNanos) && isFull;
       overloadedLooks = isOverloaded ? overloadedLooks + 1 : 0;
       collectedMillis = millis;
       lastNanos = nanos;
     }
-  }
-
-  /** The part of the heap that is in use. */
-  private static double usedPart() {
-    Runtime runtime = Runtime.getRuntime();
-    return (double) (runtime.totalMemory() - runtime.freeMemory()) / runtime.maxMemory();
   }
 }

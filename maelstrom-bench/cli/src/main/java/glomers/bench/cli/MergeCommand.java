@@ -14,16 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code merge}: puts the shards of a sweep together. */
 @Command(name = "merge")
-final class MergeCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class MergeCommand extends Subcommand {
 
   @Parameters(paramLabel = "FILE", arity = "1..*")
   List<Path> files;
@@ -31,39 +27,24 @@ final class MergeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SweepResults results = new SweepResults();
-    for (Path file : files) {
-      try {
-        read(file, results);
-      } catch (NoSuchFileException e) {
-        throw new UsageException("There is no file " + file + ".");
-      } catch (IOException e) {
-        throw new UsageException(e.getMessage() + ".");
-      }
-    }
+    files.forEach(file -> read(file, results));
     require(results.seeds() > 0, "The files contain no results.");
-    boolean color = main.terminal.hasColor();
-    results.failures(color).forEach(main.terminal::println);
-    (results.isSwarm() ? results.coverage() : SuiteTable.lines(results.rows(), color))
-        .forEach(main.terminal::println);
-    results.gaps().forEach(main.terminal::println);
+    print(results.failures(hasColor()));
+    print(results.isSwarm() ? results.coverage() : SuiteTable.lines(results.rows(), hasColor()));
+    print(results.gaps());
     if (results.repeated() > 0) {
-      main.terminal.println("%,d seeds came twice and count once".formatted(results.repeated()));
+      print("%,d seeds came twice and count once", results.repeated());
     }
     int missing = results.missing();
     Validity validity =
         results.failed() > 0 ? Validity.INVALID : missing > 0 ? Validity.UNKNOWN : Validity.VALID;
-    main.terminal.println(
-        "%s  %s%s, in %,d files"
-            .formatted(
-                validity.word(color),
-                results.tally(),
-                missing == 0 ? "" : ", %,d missing".formatted(missing),
-                files.size()));
+    String tally = results.tally() + (missing == 0 ? "" : ", %,d missing".formatted(missing));
+    print("%s  %s, in %,d files", validity.word(hasColor()), tally, files.size());
     return validity.exitStatus();
   }
 
   /** Reads a file. A last line that is not complete is left out: its shard was killed. */
-  private static void read(Path file, SweepResults results) throws IOException {
+  private static void read(Path file, SweepResults results) {
     try (BufferedReader reader = UserText.reader(Files.newInputStream(file))) {
       List<String> lines = reader.readAllLines();
       for (int number = 1; number <= lines.size(); number++) {
@@ -72,13 +53,16 @@ final class MergeCommand implements Callable<Integer> {
             results.add(SeedLine.read(lines.get(number - 1)));
           }
         } catch (IllegalArgumentException e) {
-          require(
-              number == lines.size(),
-              "%s, line %d is not a seed's result: %s.".formatted(file, number, e.getMessage()));
+          String sentence = "%s, line %d is not a seed's result: %s.";
+          require(number == lines.size(), sentence, file, number, e.getMessage());
         }
       }
     } catch (CharacterCodingException e) {
       throw new UsageException(file + ": " + UserText.NO_TEXT + ".");
+    } catch (NoSuchFileException e) {
+      throw new UsageException("There is no file " + file + ".");
+    } catch (IOException e) {
+      throw new UsageException(e.getMessage() + ".");
     }
   }
 }

@@ -1,5 +1,7 @@
 package glomers.bench.cli;
 
+import static glomers.bench.cli.UsageException.require;
+
 import glomers.bench.wasm.WasmProgram;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,10 +10,7 @@ import picocli.CommandLine.Option;
 /** The options of simulated nodes in WebAssembly, Python and JavaScript. */
 final class NodeOptions {
 
-  @Option(
-      names = "--node-memory",
-      paramLabel = "MB",
-      defaultValue = "" + WasmProgram.DEFAULT_MEMORY_MEGABYTES)
+  @Option(names = "--node-memory", paramLabel = "MB")
   int memoryMegabytes = WasmProgram.DEFAULT_MEMORY_MEGABYTES;
 
   @Option(names = "--keep-files")
@@ -29,16 +28,13 @@ final class NodeOptions {
     return words;
   }
 
-  /**
-   * How much memory a node may have.
-   *
-   * @throws UsageException if it makes no sense
-   */
+  /** How much memory a node may have; a {@link UsageException} if that makes no sense. */
   int memoryMegabytes() {
-    if (memoryMegabytes < 1 || memoryMegabytes > WasmProgram.MAX_MEMORY_MEGABYTES) {
-      throw new UsageException(
-          "--node-memory must be from 1 to " + WasmProgram.MAX_MEMORY_MEGABYTES + " MB.");
-    }
+    int max = WasmProgram.MAX_MEMORY_MEGABYTES;
+    require(
+        memoryMegabytes >= 1 && memoryMegabytes <= max,
+        "--node-memory must be from 1 to %d MB.",
+        max);
     return memoryMegabytes;
   }
 }

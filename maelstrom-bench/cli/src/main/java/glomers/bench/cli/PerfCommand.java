@@ -1,5 +1,8 @@
 package glomers.bench.cli;
 
+import static glomers.bench.cli.CommandText.JAVA;
+import static glomers.bench.cli.UsageException.require;
+
 import glomers.bench.perf.EmptyJvm;
 import glomers.bench.perf.Measurements;
 import glomers.bench.perf.Measurements.Program;
@@ -11,17 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code perf}: measures the echo node, as ratios within one run where that is possible. */
 @Command(name = "perf", sortOptions = false)
-final class PerfCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class PerfCommand extends Subcommand {
 
   @Option(names = "--bin", required = true, paramLabel = "JAR")
   Path bin;
@@ -41,35 +40,29 @@ final class PerfCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Programs.requireExecutable(bin);
-    if (nodes < 1 || messages < 1 || runs < 1) {
-      throw new UsageException("--nodes, --messages and --runs must be positive.");
-    }
+    require(
+        nodes > 0 && messages > 0 && runs > 0, "--nodes, --messages and --runs must be positive.");
     beside.forEach(Programs::requireExecutable);
-    String java = ProcessHandle.current().info().command().orElse("java");
-    List<Program> programs = new ArrayList<>();
-    programs.add(emptyJvm(java));
-    programs.add(new Program(bin.toString(), true, bin.toAbsolutePath().toString()));
+    List<Program> programs = new ArrayList<>(List.of(emptyJvm(), echoNode(bin)));
     programs.add(
-        new Program("java -jar " + bin.getFileName(), false, java, "-jar", bin.toString()));
-    beside.forEach(other ->
-        programs.add(new Program(other.toString(), true, other.toAbsolutePath().toString())));
+        new Program("java -jar " + bin.getFileName(), false, JAVA, "-jar", bin.toString()));
+    beside.forEach(other -> programs.add(echoNode(other)));
     try {
-      Measurements measuring = new Measurements(nodes, messages, programs);
-      for (int i = 0; i < runs; i++) {
-        measuring.run();
-      }
-      measuring.lines().forEach(main.terminal::println);
-    } catch (CompletionException | IllegalStateException | UncheckedIOException e) {
-      main.terminal.println("BROKEN OFF  " + bin + ": " + cause(e) + ".");
-      main.terminal.println(
-          "  Test whether it is an echo node: maelstrom-bench test -w echo --bin " + bin);
+      print(Measurements.of(programs, nodes, messages, runs));
+    } catch (CompletionException | IllegalArgumentException | UncheckedIOException e) {
+      print("BROKEN OFF  %s: %s.", bin, cause(e));
+      print("  Test whether it is an echo node: maelstrom-bench test -w echo --bin " + bin);
       return Validity.CRASHED.exitStatus();
     }
     return 0;
   }
 
+  private static Program echoNode(Path file) {
+    return new Program(file.toString(), true, file.toAbsolutePath().toString());
+  }
+
   /** From a folder of its own: the bench's jar takes time to open. */
-  private static Program emptyJvm(String java) throws IOException {
+  private static Program emptyJvm() throws IOException {
     Path folder = TemporaryFolder.create();
     String file = EmptyJvm.class.getName().replace('.', '/') + ".class";
     Files.createDirectories(folder.resolve(file).getParent());
@@ -79,7 +72,7 @@ final class PerfCommand implements Callable<Integer> {
     return new Program(
         "an empty JVM",
         false,
-        java,
+        JAVA,
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",

@@ -18,16 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code play}: a page on which a person decides what happens to messages and nodes. */
 @Command(name = "play", sortOptions = false)
-final class PlayCommand implements Callable<Integer> {
+final class PlayCommand extends Subcommand {
 
   private static final String STEP = "--step";
 
@@ -44,8 +42,6 @@ final class PlayCommand implements Callable<Integer> {
         }
       }
       """;
-
-  @ParentCommand Main main;
 
   @Option(names = "--bin", paramLabel = "FILE", required = true)
   List<Path> bin;
@@ -66,9 +62,8 @@ final class PlayCommand implements Callable<Integer> {
 
   @Option(
       names = {"-p", "--port"},
-      paramLabel = "NUM",
-      defaultValue = "8080")
-  int port;
+      paramLabel = "NUM")
+  int port = 8080;
 
   @Mixin NodeOptions node = new NodeOptions();
 
@@ -83,9 +78,8 @@ final class PlayCommand implements Callable<Integer> {
       workload = bin.size() == 1 ? List.of(one.options().workload()) : workload;
     });
     require(workload.size() == bin.size(), "Each --bin needs its --workload, or a --plan.");
-    require(
-        nodeCount >= 1 && nodeCount <= PlayApp.MAX_NODES,
-        "--node-count must be from 1 to " + PlayApp.MAX_NODES + ".");
+    int max = PlayApp.MAX_NODES;
+    require(nodeCount >= 1 && nodeCount <= max, "--node-count must be from 1 to %d.", max);
     int place = arguments.indexOf(STEP);
     String step = place >= 0 && place + 1 < arguments.size() ? arguments.get(place + 1) : "";
     if (!step.isEmpty()) {

@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
 
+import glomers.bench.engine.Clock;
 import glomers.bench.exchange.UserText;
 import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.ProgramFile;
@@ -10,6 +11,7 @@ import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.plan.PlanFormatException;
 import glomers.bench.program.LoadedProgram;
+import glomers.bench.run.SeedTest;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,13 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
-import java.util.stream.IntStream;
 import java.util.zip.ZipException;
 
-/** The file that is given as a node's program: looked at, started, or loaded. */
+/** Checks, starts or loads the file of a node's program. Every flaw is a {@link UsageException}. */
 final class Programs {
 
   private Programs() {}
@@ -42,11 +42,7 @@ final class Programs {
     return caches.startsWith("?") ? TemporaryFolder.create() : caches.resolve("maelstrom-bench");
   }
 
-  /**
-   * Reads a plan.
-   *
-   * @throws UsageException if there is none, or if it is wrong
-   */
+  /** Reads a plan. */
   static Plan plan(Path file) {
     try {
       return PlanFile.read(String.join("\n", UserText.lines(file)));
@@ -59,49 +55,38 @@ final class Programs {
     }
   }
 
-  /**
-   * Makes sure that there is such a file.
-   *
-   * @throws UsageException if not
-   */
+  /** Makes sure that there is such a file. */
   static void requireExists(Path bin) {
-    if (!Files.exists(bin)) {
-      throw new UsageException(
-          asCommand(bin).orElse("There is no file " + bin + ". Build it, or correct --bin."));
+    if (Files.exists(bin)) {
+      return;
     }
-  }
-
-  /** How to correct a --bin that is a command instead of a file; empty if it is not one. */
-  private static Optional<String> asCommand(Path bin) {
+    // Perhaps it is a command, in which the last word that names a file is the program.
     List<String> words = List.of(bin.toString().split(" +"));
-    return IntStream.range(0, words.size())
-        .filter(place -> words.size() > 1 && Files.isRegularFile(Path.of(words.get(place))))
-        .boxed()
-        .reduce((_, last) -> last)
-        .map(place -> {
-          String file = words.get(place);
-          List<String> arguments = words.subList(place + 1, words.size());
-          return "--bin takes a file, not a command. Write --bin %s%s%s"
-              .formatted(
-                  file,
-                  arguments.isEmpty()
-                      ? ". Arguments of the program go to the end, after --"
-                      : ", and the program's arguments at the end, after --: -- "
-                          + String.join(" ", arguments),
-                  place == 0
-                      ? "."
-                      : ". The file has to be executable (chmod +x), and begins with the line"
-                          + " #!/usr/bin/env "
-                          + Path.of(words.getFirst()).getFileName()
-                          + ".");
-        });
+    int place = words.size() - 1;
+    while (place >= 0 && !Files.isRegularFile(Path.of(words.get(place)))) {
+      place--;
+    }
+    require(
+        words.size() > 1 && place >= 0, "There is no file %s. Build it, or correct --bin.", bin);
+    String arguments = String.join(" ", words.subList(place + 1, words.size()));
+    String script =
+        " The file has to be executable (chmod +x), and begins with the line #!/usr/bin/env %s.";
+    throw new UsageException(
+        "--bin takes a file, not a command. Write --bin %s%s.%s",
+        words.get(place),
+        arguments.isEmpty()
+            ? ". Arguments of the program go to the end, after --"
+            : ", and the program's arguments at the end, after --: -- " + arguments,
+        place == 0 ? "" : script.formatted(Path.of(words.getFirst()).getFileName()));
   }
 
-  /**
-   * A program whose nodes are processes: the file itself, or what runs a Java source file.
-   *
-   * @throws UsageException if it cannot be run
-   */
+  /** The test that repeats a plan, on the plan's clock. */
+  static SeedTest replay(Plan plan, Path bin, NodeOptions node) throws IOException {
+    boolean isSimulated = plan.clock() == Clock.VIRTUAL;
+    return SeedTest.of(plan, isSimulated ? load(bin, plan.arguments(), node) : processes(bin));
+  }
+
+  /** A program whose nodes are processes: the file itself, or what runs a Java source file. */
   static ProgramSource processes(Path bin) throws IOException {
     requireRunnable(bin);
     return ProgramSource.ofProcesses(
@@ -110,11 +95,7 @@ final class Programs {
             : List.of(bin.toRealPath().toString())); // a link's target, as on Maelstrom
   }
 
-  /**
-   * Makes sure that the file can be run as a program.
-   *
-   * @throws UsageException if not
-   */
+  /** Makes sure that the file can be run as a program. */
   static void requireExecutable(Path bin) {
     requireExists(bin);
     require(!isWasm(bin), bin + " is WebAssembly. Add --simulate, or use the native program.");
@@ -122,18 +103,12 @@ final class Programs {
         WasmSource.of(bin).isEmpty() || Files.isExecutable(bin),
         bin + " is a source file. Add --simulate, or build it and use the program.");
     require(!Files.isDirectory(bin), bin + " is a folder. --bin must be a program.");
-    ProgramFile.obstacle(bin)
-        .ifPresent(sentence -> {
-          throw new UsageException(sentence);
-        });
+    Optional<String> obstacle = ProgramFile.obstacle(bin);
+    require(obstacle.isEmpty(), obstacle.orElse(""));
     require(Files.isExecutable(bin), bin + " is not executable. Run: chmod +x " + bin);
   }
 
-  /**
-   * Makes sure that the file can be run as a program, or is a source file that may become one.
-   *
-   * @throws UsageException if not
-   */
+  /** Makes sure that the file can be run as a program, or is a source file that may become one. */
   static void requireRunnable(Path bin) {
     if (SourceProgram.isSource(bin)) {
       requireExists(bin);
@@ -150,7 +125,6 @@ final class Programs {
    *     program compiled to WebAssembly
    * @param arguments the program's command line
    * @param node what its nodes are given
-   * @throws UsageException if there is none in it
    */
   static ProgramSource load(Path bin, List<String> arguments, NodeOptions node) {
     return load(bin, arguments, node, new HashMap<>());
@@ -181,21 +155,20 @@ final class Programs {
         Path cache = cacheFolder().resolve("wasm");
         return WasmProgram.load(module, megabytes, cache, folder, node.keepFiles);
       }
-      LoadedProgram program = LoadedProgram.load(bin, mainClass(bin), arguments);
-      loaded.put(bin, program);
-      return program;
+      loaded.put(bin, LoadedProgram.load(bin, mainClass(bin), arguments));
+      return loaded.get(bin);
     } catch (IOException e) {
       throw new UsageException(
-          "Cannot simulate %s: %s. It must be in Python or JavaScript, use maelstrom-core, or be compiled to WebAssembly. To run it as a process, leave out --simulate."
-              .formatted(bin, e instanceof ZipException ? "it is no jar" : e.getMessage()));
+          "Cannot simulate %s: %s. It must be in Python or JavaScript, use maelstrom-core, or be compiled to WebAssembly. To run it as a process, leave out --simulate.",
+          bin, e instanceof ZipException ? "it is no jar" : e.getMessage());
     } catch (IllegalArgumentException e) {
       throw new UsageException(bin + ": " + e.getMessage() + ".");
     } catch (InvocationTargetException e) {
       throw new UsageException("The main of " + bin + " failed: " + e.getCause() + ".");
     } catch (ReflectiveOperationException | LinkageError e) {
       throw new UsageException(
-          "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core."
-              .formatted(bin, e.getCause() == null ? e : e.getCause()));
+          "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",
+          bin, e.getCause() == null ? e : e.getCause());
     }
   }
 
@@ -204,13 +177,9 @@ final class Programs {
   }
 
   private static String mainClass(Path bin) throws IOException {
-    Manifest manifest = manifest(bin);
-    String name =
-        manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
-    if (name == null) {
-      throw new IOException("its manifest names no Main-Class");
-    }
-    return name;
+    return Optional.ofNullable(manifest(bin))
+        .map(manifest -> manifest.getMainAttributes().getValue("Main-Class"))
+        .orElseThrow(() -> new IOException("its manifest names no Main-Class"));
   }
 
   private static Manifest manifest(Path bin) throws IOException {

@@ -36,27 +36,25 @@ public final class RunFiles implements RunArchive {
         isWhole
             ? title(options)
             : "%s, %s, seed %d made small"
-                .formatted(options.workload(), nodes(options), options.seed());
+                .formatted(options.workload(), RunReport.nodes(options.nodes()), options.seed());
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
     var report = new RunReport(title, command, isSimulated, run, Optional.of(plan), takenAway);
-    Path page = writePage(report.write(RunFolder.at(folder)));
+    write(report, RunFolder.at(folder));
     if (!isWhole) {
       PageWriter.linkToShrunk(folder.resolve(".."));
     }
-    return page;
+    return folder.resolve(PageWriter.NAME);
   }
 
-  /** Writes the page of a run that has just been judged. No flaw in that may cost the verdict. */
-  static Path writePage(FinishedRun run) throws IOException {
+  /** Writes all files of a run that has just been judged. No flaw in its page costs the verdict. */
+  static FinishedRun write(RunReport report, RunFolder folder) throws IOException {
+    FinishedRun run = report.write(folder);
     try {
-      return PageWriter.write(run, OptionalDouble.empty());
+      PageWriter.write(run, OptionalDouble.empty());
+      return run;
     } catch (IOException | RuntimeException e) {
       throw new IOException("cannot write the run's page: " + e, e);
     }
-  }
-
-  private static String nodes(TestOptions options) {
-    return options.nodes().size() + (options.nodes().size() == 1 ? " node" : " nodes");
   }
 
   /** What is tested, in a line. */
@@ -65,7 +63,7 @@ public final class RunFiles implements RunArchive {
     return format(
         "%s, %s, %d s at %s a second, seed %d",
         options.workload(),
-        nodes(options),
+        RunReport.nodes(options.nodes()),
         options.load().timeLimitSeconds(),
         rate == Math.rint(rate) ? Long.toString((long) rate) : Double.toString(rate),
         options.seed());

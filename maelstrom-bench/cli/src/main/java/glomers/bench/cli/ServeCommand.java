@@ -11,17 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code serve}: the store of runs in a browser. */
 @Command(name = "serve", sortOptions = false)
-final class ServeCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class ServeCommand extends Subcommand {
 
   private static final int MAX_PORT = 65_535;
   private static final int FIRST_FREE_PORT = 1024;
@@ -32,40 +29,31 @@ final class ServeCommand implements Callable<Integer> {
 
   @Option(
       names = {"-b", "--host"},
-      paramLabel = "HOST",
-      defaultValue = "localhost")
-  String host;
+      paramLabel = "HOST")
+  String host = "localhost";
 
   @Option(
       names = {"-p", "--port"},
-      paramLabel = "NUM",
-      defaultValue = "8080")
-  int port;
+      paramLabel = "NUM")
+  int port = 8080;
 
   /** How the user says which port: the Makefile has a setting of its own. */
-  private static String portOption() {
-    return System.getenv().getOrDefault("PORT_OPTION", "--port ");
-  }
-
-  private static String report(Path folder) {
-    return CommandText.of("report", folder.toString());
-  }
+  private static final String PORT_OPTION = System.getenv().getOrDefault("PORT_OPTION", "--port ");
 
   @Override
   public Integer call() {
-    require(
-        Files.isDirectory(store),
-        "There is no folder " + store + ". Run a test first, or set --store.");
+    boolean exists = Files.isDirectory(store);
+    require(exists, "There is no folder %s. Run a test first, or set --store.", store);
     serve(main.terminal, store, host, port, Optional.empty());
     return 0;
   }
 
   /** Serves a store, and perhaps an app beside it, until the process is interrupted. */
   static void serve(Terminal terminal, Path store, String host, int port, Optional<App> app) {
-    if (port < 0 || port > MAX_PORT) {
-      throw new UsageException(portOption().strip() + " must be from 0 to " + MAX_PORT + ".");
-    }
-    try (StoreServer server = StoreServer.start(store, host, port, ServeCommand::report, app)) {
+    String option = PORT_OPTION.strip();
+    require(port >= 0 && port <= MAX_PORT, "%s must be from 0 to %d.", option, MAX_PORT);
+    Function<Path, String> report = folder -> CommandText.of("report", folder.toString());
+    try (StoreServer server = new StoreServer(store, host, port, report, app)) {
       terminal.println(
           app.isPresent()
               ? "Play at " + server.address() + StoreServer.APP
@@ -78,9 +66,9 @@ final class ServeCommand implements Callable<Integer> {
       throw new UsageException(
           port != 0 && port < FIRST_FREE_PORT || !OWN_HOSTS.contains(host)
               ? "Cannot use port %d of %s: %s. Choose %s from %d on, and a --host of this machine."
-                  .formatted(port, host, e.getMessage(), portOption().strip(), FIRST_FREE_PORT)
+                  .formatted(port, host, e.getMessage(), option, FIRST_FREE_PORT)
               : "Port %d is in use. Choose another, for example %s%d."
-                  .formatted(port, portOption(), port == MAX_PORT ? MAX_PORT - 1 : port + 1));
+                  .formatted(port, PORT_OPTION, port == MAX_PORT ? MAX_PORT - 1 : port + 1));
     } catch (IOException e) {
       throw new UsageException("Cannot serve " + store + ": " + e + ".");
     } catch (InterruptedException e) {

@@ -2,8 +2,6 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.requirePositive;
 
-import glomers.bench.engine.Clock;
-import glomers.bench.plan.Plan;
 import glomers.bench.run.SeedTest;
 import glomers.bench.store.RunFolder;
 import glomers.bench.sweep.Repetition;
@@ -12,18 +10,14 @@ import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code shrink}: makes a simulated run that failed smaller, later. */
 @Command(name = "shrink", sortOptions = false)
-final class ShrinkCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class ShrinkCommand extends Subcommand {
 
   @Parameters(paramLabel = "FOLDER")
   Path folder;
@@ -42,24 +36,17 @@ final class ShrinkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     requirePositive("--shrink-seconds", shrinkSeconds);
-    Plan plan = Programs.plan(folder.resolve(RunFolder.PLAN));
-    boolean isSimulated = plan.clock() == Clock.VIRTUAL;
-    int seconds =
-        shrinkSeconds != null
-            ? shrinkSeconds
-            : isSimulated ? TestFlags.SHRINK_SECONDS : PROCESS_SECONDS;
-    SeedTest test =
-        SeedTest.of(
-            plan,
-            isSimulated ? Programs.load(bin, plan.arguments(), node) : Programs.processes(bin));
+    SeedTest test = Programs.replay(Programs.plan(folder.resolve(RunFolder.PLAN)), bin, node);
+    int usual = test.isSimulated() ? TestFlags.SHRINK_SECONDS : PROCESS_SECONDS;
+    var session =
+        new ShrinkSession(main.terminal, bin, shrinkSeconds == null ? usual : shrinkSeconds);
     boolean mayFail =
-        !isSimulated
+        !test.isSimulated()
             || SeedRun.briefly(test, Repetition.NEVER).judgement().validity() != Validity.VALID;
-    if (mayFail
-        && new ShrinkSession(main.terminal, bin, seconds).shrink(test, Optional.of(folder))) {
+    if (mayFail && session.shrink(test, Optional.of(folder))) {
       return 0;
     }
-    main.terminal.println(
+    print(
         "There is nothing to shrink: this run does not fail with this program, or it was broken"
             + " off because of its many messages.");
     return 1;

@@ -50,43 +50,36 @@ record SourceProgram(Path classes, String className) {
     try (var files = compiler.getStandardFileManager(null, null, null)) {
       files.setLocationFromPaths(CLASS_OUTPUT, List.of(classes));
       var sources = files.getJavaFileObjects(source);
-      if (!compiler.getTask(messages, files, null, options, null, sources).call()) {
-        throw new UsageException(source + " does not compile:\n" + messages);
-      }
-      List<String> names = new ArrayList<>();
-      files
-          .list(CLASS_OUTPUT, "", Set.of(Kind.CLASS), true)
-          .forEach(file -> names.add(files.inferBinaryName(CLASS_OUTPUT, file)));
-      return new SourceProgram(classes, programAmong(names, classes, source));
-    } catch (IOException e) {
-      throw new UsageException("Cannot compile " + source + ": " + e);
-    }
-  }
+      boolean isCompiled = compiler.getTask(messages, files, null, options, null, sources).call();
+      require(isCompiled, source + " does not compile:\n" + messages);
 
-  private static String programAmong(List<String> names, Path classes, Path source)
-      throws IOException {
-    URL[] urls = {classes.toUri().toURL()};
-    List<String> programs = new ArrayList<>();
-    try (var loader = new URLClassLoader(urls, NodeProgram.class.getClassLoader())) {
-      for (String name : names) {
-        if (LoadedProgram.hasMain(Class.forName(name, false, loader))) {
-          programs.add(name);
+      URL[] urls = {classes.toUri().toURL()};
+      List<String> mains = new ArrayList<>();
+      try (var loader = new URLClassLoader(urls, NodeProgram.class.getClassLoader())) {
+        for (var file : files.list(CLASS_OUTPUT, "", Set.of(Kind.CLASS), true)) {
+          String name = files.inferBinaryName(CLASS_OUTPUT, file);
+          if (LoadedProgram.hasMain(Class.forName(name, false, loader))) {
+            mains.add(name);
+          }
         }
       }
+      require(
+          mains.size() == 1,
+          "%s must contain one class with a main, not %d.",
+          source,
+          mains.size());
+      return new SourceProgram(classes, mains.getFirst());
+    } catch (IOException e) {
+      throw new UsageException("Cannot compile " + source + ": " + e);
     } catch (ClassNotFoundException | LinkageError e) {
       throw new UsageException("Cannot load the classes of " + source + ": " + e);
     }
-    require(
-        programs.size() == 1,
-        source + " must contain one class with a main, not " + programs.size() + ".");
-    return programs.getFirst();
   }
 
   /** The command that runs it as a process, by its own {@code main}, on the bench's own JDK. */
   List<String> command() {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return List.of(
-        java,
+        CommandText.JAVA,
         "-Xmx256m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",

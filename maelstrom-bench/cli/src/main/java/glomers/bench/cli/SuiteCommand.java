@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -31,13 +30,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code suite}: a list of tests, one after the other or all simulated, and one table. */
 @Command(name = "suite", sortOptions = false)
-final class SuiteCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class SuiteCommand extends Subcommand {
 
   @Parameters(paramLabel = "LIST")
   Path list;
@@ -72,14 +68,13 @@ final class SuiteCommand implements Callable<Integer> {
     Optional<Sweep> sweep = simulate ? Optional.of(simulated(scenarios)) : Optional.empty();
     List<SuiteTable.Row> rows = simulate ? sweep.get().results.rows() : real(scenarios);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
-    main.terminal.println("");
-    SuiteTable.lines(rows, main.terminal.hasColor()).forEach(main.terminal::println);
+    print("");
+    print(SuiteTable.lines(rows, hasColor()));
     if (simulate && !noShrink) {
       sweep.get().shrink(TestFlags.SHRINK_SECONDS, Optional.empty()); // it writes no files
     }
     long good = rows.stream().filter(row -> row.validity() == Validity.VALID).count();
-    main.terminal.println(
-        "%d of %d valid and within their limits, in %.1f s".formatted(good, rows.size(), seconds));
+    print("%d of %d valid and within their limits, in %.1f s", good, rows.size(), seconds);
     return good == rows.size() ? 0 : 1;
   }
 
@@ -108,27 +103,25 @@ final class SuiteCommand implements Callable<Integer> {
     Sweep sweep = new Sweep(main.terminal, sweeping, true); // without --seed it is 1 everywhere
     for (Sweep.Subject test : tests) {
       Optional<String> remark = test.test().program().remark();
-      remark.ifPresent(
-          text -> main.terminal.println("In scenario " + test.line().name() + ": " + text));
+      remark.ifPresent(text -> print("In scenario %s: %s", test.line().name(), text));
     }
     sweep.announce(tests.size() + " scenarios", firstSeed, seeds);
-    for (int i = 0; i < tests.size(); i++) {
-      int first = Sweep.firstLike(tests, i);
-      if (first < i) {
-        main.terminal.println(
-            "%s runs the same as %s: each seed is simulated once for both"
-                .formatted(scenarios.get(i).name(), scenarios.get(first).name()));
+    for (Sweep.Subject test : tests) {
+      var first = tests.stream().filter(test::runsLike).findFirst().orElseThrow().line();
+      if (!first.equals(test.line())) {
+        print(
+            "%s runs the same as %s: each seed is simulated once for both",
+            test.line().name(), first.name());
       }
     }
-    sweep.run(tests);
+    sweep.run(tests, false);
     sweep.tellFailures();
     return sweep;
   }
 
   private static Sweep.Subject subject(
       Scenario scenario, SeedLine.Test line, long seed, Map<Path, LoadedProgram> loaded) {
-    TestFlags flags = new TestFlags();
-    parse(scenario, "test", new CommandLine(flags), scenario.arguments());
+    TestFlags flags = flags(scenario, false);
     flags.simulate = true;
     List<String> words = new ArrayList<>(List.of("test"));
     if (!scenario.arguments().contains("--simulate")) {
@@ -141,7 +134,7 @@ final class SuiteCommand implements Callable<Integer> {
       SeedTest test = new SeedTest(options, program, flags.arguments);
       return new Sweep.Subject(line, test, flags.bin, words);
     } catch (UsageException e) {
-      throw new UsageException("In scenario " + scenario.name() + ": " + e.getMessage());
+      throw wrong(scenario, e.getMessage());
     }
   }
 
@@ -163,9 +156,9 @@ final class SuiteCommand implements Callable<Integer> {
     List<SuiteTable.Row> rows = new ArrayList<>();
     for (Scenario scenario : scenarios) {
       if (!rows.isEmpty()) {
-        main.terminal.println("");
+        print("");
       }
-      main.terminal.println(scenario.name());
+      print(scenario.name());
       Limits limits = limits(scenario);
       Path latest = store(scenario).resolve("latest");
       Optional<Path> before = target(latest);
@@ -201,8 +194,8 @@ final class SuiteCommand implements Callable<Integer> {
           .orElse(Validity.CRASHED);
     } catch (IOException e) {
       throw new UsageException(
-          "Cannot run %s: %s. Correct --harness, or leave it out."
-              .formatted(program.getFirst(), e.getMessage()));
+          "Cannot run %s: %s. Correct --harness, or leave it out.",
+          program.getFirst(), e.getMessage());
     }
   }
 
@@ -222,42 +215,44 @@ final class SuiteCommand implements Callable<Integer> {
     if (harness.getNameCount() == 1 && !harness.isAbsolute() && !Files.exists(harness)) {
       return List.of(harness.toString()); // one on the PATH, perhaps
     }
-    if (!Files.isExecutable(harness) || Files.isDirectory(harness)) {
-      throw new UsageException(
-          "There is no program " + harness + ". Correct --harness, or leave it out.");
-    }
+    boolean isProgram = Files.isExecutable(harness) && !Files.isDirectory(harness);
+    require(isProgram, "There is no program %s. Correct --harness, or leave it out.", harness);
     return List.of(harness.toAbsolutePath().toString());
   }
 
   // ------------------------------------------------------------------------ the words of scenarios
 
-  /** Where the scenario's run leaves its files. Unknown options may be another harness's. */
+  /** Where the scenario's run leaves its files. */
   private static Path store(Scenario scenario) {
-    TestFlags flags = new TestFlags();
-    CommandLine tolerant = new CommandLine(flags).setUnmatchedArgumentsAllowed(true);
-    parse(scenario, "test", tolerant, scenario.arguments());
-    require(
-        !flags.noStore,
-        "The table needs the runs' files. Leave out --no-store in " + scenario.name() + ".");
+    TestFlags flags = flags(scenario, true);
+    String sentence = "The table needs the runs' files. Leave out --no-store in %s.";
+    require(!flags.noStore, sentence, scenario.name());
     return flags.store;
+  }
+
+  private static TestFlags flags(Scenario scenario, boolean isTolerant) {
+    try {
+      return TestFlags.parse(scenario.arguments(), isTolerant);
+    } catch (ParameterException e) {
+      throw wrong(scenario, Main.explain(e, "maelstrom-bench test"));
+    }
   }
 
   private static Limits limits(Scenario scenario) {
     LimitsCommand command = new LimitsCommand();
     List<String> words = new ArrayList<>(scenario.limits());
     words.add("."); // the run's folder, which is not there yet
-    parse(scenario, "limits", new CommandLine(command), words);
-    return command.limits();
+    try {
+      new CommandLine(command)
+          .setOverwrittenOptionsAllowed(true)
+          .parseArgs(words.toArray(String[]::new));
+      return command.limits();
+    } catch (ParameterException e) {
+      throw wrong(scenario, Main.explain(e, "maelstrom-bench limits"));
+    }
   }
 
-  private static void parse(
-      Scenario scenario, String command, CommandLine parser, List<String> words) {
-    try {
-      parser.setOverwrittenOptionsAllowed(true).parseArgs(words.toArray(String[]::new));
-    } catch (ParameterException e) {
-      throw new UsageException(
-          "In scenario %s: %s All options: maelstrom-bench %s --help"
-              .formatted(scenario.name(), Main.explain(e), command));
-    }
+  private static UsageException wrong(Scenario scenario, String sentence) {
+    return new UsageException("In scenario %s: %s", scenario.name(), sentence);
   }
 }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -25,13 +24,10 @@ import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code swarm}: draws the whole configuration of each seed, and looks for one that fails. */
 @Command(name = "swarm", sortOptions = false)
-final class SwarmCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class SwarmCommand extends Subcommand {
 
   private static final int DEFAULT_RUNS = 1_000;
 
@@ -56,8 +52,8 @@ final class SwarmCommand implements Callable<Integer> {
     requirePositive("--time", timeSeconds);
     requirePositive("--seed-time", seedTimeSeconds);
 
-    int runs =
-        flags.runs != null ? flags.runs : timeSeconds != null ? Integer.MAX_VALUE : DEFAULT_RUNS;
+    boolean isTimed = timeSeconds != null;
+    int runs = flags.runs != null ? flags.runs : isTimed ? Integer.MAX_VALUE : DEFAULT_RUNS;
     long firstSeed = flags.seedOrNew();
     flags.simulate = true;
     flags.runs = null;
@@ -66,32 +62,23 @@ final class SwarmCommand implements Callable<Integer> {
     String workload = given.remove("--workload");
     ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.wasm);
     var source = new ConfigurationSource(workload, program, given, flags.arguments);
+    String size = isTimed ? "" : runs + " runs, ";
     String name =
         "swarm -w %s --seed %d, %s%s %s"
-            .formatted(
-                workload,
-                firstSeed,
-                timeSeconds != null ? "" : runs + " runs, ",
-                given,
-                flags.arguments);
-    var line = new SeedLine.Test(name, workload, 0, timeSeconds != null ? 0 : runs, Limits.NONE);
+            .formatted(workload, firstSeed, size, given, flags.arguments);
+    var line = new SeedLine.Test(name, workload, 0, isTimed ? 0 : runs, Limits.NONE);
     Sweep sweep = new Sweep(main.terminal, sweeping, flags.seed != null);
     sweep.announce("random configurations of %s from seed %d on".formatted(workload, firstSeed));
-    program.remark().ifPresent(main.terminal::println);
+    program.remark().ifPresent(this::print);
     sweep.run(
         runs,
-        timeSeconds != null ? timeSeconds : Double.POSITIVE_INFINITY,
+        isTimed ? timeSeconds : Double.POSITIVE_INFINITY,
+        false,
         place -> simulate(line, place, source.draw(firstSeed + place), program));
     sweep.tellFailures();
-    sweep.results.coverage().forEach(main.terminal::println);
+    print(sweep.results.coverage());
     Validity validity = sweep.results.failed() == 0 ? Validity.VALID : Validity.INVALID;
-    String verdict = validity.word(main.terminal.hasColor());
-    main.terminal.println(
-        "%s  %s, in %.1f s".formatted(verdict, sweep.results.tally(), sweep.seconds()));
-    if (flags.isShrinkWanted()) {
-      sweep.shrink(flags.shrinkSeconds, flags.store());
-    }
-    return validity.exitStatus();
+    return sweep.conclude(validity, sweep.results.tally(), flags);
   }
 
   /** Simulates a test, and says by which words on a command line it is repeated. */
@@ -102,17 +89,14 @@ final class SwarmCommand implements Callable<Integer> {
     words.addAll(flags.wasm.words());
     words.addAll(configuration.words());
     SeedTest test = new SeedTest(options, program, configuration.nodeArguments());
-    return Sweep.Seed.of(
-        new Sweep.Subject(line, test, flags.bin, words),
-        place,
-        configuration.features(),
-        () -> outcome(test, Repetition.inSweep(place)));
+    return new Sweep.Subject(line, test, flags.bin, words)
+        .simulate(options.seed(), place, configuration.features(), one -> outcome(one, place));
   }
 
   /** Whatever happens is this seed's finding: the search goes on. */
-  private SeedOutcome outcome(SeedTest test, Repetition repetition) {
+  private SeedOutcome outcome(SeedTest test, int place) {
     long seed = test.options().seed();
-    var simulation = new FutureTask<>(() -> SeedOutcome.of(test, repetition));
+    var simulation = new FutureTask<>(() -> SeedOutcome.of(test, Repetition.inSweep(place)));
     Thread thread = Thread.ofPlatform().daemon().name("seed " + seed).start(simulation);
     try {
       try {

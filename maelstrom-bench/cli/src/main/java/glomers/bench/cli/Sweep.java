@@ -12,7 +12,6 @@ import glomers.bench.sweep.SeedPool;
 import glomers.bench.sweep.Shard;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -45,201 +44,6 @@ final class Sweep {
   private final Writer file;
   private final Map<String, Seed> toShrinkByFinding = new LinkedHashMap<>();
   private final long startNanos = System.nanoTime();
-  private boolean endsEarly;
-
-  /**
-   * Opens the file of results, which {@link #run} closes.
-   *
-   * @param isSeedGiven whether all shards begin with the same seed
-   */
-  Sweep(Terminal terminal, Options options, boolean isSeedGiven) {
-    this.terminal = terminal;
-    this.shard = options.shard(isSeedGiven);
-    this.file = options.results();
-  }
-
-  /**
-   * A test of a sweep.
-   *
-   * @param bin the program's file
-   * @param words the command that makes it
-   */
-  record Subject(SeedLine.Test line, SeedTest test, Path bin, List<String> words) {
-
-    /** The same with another seed, by its place behind the first one. */
-    Subject seed(int place) {
-      return new Subject(line, test.withSeed(test.options().seed() + place), bin, words);
-    }
-
-    /** Whether both give the same runs: they differ only in what they demand. */
-    boolean runsLike(Subject other) {
-      Demands demands = other.test.options().demands();
-      return test.demanding(demands).equals(other.test)
-          && test.options().demands().rules() == demands.rules();
-    }
-  }
-
-  /** A seed that was simulated, and the line that tells of it. */
-  record Seed(Subject subject, SeedLine line) {
-
-    /**
-     * Simulates it.
-     *
-     * @param place where it stands among the test's seeds
-     * @param features what a swarm drew for it
-     */
-    static Seed of(
-        Subject subject, int place, List<String> features, Supplier<SeedOutcome> simulation) {
-      long startNanos = System.nanoTime();
-      SeedOutcome outcome = simulation.get();
-      double seconds = (System.nanoTime() - startNanos) / 1e9;
-      // Only a sweep repeats a valid run, and so can find that it is not repeatable.
-      boolean isSweepNeeded =
-          outcome.isOnlyNotRepeatable() || !subject.words.getFirst().equals("test");
-      String command =
-          isSweepNeeded
-              ? CommandText.sweepingOver(subject.words, outcome.seed())
-              : CommandText.repeating(subject.words, outcome.seed());
-      return new Seed(
-          subject, new SeedLine(subject.line, place, outcome, seconds, features, command));
-    }
-  }
-
-  /** Stops if the first seeds all break off. Not for shards, whose seeds would then be missing. */
-  void endEarly() {
-    endsEarly = true;
-  }
-
-  void announce(String what) {
-    terminal.println(
-        "Simulating %s, on %d cores%s".formatted(what, SeedPool.cores(), shard.remark()));
-  }
-
-  void announce(String what, long firstSeed, int seeds) {
-    announce("%s with %d seeds, %d to %d".formatted(what, seeds, firstSeed, firstSeed + seeds - 1));
-  }
-
-  /**
-   * Simulates the seeds of some tests, all of which have as many. They share one queue, so that no
-   * core waits for a test's last seed.
-   */
-  void run(List<Subject> tests) throws IOException {
-    int seeds = tests.getFirst().line().seeds();
-    Map<Integer, SeedOutcome> known = new ConcurrentHashMap<>();
-    run(
-        tests.size() * seeds,
-        Double.POSITIVE_INFINITY,
-        place -> {
-          Subject subject = tests.get(place / seeds).seed(place % seeds);
-          return Seed.of(
-              subject, place % seeds, List.of(), () -> simulate(tests, place, seeds, known));
-        });
-  }
-
-  /** The first test that runs the same as the given one, which may be itself. */
-  static int firstLike(List<Subject> tests, int test) {
-    return IntStream.range(0, test)
-        .filter(first -> tests.get(first).runsLike(tests.get(test)))
-        .findFirst()
-        .orElse(test);
-  }
-
-  /**
-   * Simulates a seed once for all tests that run the same, and judges it by what they demand
-   * together. If it is valid by that, it is valid for each of them. If not, each simulates it
-   * again.
-   */
-  private static SeedOutcome simulate(
-      List<Subject> tests, int place, int seeds, Map<Integer, SeedOutcome> known) {
-    if (known.containsKey(place)) {
-      return known.remove(place);
-    }
-    int first = place / seeds;
-    int seed = place % seeds;
-    SeedTest own = tests.get(first).seed(seed).test();
-    List<Integer> others =
-        IntStream.range(first + 1, tests.size())
-            .filter(other -> firstLike(tests, other) == first)
-            .boxed()
-            .toList();
-    Demands all = own.options().demands();
-    for (int other : others) {
-      all = all.and(tests.get(other).test().options().demands());
-    }
-    SeedTest joint = own.demanding(all);
-    SeedOutcome outcome = SeedOutcome.of(joint, Repetition.inSweep(seed));
-    if (outcome.isValid()) {
-      others.forEach(other -> known.put(other * seeds + seed, outcome));
-    }
-    return outcome.isValid() || joint.equals(own)
-        ? outcome
-        : SeedOutcome.of(own, Repetition.inSweep(seed));
-  }
-
-  /**
-   * Simulates this shard's part of so many seeds, and begins none after so many seconds.
-   *
-   * @param simulation simulates the seed at a place
-   */
-  void run(int count, double maxSeconds, IntFunction<Seed> simulation) throws IOException {
-    Stream<Supplier<Seed>> seeds =
-        shard
-            .places(count)
-            .takeWhile(_ -> seconds() < maxSeconds)
-            .mapToObj(place -> () -> simulation.apply(place));
-    try (file;
-        Stream<Seed> done = SeedPool.inOrder(seeds.iterator());
-        var _ = ShutdownHook.of(this::tellFailures)) {
-      done.peek(this::take).anyMatch(seed -> isHopeless());
-    }
-  }
-
-  private boolean isHopeless() {
-    return endsEarly
-        && results.seeds() == ENOUGH_BROKEN_OFF
-        && results.count(Validity.CRASHED) == ENOUGH_BROKEN_OFF;
-  }
-
-  private void take(Seed seed) {
-    results.add(seed.line);
-    SeedOutcome outcome = seed.line.outcome();
-    if (canBeShrunk(outcome) && toShrinkByFinding.size() < MAX_SHRUNK) {
-      toShrinkByFinding.putIfAbsent(outcome.findings().iterator().next(), seed);
-    }
-    if (terminal.isInteractive()) {
-      terminal.progress("  " + results.seeds() + " seeds, " + results.failed() + " failures");
-    }
-    try {
-      file.write(seed.line.write() + "\n");
-      file.flush(); // what was written stays, whatever becomes of the sweep
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write the results: " + e, e);
-    }
-  }
-
-  /** Whether it failed and can be repeated. If it broke off, a client must have been answered. */
-  private static boolean canBeShrunk(SeedOutcome outcome) {
-    boolean isAnswered = outcome.figures().operationMedianMillis().isPresent();
-    return outcome.isRepeatable()
-        && (outcome.validity() == Validity.INVALID
-            || outcome.validity() == Validity.CRASHED && isAnswered);
-  }
-
-  /** Shrinks the first seed of each kind of failure. */
-  void shrink(int maxSeconds, Optional<Path> store) {
-    for (Seed seed : toShrinkByFinding.values()) {
-      new ShrinkSession(terminal, seed.subject.bin, maxSeconds)
-          .shrinkSeed(seed.subject.test, seed.line.command(), store);
-    }
-  }
-
-  void tellFailures() {
-    results.failures(terminal.hasColor()).forEach(terminal::println);
-  }
-
-  double seconds() {
-    return (System.nanoTime() - startNanos) / 1e9;
-  }
 
   /** The options that split a sweep over machines, and write its results to a file. */
   static final class Options {
@@ -253,33 +57,195 @@ final class Sweep {
     boolean areGiven() {
       return shard != null || results != null;
     }
+  }
 
-    private Shard shard(boolean isSeedGiven) {
-      if (shard == null) {
-        return Shard.WHOLE;
+  /**
+   * Opens the file of results, which {@link #run} closes.
+   *
+   * @param isSeedGiven whether all shards begin with the same seed
+   */
+  Sweep(Terminal terminal, Options options, boolean isSeedGiven) {
+    require(
+        isSeedGiven || options.shard == null,
+        "--shard needs --seed, so that all parts share one sweep.");
+    this.terminal = terminal;
+    Path path = options.results;
+    try {
+      shard = options.shard == null ? Shard.WHOLE : Shard.parse(options.shard);
+      if (path != null && path.getParent() != null) {
+        Files.createDirectories(path.getParent());
       }
-      require(isSeedGiven, "--shard needs --seed, so that all parts share one sweep.");
-      try {
-        return Shard.parse(shard);
-      } catch (IllegalArgumentException e) {
-        throw new UsageException(
-            "--shard must be K/N, for example 3/20 for the third of twenty parts; %s."
-                .formatted(e.getMessage()));
-      }
+      file = path == null ? Writer.nullWriter() : Files.newBufferedWriter(path);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(
+          "--shard must be K/N, for example 3/20 for the third of twenty parts; %s.",
+          e.getMessage());
+    } catch (IOException e) {
+      throw new UsageException("Cannot write " + path + " (" + e + ").");
+    }
+  }
+
+  /**
+   * A test of a sweep.
+   *
+   * @param bin the program's file
+   * @param words the command that makes it
+   */
+  record Subject(SeedLine.Test line, SeedTest test, Path bin, List<String> words) {
+
+    /** Whether both give the same runs: they differ only in what they demand. */
+    boolean runsLike(Subject other) {
+      return test.demanding(other.demands()).equals(other.test)
+          && demands().rules() == other.demands().rules();
     }
 
-    private Writer results() {
-      if (results == null) {
-        return Writer.nullWriter();
-      }
-      try {
-        if (results.getParent() != null) {
-          Files.createDirectories(results.getParent());
-        }
-        return Files.newBufferedWriter(results);
-      } catch (IOException e) {
-        throw new UsageException("Cannot write " + results + " (" + e + ").");
+    private Demands demands() {
+      return test.options().demands();
+    }
+
+    /**
+     * Simulates it with a seed.
+     *
+     * @param place where the seed stands among the test's seeds
+     * @param features what a swarm drew for it
+     */
+    Seed simulate(
+        long seed, int place, List<String> features, Function<SeedTest, SeedOutcome> simulation) {
+      long startNanos = System.nanoTime();
+      SeedOutcome outcome = simulation.apply(test.withSeed(seed));
+      double seconds = (System.nanoTime() - startNanos) / 1e9;
+      // Only a sweep repeats a valid run, and so can find that it is not repeatable.
+      String command =
+          outcome.isOnlyNotRepeatable() || !words.getFirst().equals("test")
+              ? CommandText.repeating(words, seed, "--runs", "1")
+              : CommandText.repeating(words, seed);
+      return new Seed(this, new SeedLine(line, place, outcome, seconds, features, command));
+    }
+  }
+
+  /** A seed that was simulated, and the line that tells of it. */
+  record Seed(Subject subject, SeedLine line) {}
+
+  void announce(String what) {
+    terminal.println(
+        "Simulating %s, on %d cores%s".formatted(what, SeedPool.cores(), shard.remark()));
+  }
+
+  void announce(String what, long firstSeed, int seeds) {
+    announce("%s with %d seeds, %d to %d".formatted(what, seeds, firstSeed, firstSeed + seeds - 1));
+  }
+
+  /**
+   * Simulates the seeds of some tests, all of which have as many. They share one queue, so that no
+   * core waits for a test's last seed.
+   *
+   * @param mayGiveUp whether to stop if the first seeds all break off
+   */
+  void run(List<Subject> tests, boolean mayGiveUp) throws IOException {
+    int seeds = tests.getFirst().line.seeds();
+    Map<Integer, SeedOutcome> known = new ConcurrentHashMap<>();
+    run(
+        tests.size() * seeds,
+        Double.POSITIVE_INFINITY,
+        mayGiveUp,
+        place -> simulate(tests.get(place / seeds), place % seeds, tests, known));
+  }
+
+  /**
+   * Simulates a seed once for all tests that run the same, and judges it by what they demand
+   * together. If it is valid by that, it is valid for each of them. If not, each simulates it
+   * again.
+   */
+  private static Seed simulate(
+      Subject subject, int place, List<Subject> tests, Map<Integer, SeedOutcome> known) {
+    List<Subject> alike = tests.stream().filter(subject::runsLike).toList();
+    Demands all = alike.stream().map(Subject::demands).reduce(Demands::and).orElseThrow();
+    int key = place * tests.size() + alike.getFirst().line.order();
+    Repetition repetition = Repetition.inSweep(place);
+    Function<SeedTest, SeedOutcome> simulation =
+        own -> {
+          if (!known.containsKey(key)) {
+            known.put(key, SeedOutcome.of(own.demanding(all), repetition));
+          }
+          SeedOutcome joint = known.get(key);
+          return joint.isValid() || all.equals(subject.demands())
+              ? joint
+              : SeedOutcome.of(own, repetition);
+        };
+    return subject.simulate(subject.test.options().seed() + place, place, List.of(), simulation);
+  }
+
+  /**
+   * Simulates this shard's part of so many seeds, and begins none after so many seconds.
+   *
+   * @param simulation simulates the seed at a place
+   */
+  void run(int count, double maxSeconds, boolean mayGiveUp, IntFunction<Seed> simulation)
+      throws IOException {
+    Stream<Supplier<Seed>> seeds =
+        shard
+            .places(count)
+            .takeWhile(_ -> seconds() < maxSeconds)
+            .mapToObj(place -> () -> simulation.apply(place));
+    try (file;
+        Stream<Seed> done = SeedPool.inOrder(seeds.iterator());
+        var _ = ShutdownHook.of(this::tellFailures)) {
+      for (var next = done.iterator(); !(mayGiveUp && isHopeless()) && next.hasNext(); ) {
+        take(next.next());
       }
     }
+  }
+
+  private boolean isHopeless() {
+    return results.seeds() == ENOUGH_BROKEN_OFF
+        && results.count(Validity.CRASHED) == ENOUGH_BROKEN_OFF;
+  }
+
+  private void take(Seed seed) throws IOException {
+    results.add(seed.line);
+    SeedOutcome outcome = seed.line.outcome();
+    if (canBeShrunk(outcome) && toShrinkByFinding.size() < MAX_SHRUNK) {
+      toShrinkByFinding.putIfAbsent(outcome.findings().iterator().next(), seed);
+    }
+    if (terminal.isInteractive()) {
+      terminal.progress("  " + results.seeds() + " seeds, " + results.failed() + " failures");
+    }
+    file.write(seed.line.write() + "\n");
+    file.flush(); // what was written stays, whatever becomes of the sweep
+  }
+
+  /** Whether it failed and can be repeated. If it broke off, a client must have been answered. */
+  private static boolean canBeShrunk(SeedOutcome outcome) {
+    boolean isAnswered = outcome.figures().operationMedianMillis().isPresent();
+    return outcome.isRepeatable()
+        && (outcome.validity() == Validity.INVALID
+            || outcome.validity() == Validity.CRASHED && isAnswered);
+  }
+
+  /** Prints the last line, shrinks if that is wanted, and returns the exit status. */
+  int conclude(Validity validity, String tally, TestFlags flags) {
+    String verdict = validity.word(terminal.hasColor());
+    terminal.println("%s  %s, in %.1f s".formatted(verdict, tally, seconds()));
+    if (flags.isShrinkWanted()) {
+      shrink(flags.shrinkSeconds, flags.store());
+    }
+    return validity.exitStatus();
+  }
+
+  /** Shrinks the first seed of each kind of failure. */
+  void shrink(int maxSeconds, Optional<Path> store) {
+    for (Seed seed : toShrinkByFinding.values()) {
+      SeedTest test = seed.subject.test.withSeed(seed.line.outcome().seed());
+      new ShrinkSession(terminal, seed.subject.bin, maxSeconds)
+          .shrinkSeed(test, seed.line.command(), store);
+    }
+  }
+
+  void tellFailures() {
+    results.failures(terminal.hasColor()).forEach(terminal::println);
+  }
+
+  private double seconds() {
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 }

@@ -69,7 +69,10 @@ final class Terminal {
    * Prints a line for good. Whatever others have said in it, it is one line, and steers nothing.
    */
   synchronized void println(String line) {
-    closeLine();
+    if (isLineOpen) {
+      out.print(ERASE_LINE);
+      isLineOpen = false;
+    }
     Matcher painted = PAINTED.matcher(line);
     int ours = hasColor && painted.lookingAt() ? painted.end() : 0;
     out.println(line.substring(0, ours) + PlainText.line(line.substring(ours)));
@@ -78,14 +81,9 @@ final class Terminal {
 
   /** Shows a line until the next one; where lines cannot be erased it stays. */
   synchronized void progress(String line) {
-    if (isInteractive) {
-      out.print(ERASE_LINE + line);
-      out.flush();
-      isLineOpen = true;
-    } else {
-      out.println(line);
-      out.flush();
-    }
+    out.print(isInteractive ? ERASE_LINE + line : line + System.lineSeparator());
+    out.flush();
+    isLineOpen = isInteractive;
   }
 
   /**
@@ -126,13 +124,6 @@ final class Terminal {
         process.inputReader().lines().forEach(this::println);
       }
       return process.waitFor();
-    }
-  }
-
-  private void closeLine() {
-    if (isLineOpen) {
-      out.print(ERASE_LINE);
-      isLineOpen = false;
     }
   }
 }

@@ -3,21 +3,17 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.checker.RuleSet;
-import glomers.bench.engine.Clock;
-import glomers.bench.history.Operation;
-import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.page.PageWriter;
 import glomers.bench.plan.Plan;
 import glomers.bench.run.HistoryWriter;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.store.UnfinishedRun;
@@ -27,32 +23,27 @@ import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;
 import glomers.bench.sweep.Repetition;
 import glomers.bench.sweep.SeedRun;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Judgement;
 import glomers.bench.verdict.RunFigures;
 import glomers.bench.verdict.Summary;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code test}: Maelstrom's command of the same name. */
 @Command(name = "test", sortOptions = false)
-final class TestCommand implements Callable<Integer> {
-
-  private static final long TERMINAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-  @ParentCommand Main main;
+final class TestCommand extends Subcommand {
 
   @Mixin TestFlags flags = new TestFlags();
   @Mixin Sweep.Options sweeping = new Sweep.Options();
@@ -64,106 +55,89 @@ final class TestCommand implements Callable<Integer> {
           flags.runs == null && flags.seed == null && !flags.given().containsKey("--workload"),
           "--plan already sets --workload, --seed and --runs. Leave them out.");
       require(flags.bin != null, "--plan needs --bin, the node's program.");
-      return run(Programs.plan(flags.plan)).exitStatus();
+      SeedTest test = Programs.replay(Programs.plan(flags.plan), flags.bin, flags.wasm);
+      return run(test, CommandText.of(main.arguments)).exitStatus();
     }
     long seed = flags.seedOrNew();
     TestOptions options = flags.read(seed);
-    TestFlags.differenceFromMaelstrom(options).ifPresent(main.terminal::println);
+    if (options.adversity().nemeses().stream().anyMatch(NemesisKind::takesNodesDown)
+        && options.adversity().maxDown().isEmpty()
+        && options.maxDownOrMinority() < options.nodes().size()) {
+      print(
+          "At most a minority of nodes is down at once. For all, as on Maelstrom: --max-down all");
+    }
     require(
         !sweeping.areGiven() || flags.runs != null && flags.testCount == 1,
         "--shard and --results need --simulate and --runs.");
     // --runs 1 is a sweep, too: only a sweep finds that a valid seed cannot be repeated.
     if (flags.runs != null && flags.simulate && flags.testCount == 1) {
-      return sweep(options).exitStatus();
+      return sweep(test(options));
     }
     Validity validity = Validity.VALID;
     for (int i = 0; i < flags.testCount && validity == Validity.VALID; i++) {
-      validity = run(options.withSeed(seed + i));
+      String command = CommandText.repeating(main.arguments, seed + i);
+      validity = run(test(options.withSeed(seed + i)), command);
     }
     return validity.exitStatus();
   }
 
-  private Validity sweep(TestOptions options) throws IOException {
-    ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.wasm);
+  private SeedTest test(TestOptions options) throws IOException {
+    ProgramSource program =
+        flags.simulate
+            ? Programs.load(flags.bin, flags.arguments, flags.wasm)
+            : Programs.processes(flags.bin);
+    return new SeedTest(options, program, flags.arguments);
+  }
+
+  private int sweep(SeedTest test) throws IOException {
+    TestOptions options = test.options();
     Sweep sweep = new Sweep(main.terminal, sweeping, flags.seed != null);
-    program.remark().ifPresent(main.terminal::println);
-    if (!sweeping.areGiven()) {
-      sweep.endEarly();
-    }
+    test.program().remark().ifPresent(this::print);
     sweep.announce(options.workload(), options.seed(), flags.runs);
     String name = CommandText.repeating(main.arguments, options.seed()) + " --runs " + flags.runs;
     var line = new SeedLine.Test(name, options.workload(), 0, flags.runs, Limits.NONE);
-    SeedTest test = new SeedTest(options, program, flags.arguments);
-    sweep.run(List.of(new Sweep.Subject(line, test, flags.bin, main.arguments)));
+    boolean mayGiveUp = !sweeping.areGiven(); // a shard's other seeds would be missing
+    sweep.run(List.of(new Sweep.Subject(line, test, flags.bin, main.arguments)), mayGiveUp);
     sweep.tellFailures();
     SweepResults results = sweep.results;
-    if (results.missing() > 0 && !sweeping.areGiven()) {
-      main.terminal.println(
-          "All seeds so far broke off, so the other %,d are left out."
-              .formatted(results.missing()));
+    if (mayGiveUp && results.missing() > 0) {
+      print("All seeds so far broke off, so the other %,d are left out.", results.missing());
     }
     int unknown = results.count(Validity.UNKNOWN);
-    int notValid = results.failed();
     int notRepeatable = results.count(outcome -> !outcome.isRepeatable());
-    int notValidOtherwise = results.count(outcome -> !outcome.isValidByOtherRules());
+    int failedOtherwise = results.count(outcome -> !outcome.isValidByOtherRules());
     String others = options.demands().rules() == RuleSet.ALL ? "Maelstrom's rules" : "our rules";
-    main.terminal.println(
-        "%s  %s%s%s, in %.1f s"
-            .formatted(
-                results.worst().word(main.terminal.hasColor()),
-                results.tally(notValid - unknown, unknown),
-                notValidOtherwise == notValid
-                    ? ""
-                    : " (" + notValidOtherwise + " by " + others + ")",
-                notRepeatable == 0 ? "" : ", " + notRepeatable + " not repeatable",
-                sweep.seconds()));
-    if (flags.isShrinkWanted()) {
-      sweep.shrink(flags.shrinkSeconds, flags.store());
-    }
-    return results.worst();
+    String tally =
+        results.tally(results.failed() - unknown, unknown)
+            + (failedOtherwise == results.failed()
+                ? ""
+                : " (" + failedOtherwise + " by " + others + ")")
+            + (notRepeatable == 0 ? "" : ", " + notRepeatable + " not repeatable");
+    return sweep.conclude(results.worst(), tally, flags);
   }
 
-  // ---------------------------------------------------------------------------------- a single run
-
-  private Validity run(TestOptions options) throws IOException {
-    ProgramSource program = program(flags.simulate, flags.arguments);
-    return run(
-        new SeedTest(options, program, flags.arguments),
-        CommandText.repeating(main.arguments, options.seed()));
-  }
-
-  private Validity run(Plan plan) throws IOException {
-    ProgramSource program = program(plan.clock() == Clock.VIRTUAL, plan.arguments());
-    return run(SeedTest.of(plan, program), CommandText.of(main.arguments));
-  }
-
-  private ProgramSource program(boolean isSimulated, List<String> arguments) throws IOException {
-    if (!isSimulated) {
-      return Programs.processes(flags.bin);
-    }
-    ProgramSource program = Programs.load(flags.bin, arguments, flags.wasm);
-    program.remark().ifPresent(main.terminal::println);
-    return program;
-  }
-
+  /** A single run: prints its verdict, keeps its files, and shrinks it if it failed. */
   private Validity run(SeedTest test, String command) throws IOException {
     TestOptions options = test.options();
     boolean isSimulated = test.isSimulated();
+    test.program().remark().ifPresent(this::print);
     String title = RunFiles.title(options);
-    main.terminal.println((isSimulated ? "Simulating " : "Testing ") + flags.bin + ": " + title);
+    print((isSimulated ? "Simulating " : "Testing ") + flags.bin + ": " + title);
     Optional<RunFolder> folder = flags.store().map(_ -> createFolder(options));
-    Optional<UnfinishedRun.Writer> live =
-        isSimulated ? Optional.empty() : folder.flatMap(files -> openLive(files, command, options));
+    Watch watch = new Watch(isSimulated, folder);
+    if (!isSimulated && folder.isPresent()) {
+      try {
+        watch.beginFiles(folder.get(), title, command, options);
+      } catch (IOException e) {
+        print("Cannot write the run's files while it is running: " + e);
+      }
+    }
     SeedRun run;
     // When the bench is interrupted its nodes must not stay behind, least of all paused ones.
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
-      run =
-          SeedRun.of(
-              test,
-              isSimulated ? Repetition.OF_FAILURES : Repetition.NEVER,
-              new Watch(isSimulated, folder, live.isPresent() ? live.get() : RunObserver.NONE));
+      run = SeedRun.of(test, isSimulated ? Repetition.OF_FAILURES : Repetition.NEVER, watch);
     }
-    live.ifPresent(UnfinishedRun.Writer::close);
+    watch.close();
     Judgement judgement = run.judgement();
     boolean isValid = judgement.validity() == Validity.VALID;
     Optional<Plan> plan =
@@ -180,56 +154,65 @@ final class TestCommand implements Callable<Integer> {
             && !run.result().history().isEmpty()
             && flags.isShrinkWanted();
     List<String> story = run.story().map(one -> one.text(Story.MAX_PRINTED)).orElse(List.of());
-    Summary.lines(title, judgement, isShrunk ? List.of() : story, main.terminal.hasColor())
-        .forEach(main.terminal::println);
-    Limits.ofCourse(options, RunFigures.of(isValid, judgement.results()))
-        .forEach(main.terminal::println);
+    print(Summary.lines(title, judgement, isShrunk ? List.of() : story, hasColor()));
+    print(Limits.ofCourse(options, RunFigures.of(isValid, judgement.results())));
     folder.map(RunFolder::path).ifPresent(path -> tellFiles(path, judgement, isSimulated));
     if (isSimulated) {
-      main.terminal.println("  repeat with   " + command);
-      main.terminal.println("  history hash  " + historyHash);
+      print("  repeat with   " + command);
+      print("  history hash  " + historyHash);
     }
     if (isShrunk && !shrinking.shrink(test, folder.map(RunFolder::path))) {
-      story.forEach(main.terminal::println);
+      print(story);
     }
     return judgement.validity();
   }
 
-  /** Tells people and files what happens in a run. */
-  private final class Watch implements RunObserver {
+  /** Tells people what happens in a run, and the files too, once they are begun. */
+  private final class Watch extends UnfinishedRun {
 
     private final boolean isSimulated;
     private final Optional<RunFolder> folder;
-    private final RunObserver live;
-    private final long showNanos = main.terminal.isInteractive() ? TERMINAL_NANOS : LOG_NANOS;
+    private final long showNanos = TimeUnit.SECONDS.toNanos(main.terminal.isInteractive() ? 1 : 10);
     private Consumer<String> analysis;
     private TestRun run;
     private long shownNanos = System.nanoTime();
 
-    Watch(boolean isSimulated, Optional<RunFolder> folder, RunObserver live) {
+    Watch(boolean isSimulated, Optional<RunFolder> folder) {
       this.isSimulated = isSimulated;
       this.folder = folder;
-      this.live = live;
     }
 
     @Override
     public LogSink openLog(String node) {
-      LogSink file = folder.map(files -> files.openNodeLog(node)).orElse(LogSink.NONE);
-      return flags.logStderr ? new EchoedLog(node, file, main.terminal) : file;
+      Optional<PrintWriter> file = folder.map(files -> files.openLog(node));
+      return new LogSink() {
+        @Override
+        public void line(String line) {
+          file.ifPresent(log -> log.println(PlainText.line(line)));
+          if (flags.logStderr) {
+            print(node + ": " + line);
+          }
+        }
+
+        @Override
+        public void close() {
+          file.ifPresent(PrintWriter::close);
+        }
+      };
     }
 
     @Override
     public void starts(TestRun run) {
       this.run = run;
       if (!isSimulated) {
-        run.loop()
-            .after(
-                showNanos,
-                () -> {
-                  showProgress();
-                  starts(run);
-                });
+        run.loop().after(showNanos, this::tick);
       }
+    }
+
+    /** A run of processes shows its progress even if nobody sends anything. */
+    private void tick() {
+      showProgress();
+      run.loop().after(showNanos, this::tick);
     }
 
     /** Shows how far a run is: every second on a terminal, now and then elsewhere. */
@@ -243,28 +226,12 @@ final class TestCommand implements Callable<Integer> {
 
     @Override
     public void saw(Packet packet, Fate fate, long nowNanos) {
-      live.saw(packet, fate, nowNanos);
+      super.saw(packet, fate, nowNanos);
       showProgress();
       boolean isSent = fate == Fate.PENDING;
       if (isSent ? flags.logNetSend : fate == Fate.DELIVERED && flags.logNetRecv) {
-        main.terminal.println(
-            (isSent ? "send " : "recv ") + new String(packet.json(), StandardCharsets.UTF_8));
+        print((isSent ? "send " : "recv ") + new String(packet.json(), StandardCharsets.UTF_8));
       }
-    }
-
-    @Override
-    public void began(long loopNanos) {
-      live.began(loopNanos);
-    }
-
-    @Override
-    public void operation(Operation operation) {
-      live.operation(operation);
-    }
-
-    @Override
-    public void fault(FaultEvent event) {
-      live.fault(event);
     }
 
     @Override
@@ -276,24 +243,13 @@ final class TestCommand implements Callable<Integer> {
     }
   }
 
-  /** Begins to write the run's files while it runs; empty if that is not possible. */
-  private Optional<UnfinishedRun.Writer> openLive(
-      RunFolder folder, String command, TestOptions options) {
-    try {
-      return Optional.of(UnfinishedRun.begin(folder, RunFiles.title(options), command, options));
-    } catch (IOException e) {
-      main.terminal.println("Cannot write the run's files while it is running: " + e);
-      return Optional.empty();
-    }
-  }
-
   private RunFolder createFolder(TestOptions options) {
     try {
       return RunFolder.create(flags.store, options.workload());
     } catch (IOException e) {
       throw new UsageException(
-          "Cannot write results to %s: %s. Choose another folder with --store, or none with --no-store."
-              .formatted(flags.store, e));
+          "Cannot write results to %s: %s. Choose another folder with --store, or none with --no-store.",
+          flags.store, e);
     }
   }
 
@@ -302,37 +258,22 @@ final class TestCommand implements Callable<Integer> {
     if (folder.isPresent()) {
       main.terminal.progress("  writing the run's files");
       try {
-        FinishedRun written = report.write(folder.get());
-        RunFiles.writePage(written);
-        return written.results().path("history-sha256").asString();
+        return RunFiles.write(report, folder.get()).results().path("history-sha256").asString();
       } catch (IOException e) {
-        main.terminal.println(RunFiles.NOT_WRITTEN + e);
+        print(RunFiles.NOT_WRITTEN + e);
       }
     }
     return HistoryWriter.write(report.run().result().history(), OutputStream.nullOutputStream());
   }
 
   private void tellFiles(Path folder, Judgement judgement, boolean isSimulated) {
-    main.terminal.println("  files         " + folder);
+    print("  files         " + folder);
     if (!isSimulated && judgement.validity() == Validity.INVALID) {
       String later = CommandText.of("shrink", folder.toString(), "--bin", flags.bin.toString());
-      main.terminal.println("  shrink with   " + later);
+      print("  shrink with   " + later);
     }
     if (Files.exists(folder.resolve(PageWriter.NAME))) {
-      main.terminal.println("  page          " + folder.resolve(PageWriter.NAME));
-    }
-  }
-
-  private record EchoedLog(String node, LogSink file, Terminal terminal) implements LogSink {
-    @Override
-    public void line(String line) {
-      file.line(line);
-      terminal.println(node + ": " + line);
-    }
-
-    @Override
-    public void close() {
-      file.close();
+      print("  page          " + folder.resolve(PageWriter.NAME));
     }
   }
 }

@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -145,6 +147,21 @@ final class TestFlags {
     return specification;
   }
 
+  /**
+   * Reads the words of {@code test} that stand in a file.
+   *
+   * @param isTolerant whether unknown options are passed over: they may be another harness's
+   * @throws ParameterException if they cannot be read
+   */
+  static TestFlags parse(List<String> words, boolean isTolerant) {
+    TestFlags flags = new TestFlags();
+    new CommandLine(flags)
+        .setUnmatchedArgumentsAllowed(isTolerant)
+        .setOverwrittenOptionsAllowed(true)
+        .parseArgs(words.toArray(String[]::new));
+    return flags;
+  }
+
   long seedOrNew() {
     return seed != null ? seed : ThreadLocalRandom.current().nextLong(MAX_RANDOM_SEED);
   }
@@ -222,9 +239,8 @@ final class TestFlags {
   static void requireWorkload(String name) {
     String known = String.join(", ", Workloads.names());
     require(name != null, "--workload is missing. Known: " + known + ".");
-    require(
-        Workloads.names().contains(name),
-        "--workload must be one of %s, not '%s'.".formatted(known, name));
+    boolean isKnown = Workloads.names().contains(name);
+    require(isKnown, "--workload must be one of %s, not '%s'.", known, name);
   }
 
   /** Names that stand in a file or are given one by one, besides those of {@code --nodes}. */
@@ -238,33 +254,13 @@ final class TestFlags {
             .forEach(names::add);
       } catch (IOException e) {
         throw new UsageException(
-            "Cannot read --nodes-file %s. It must be a text file with one name per line."
-                .formatted(nodesFile));
+            "Cannot read --nodes-file %s. It must be a text file with one name per line.",
+            nodesFile);
       }
     }
     Optional.ofNullable(given.get("--nodes")).ifPresent(names::add);
     names.addAll(node);
     return names;
-  }
-
-  /** How many clients an option such as {@code 10} or {@code 2n} stands for. */
-  static int concurrency(String option, int nodeCount) {
-    var options = Map.of("--node-count", "" + nodeCount, "--concurrency", option);
-    try {
-      return TestOptions.read(options).load().concurrency();
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage() + ".");
-    }
-  }
-
-  /** What Maelstrom would do otherwise, and how to have it so; empty if there is nothing. */
-  static Optional<String> differenceFromMaelstrom(TestOptions options) {
-    return options.adversity().nemeses().stream().anyMatch(NemesisKind::takesNodesDown)
-            && options.adversity().maxDown().isEmpty()
-            && options.maxDownOrMinority() < options.nodes().size()
-        ? Optional.of(
-            "At most a minority of nodes is down at once. For all, as on Maelstrom: --max-down all")
-        : Optional.empty();
   }
 
   /** What depends on several options, or on the workload. */
@@ -276,20 +272,17 @@ final class TestFlags {
           "'%s' is not a node's name. Use letters, digits and _ . : - with no dot in front."
               .formatted(name));
       require(!name.startsWith("c"), "A node's name must not begin with c, like a client's.");
-      require(
-          !Services.NAMES.contains(name),
-          "A node must not be called " + name + ", like the service.");
+      boolean isService = Services.NAMES.contains(name);
+      require(!isService, "A node must not be called %s, like the service.", name);
     }
     int nodes = options.nodes().size();
     require(Set.copyOf(options.nodes()).size() == nodes, "Two nodes have the same name.");
     int unit = Workloads.concurrencyUnit(options.workload(), nodes);
     require(
         options.load().concurrency() % unit == 0,
-        "--concurrency must be a multiple of 2n for "
-            + options.workload()
-            + ", here of "
-            + unit
-            + ".");
+        "--concurrency must be a multiple of 2n for %s, here of %d.",
+        options.workload(),
+        unit);
     int valueBytes = options.data().valueBytes();
     require(
         valueBytes == 0 || valueBytes >= Padding.MIN_BYTES,

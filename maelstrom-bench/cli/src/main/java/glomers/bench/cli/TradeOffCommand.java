@@ -9,7 +9,6 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.suite.Figure;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SeedLine;
-import glomers.bench.suite.SuiteTable;
 import glomers.bench.verdict.RunFigures;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,20 +16,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code trade-off}: what a node's option costs and brings, as a table. */
 @Command(name = "trade-off", sortOptions = false)
-final class TradeOffCommand implements Callable<Integer> {
-
-  @ParentCommand Main main;
+final class TradeOffCommand extends Subcommand {
 
   private static final int DEFAULT_RUNS = 3;
 
@@ -46,8 +39,8 @@ final class TradeOffCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     require(
         option.startsWith("--"),
-        "--vary must be an option of the node, for example --round-millis, not '%s'."
-            .formatted(option));
+        "--vary must be an option of the node, for example --round-millis, not '%s'.",
+        option);
     flags.simulate = true;
 
     TestOptions options = flags.read(flags.seed != null ? flags.seed : 1);
@@ -65,35 +58,27 @@ final class TradeOffCommand implements Callable<Integer> {
     tests.stream()
         .flatMap(test -> test.test().program().remark().stream())
         .findFirst()
-        .ifPresent(main.terminal::println);
+        .ifPresent(this::print);
     Sweep sweep = new Sweep(main.terminal, new Sweep.Options(), true);
-    sweep.run(tests);
-    List<List<RunFigures>> figures =
-        tests.stream().map(test -> sweep.results.figures(test.line())).toList();
+    sweep.run(tests, false);
+
+    List<RunFigures> all =
+        tests.stream().flatMap(test -> sweep.results.figures(test.line()).stream()).toList();
     List<Figure> measured =
-        Stream.of(Figure.values())
-            .filter(figure -> figures.stream().anyMatch(one -> median(figure, one).isPresent()))
-            .toList();
-    main.terminal.println(row("`" + option + "`", measured.stream().map(Figure::title), "Valid"));
-    main.terminal.println(row("---:", measured.stream().map(unused -> "---:"), "---"));
+        Stream.of(Figure.values()).filter(figure -> figure.median(all).isPresent()).toList();
+    printRow("`" + option + "`", measured.stream().map(Figure::title), "Valid");
+    printRow("---:", measured.stream().map(_ -> "---:"), "---");
     for (int i = 0; i < values.size(); i++) {
-      List<RunFigures> seeds = figures.get(i);
+      List<RunFigures> seeds = sweep.results.figures(tests.get(i).line());
+      Stream<String> medians = measured.stream().map(figure -> figure.text(figure.median(seeds)));
       long valid = seeds.stream().filter(RunFigures::isValid).count();
-      main.terminal.println(
-          row(
-              values.get(i),
-              measured.stream().map(figure -> figure.text(median(figure, seeds))),
-              valid + " of " + seeds.size()));
+      printRow(values.get(i), medians, valid + " of " + seeds.size());
     }
     sweep.tellFailures();
     return sweep.results.failed() == 0 ? 0 : 1;
   }
 
-  private static OptionalDouble median(Figure figure, List<RunFigures> seeds) {
-    return SuiteTable.median(seeds, figure::of);
-  }
-
-  private static String row(String first, Stream<String> cells, String last) {
-    return "| %s | %s | %s |".formatted(first, cells.collect(Collectors.joining(" | ")), last);
+  private void printRow(String first, Stream<String> cells, String last) {
+    print("| %s | %s | %s |", first, String.join(" | ", cells.toList()), last);
   }
 }

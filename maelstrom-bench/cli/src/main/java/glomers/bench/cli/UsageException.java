@@ -6,13 +6,14 @@ import glomers.bench.text.PlainText;
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  UsageException(String sentence) {
-    super(PlainText.lines(sentence));
+  /** The sentence is a format if there are values. */
+  UsageException(String sentence, Object... values) {
+    super(PlainText.lines(values.length == 0 ? sentence : sentence.formatted(values)));
   }
 
-  static void require(boolean condition, String sentence) {
+  static void require(boolean condition, String sentence, Object... values) {
     if (!condition) {
-      throw new UsageException(sentence);
+      throw new UsageException(sentence, values);
     }
   }
 

@@ -4,6 +4,7 @@ import glomers.bench.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -50,27 +51,6 @@ public final class Edn {
     this.text = text;
   }
 
-  /** A text cannot be read; the message says in which line, and why. */
-  static final class FormatException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    private final boolean isCutOff;
-
-    /**
-     * An exception for something in a line.
-     *
-     * @param isCutOff whether the text ends where more is due
-     */
-    FormatException(int line, String flaw, boolean isCutOff) {
-      super("line " + line + ": " + flaw);
-      this.isCutOff = isCutOff;
-    }
-
-    boolean isCutOff() {
-      return isCutOff;
-    }
-  }
-
   int line() {
     for (; counted < at; counted++) {
       line += text.charAt(counted) == '\n' ? 1 : 0;
@@ -95,7 +75,7 @@ public final class Edn {
   }
 
   /** The first character of the next value: without blanks, comments and what is discarded. */
-  int next() throws FormatException {
+  int next() throws IOException {
     for (int next = peek(); ; next = peek()) {
       if (next == ';') {
         restOfLine();
@@ -110,15 +90,21 @@ public final class Edn {
     }
   }
 
-  String restOfLine() {
-    return takeUpTo('\n');
+  private String takeWhile(IntPredicate belongs) {
+    int from = at;
+    while (at < text.length() && belongs.test(text.charAt(at))) {
+      at++;
+    }
+    return text.substring(from, at);
   }
 
-  private String takeUpTo(char last) {
-    int from = at;
-    int found = text.indexOf(last, from);
-    at = found < 0 ? text.length() : found;
-    return text.substring(from, at);
+  String restOfLine() {
+    return takeWhile(next -> next != '\n');
+  }
+
+  /** What stands here up to a blank or a bracket. */
+  String token() {
+    return takeWhile(next -> !isBlank(next) && "()[]{}\";".indexOf(next) < 0);
   }
 
   /** Byte-order marks and characters without a width are blanks, too. */
@@ -133,9 +119,8 @@ public final class Edn {
 
   private void skipBlank() {
     if (take() == ESCAPE && peek() == '[') {
-      for (int next = take(); next != END && !Character.isLetter(next); ) {
-        next = take();
-      }
+      takeWhile(next -> !Character.isLetter(next));
+      take();
     }
   }
 
@@ -159,68 +144,63 @@ public final class Edn {
   /**
    * Reads the next value.
    *
-   * @throws FormatException if there is none
+   * @throws IOException if there is none; the message says in which line, and why
    */
-  public JsonNode value() throws FormatException {
+  public JsonNode value() throws IOException {
     if (depth == MAX_DEPTH) {
       throw wrong("values are nested in more than " + MAX_DEPTH + " others");
     }
     depth++;
     int next = next();
+    if (isEnd(next)) {
+      throw wrong("a value is missing before " + named(next));
+    }
+    int firstLine = line();
+    take();
     JsonNode value =
         switch (next) {
-          case '{' -> map();
-          case '[' -> list(']');
-          case '(' -> list(')');
-          case '"' -> Json.text(text());
+          case '{' -> map(firstLine);
+          case '[' -> list(']', firstLine);
+          case '(' -> list(')', firstLine);
+          case '"' -> Json.text(text(firstLine));
           case '#' -> tagged();
+          case ':' -> Json.text(token());
           case '\\' -> Json.text(character());
+          case '\'', '`', '@', '~' -> value();
           case '^' -> {
-            take();
             value(); // says something about the next one
             yield value();
           }
-          case '\'', '`', '@', '~' -> {
-            take();
-            yield value();
-          }
-          case ':' -> {
-            take();
-            yield Json.text(token());
-          }
-          case END, ')', ']', '}' -> throw wrong("a value is missing before " + named(next));
-          default -> atom(token());
+          default -> atom((char) next + token());
         };
     depth--;
     return value;
   }
 
-  private FormatException wrong(String flaw) {
+  private IOException wrong(String flaw) {
     depth = 0;
-    return new FormatException(line(), flaw, peek() == END);
+    return new IOException("line " + line() + ": " + flaw);
   }
 
   private static String named(int next) {
     return next == END ? "the end of the text" : "'" + (char) next + "'";
   }
 
-  private boolean closes(char close, int firstLine) throws FormatException {
-    int next = next();
-    if (next == close) {
-      take();
-      return true;
-    }
-    if (next == END || next == ')' || next == ']' || next == '}') {
-      throw wrong(
-          "%s comes before the '%s' for what begins in line %d"
-              .formatted(named(next), close, firstLine));
-    }
-    return false;
+  private static boolean isEnd(int next) {
+    return next == END || next == ')' || next == ']' || next == '}';
   }
 
-  private JsonNode list(char close) throws FormatException {
-    int firstLine = line();
-    take();
+  /** Takes the bracket that closes a list or a map, if it comes next. */
+  private boolean closes(char close, int firstLine) throws IOException {
+    int next = next();
+    if (next != close && isEnd(next)) {
+      String flaw = "%s comes before the '%s' for what begins in line %d";
+      throw wrong(flaw.formatted(named(next), close, firstLine));
+    }
+    return next == close && take() == close;
+  }
+
+  private JsonNode list(char close, int firstLine) throws IOException {
     ArrayNode list = Json.array();
     while (!closes(close, firstLine)) {
       list.add(value());
@@ -228,9 +208,7 @@ public final class Edn {
     return list;
   }
 
-  private JsonNode map() throws FormatException {
-    int firstLine = line();
-    take();
+  private JsonNode map(int firstLine) throws IOException {
     ObjectNode map = Json.object();
     while (!closes('}', firstLine)) {
       boolean isText = peek() == '"';
@@ -248,18 +226,18 @@ public final class Edn {
     return map;
   }
 
-  private JsonNode tagged() throws FormatException {
-    take();
+  /** What stands behind a {@code #}. */
+  private JsonNode tagged() throws IOException {
     switch (peek()) {
       case '{' -> {
-        return list('}');
+        take();
+        return list('}', line());
       }
       case '#' -> { // ##Inf
-        take();
-        return Json.text(token());
+        return Json.text(token().substring(1));
       }
       case '<' -> { // what Clojure cannot print
-        String object = takeUpTo('>');
+        String object = takeWhile(next -> next != '>');
         take();
         return Json.text(object);
       }
@@ -269,9 +247,7 @@ public final class Edn {
     return value();
   }
 
-  private String text() throws FormatException {
-    int firstLine = line();
-    take();
+  private String text(int firstLine) throws IOException {
     StringBuilder word = new StringBuilder();
     for (int next = take(); next != '"'; next = take()) {
       if (next == END) {
@@ -295,24 +271,12 @@ public final class Edn {
   }
 
   private String character() {
-    take();
     int first = take();
     String name = (char) first + (Character.isLetterOrDigit(first) ? token() : "");
-    int known = NAMES.indexOf(name);
-    return known >= 0
-        ? NAMED.substring(known, known + 1)
-        : name.matches("u\\p{XDigit}{4}")
-            ? Character.toString(Integer.parseInt(name.substring(1), 16))
-            : name;
-  }
-
-  /** What stands here up to a blank or a bracket. */
-  String token() {
-    int from = at;
-    while (peek() != END && !isBlank(peek()) && "()[]{}\";".indexOf(peek()) < 0) {
-      at++;
+    if (name.matches("u\\p{XDigit}{4}")) {
+      return Character.toString(Integer.parseInt(name.substring(1), 16));
     }
-    return text.substring(from, at);
+    return NAMES.contains(name) ? "" + NAMED.charAt(NAMES.indexOf(name)) : name;
   }
 
   private static JsonNode atom(String token) {

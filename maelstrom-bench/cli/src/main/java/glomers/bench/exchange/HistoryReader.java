@@ -1,5 +1,7 @@
 package glomers.bench.exchange;
 
+import static glomers.bench.flag.Flags.require;
+
 import glomers.bench.history.History;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -43,11 +45,19 @@ public final class HistoryReader {
   /** Whether events are lines of a log. Maps in it are what somebody said, and no events. */
   private boolean isLog;
 
-  private Optional<Edn.FormatException> flaw = Optional.empty();
+  /** Why the first map could not be read. What a log says of its test may be anything. */
+  private Optional<String> flaw = Optional.empty();
 
-  private HistoryReader(Edn text, Consumer<String> notes) {
-    this.text = text;
+  private HistoryReader(Reader reader, String name, Consumer<String> notes) throws IOException {
     this.notes = notes;
+    try {
+      text = new Edn(reader.readAllAsString());
+      readText();
+    } catch (CharacterCodingException e) {
+      throw new IOException(name + ": " + UserText.NO_TEXT, e);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + name + ": " + e.getMessage(), e);
+    }
   }
 
   /**
@@ -63,7 +73,7 @@ public final class HistoryReader {
   public static List<Operation> read(
       Reader text, String name, List<String> nodes, int concurrency, Consumer<String> notes)
       throws IOException {
-    HistoryReader reader = readAll(text, name, notes);
+    HistoryReader reader = new HistoryReader(text, name, notes);
     reader.events.forEach(Vocabulary::makePlain);
     boolean areOurs = !reader.operations.isEmpty();
     List<Operation> history =
@@ -75,8 +85,10 @@ public final class HistoryReader {
             ? history.stream().map(Operation::input)
             : reader.events.stream()
                 .filter(event -> !EventHistory.word(event, "type").equals("ok"));
-    return History.withEndedSessions(
-        asked.anyMatch(HistoryReader::hasWholeDecimal) ? withWholeNumbers(history) : history);
+    if (asked.anyMatch(HistoryReader::hasWholeDecimal)) {
+      history = history.stream().map(HistoryReader::withWholeNumbers).toList();
+    }
+    return History.withEndedSessions(history);
   }
 
   /**
@@ -90,132 +102,108 @@ public final class HistoryReader {
         : asked.isFloatingPointNumber() && Json.whole(asked).isPresent();
   }
 
-  private static List<Operation> withWholeNumbers(List<Operation> history) {
-    return history.stream()
-        .map(one ->
-            one.as(
-                one.function(),
-                Json.canonical(one.input()),
-                one.outcome(),
-                Json.canonical(one.output())))
-        .toList();
+  private static Operation withWholeNumbers(Operation one) {
+    JsonNode input = Json.canonical(one.input());
+    return one.as(one.function(), input, one.outcome(), Json.canonical(one.output()));
   }
 
   /** Reads a history that Maelstrom left, with its faults. */
   public static EventHistory readEvents(Path file, List<String> nodes, int concurrency)
       throws IOException {
     try (Reader text = Files.newBufferedReader(file)) {
-      List<ObjectNode> events = readAll(text, file.toString(), note -> {}).events;
+      List<ObjectNode> events = new HistoryReader(text, file.toString(), _ -> {}).events;
       return new EventHistory(events, nodes, concurrency);
     }
   }
 
-  private static HistoryReader readAll(Reader text, String name, Consumer<String> notes)
-      throws IOException {
-    try {
-      HistoryReader reader = new HistoryReader(new Edn(text.readAllAsString()), notes);
-      String beginning = reader.readText();
-      if (!reader.operations.isEmpty() && !reader.events.isEmpty()) {
-        throw new IOException("it mixes our operations with Jepsen's events");
-      }
-      if (reader.operations.isEmpty() && reader.events.isEmpty() && !beginning.isEmpty()) {
-        throw new IOException("it has no events, it begins with \"" + beginning + "\"; " + FORMS);
-      }
-      return reader;
-    } catch (CharacterCodingException e) {
-      throw new IOException(name + ": " + UserText.NO_TEXT, e);
-    } catch (IOException e) {
-      throw new IOException("cannot read " + name + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** Returns what the text begins with, for people, as far as it is no event. */
-  private String readText() throws IOException {
-    StringBuilder others = new StringBuilder();
+  private void readText() throws IOException {
+    StringBuilder beginning = new StringBuilder();
     String before = "";
     int lineBefore = 0;
     while (text.next() != Edn.END) {
       int line = text.line();
-      boolean isMap = !isLog && text.isMap();
-      String word = "";
-      try {
-        if (isMap) {
-          JsonNode value = text.value();
-          word = add(value, line) ? "" : brief(value);
-        } else {
-          word = text.token();
-          word = word.isEmpty() ? Character.toString(text.take()) : word;
-          if (line == lineBefore
-              && TYPE.matcher(word).matches()
-              && CLIENT.matcher(before).matches()) {
-            isLog = true;
-            events.add(logged(before, word));
-          }
-        }
-      } catch (Edn.FormatException e) {
-        if (e.isCutOff()
-            && text.line() - line <= 1
-            && (!operations.isEmpty() || !events.isEmpty())) {
-          notes.accept("it ends in the middle of line " + line + "; the part before is checked");
-        } else if (isMap) {
-          flaw = flaw.or(() -> Optional.of(e)); // what a log says of its test may be anything
-        } else {
-          throw e;
-        }
-      }
-      if (others.length() < MAX_SHOWN) {
-        others.append(word).append(' ');
-      }
-      before = word;
+      before = readWord(line == lineBefore ? before : "", line);
       lineBefore = line;
+      if (beginning.length() < MAX_SHOWN) {
+        beginning.append(before).append(' ');
+      }
     }
     if (flaw.isPresent() && !isLog) {
-      throw flaw.get();
+      throw new IOException(flaw.get());
     }
-    return others.toString().strip();
+    if (!operations.isEmpty() && !events.isEmpty()) {
+      throw new IOException("it mixes our operations with Jepsen's events");
+    }
+    String words = beginning.toString().strip();
+    if (isEmpty() && !words.isEmpty()) {
+      throw new IOException("it has no events, it begins with \"" + words + "\"; " + FORMS);
+    }
   }
 
-  /** Whether a map is an event, or an operation of ours. */
-  private boolean add(JsonNode value, int line) throws IOException {
-    if (value.has("function") && value.has("outcome")) {
-      Operation operation = operation(value, line);
-      operations.put(operation.index(), operation);
-      return true;
-    }
-    if (TYPE.matcher(":" + EventHistory.word(value, "type")).matches()) {
-      events.add((ObjectNode) value);
-      return true;
-    }
-    if (value.has("f") || value.has("process")) {
-      String type = value.has("type") ? value.get("type").toString() : "missing";
-      throw wrong(
-          line, "an event's type is invoke, ok, fail or info, and this one's is " + type, value);
-    }
-    return false;
+  private boolean isEmpty() {
+    return operations.isEmpty() && events.isEmpty();
   }
 
-  private static Edn.FormatException wrong(int line, String flaw, JsonNode value) {
-    return new Edn.FormatException(line, flaw + ": " + brief(value), false);
-  }
-
-  private static Operation operation(JsonNode value, int line) throws IOException {
-    for (String field : List.of("process", "invokedNanos")) {
-      if (!value.path(field).isNumber()) {
-        throw wrong(line, "an operation has no number for its " + field, value);
-      }
-    }
+  /**
+   * Reads a map, a word, or the rest of an event in a log, and returns it for people.
+   *
+   * @param before the word before it in its line
+   */
+  private String readWord(String before, int line) throws IOException {
+    boolean isMap = !isLog && text.isMap();
     try {
-      Operation operation = RunLines.operation(value);
-      if (operation.isOk() && operation.completedNanos() < operation.invokedNanos()) {
-        throw wrong(line, "an operation ended before it began", value);
+      if (isMap) {
+        return add(text.value(), line);
       }
-      if (operation.index() < 0) {
-        throw wrong(line, "an operation's index is below zero", value);
+      String word = text.token();
+      if (TYPE.matcher(word).matches() && CLIENT.matcher(before).matches()) {
+        isLog = true;
+        events.add(logged(before, word));
       }
-      return operation;
-    } catch (IllegalArgumentException e) {
-      throw wrong(line, e.getMessage(), value);
+      return word.isEmpty() ? Character.toString(text.take()) : word;
+    } catch (IOException e) {
+      if (text.peek() == Edn.END && text.line() - line <= 1 && !isEmpty()) {
+        notes.accept("it ends in the middle of line " + line + "; the part before is checked");
+      } else if (isMap) {
+        flaw = flaw.or(() -> Optional.of(e.getMessage()));
+      } else {
+        throw e;
+      }
+      return "";
     }
+  }
+
+  /** Keeps a map that is an event, or an operation of ours. Returns any other for people. */
+  private String add(JsonNode value, int line) {
+    try {
+      if (value.has("function") && value.has("outcome")) {
+        Operation operation = operation(value);
+        operations.put(operation.index(), operation);
+      } else if (TYPE.matcher(":" + EventHistory.word(value, "type")).matches()) {
+        events.add((ObjectNode) value);
+      } else {
+        Object type = value.has("type") ? value.get("type") : "missing";
+        boolean isEvent = value.has("f") || value.has("process");
+        require(
+            !isEvent, "an event's type is invoke, ok, fail or info, and this one's is %s", type);
+        return brief(value);
+      }
+    } catch (IllegalArgumentException e) {
+      flaw =
+          flaw.or(() -> Optional.of("line " + line + ": " + e.getMessage() + ": " + brief(value)));
+    }
+    return "";
+  }
+
+  private static Operation operation(JsonNode value) {
+    for (String field : List.of("process", "invokedNanos")) {
+      require(value.path(field).isNumber(), "an operation has no number for its %s", field);
+    }
+    Operation operation = RunLines.operation(value);
+    boolean isBackwards = operation.isOk() && operation.completedNanos() < operation.invokedNanos();
+    require(!isBackwards, "an operation ended before it began");
+    require(operation.index() >= 0, "an operation's index is below zero");
+    return operation;
   }
 
   private static String brief(JsonNode value) {

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.fressian.FressianReader;
-import org.fressian.handlers.ReadHandler;
+import org.fressian.Reader;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -36,9 +37,21 @@ public final class NetJournal {
 
   private static final int ALIGNED_BY = 200;
 
+  private static final Set<Object> TAGS = Set.of("ev", "msg", "key", "map");
+
   private record Event(long id, long nanos, boolean isReceipt, Message message) {}
 
-  private record Message(long id, String src, String dest, Object body) {}
+  private record Message(long id, String src, String dest, Object body) {
+
+    String type() {
+      return body instanceof Map<?, ?> fields ? String.valueOf(fields.get("type")) : "";
+    }
+
+    String json() {
+      ObjectNode json = Json.object().put("src", src).put("dest", dest);
+      return json.set("body", Json.value(body)).toString();
+    }
+  }
 
   private NetJournal() {}
 
@@ -57,12 +70,34 @@ public final class NetJournal {
       }
     }
     events.sort(Comparator.comparingLong(Event::nanos).thenComparingLong(Event::id));
-    return trace(events, offset(events, history));
+    Map<Long, Long> receipts = new HashMap<>();
+    events.stream()
+        .filter(Event::isReceipt)
+        .forEach(event -> receipts.putIfAbsent(event.message.id, event.nanos));
+    List<TracedMessage> messages = new ArrayList<>();
+    long offset = offset(events, history);
+    for (Event event : events.stream().filter(one -> !one.isReceipt).toList()) {
+      Message message = event.message;
+      Long receipt = receipts.get(message.id);
+      boolean isPending =
+          Packet.isClient(message.src)
+              || Packet.isClient(message.dest)
+              || event.nanos > events.getLast().nanos - PENDING_NANOS;
+      // A partition is the only fault that Maelstrom has.
+      Fate fate = receipt != null ? Fate.DELIVERED : isPending ? Fate.PENDING : Fate.CUT;
+      long sent = event.nanos - offset;
+      long ended = receipt == null ? sent : Math.max(receipt - offset, sent);
+      messages.add(
+          new TracedMessage(
+              message.id, message.src, message.dest, sent, fate, ended, false, message.json()));
+    }
+    return messages;
   }
 
   private static void readFile(Path file, List<Event> events) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
-      FressianReader reader = new FressianReader(in, HANDLERS::get, false);
+      FressianReader reader =
+          new FressianReader(in, tag -> TAGS.contains(tag) ? NetJournal::tagged : null, false);
       while (true) {
         if (reader.readObject() instanceof Event event) {
           events.add(event);
@@ -75,97 +110,46 @@ public final class NetJournal {
     }
   }
 
-  private static final Map<Object, ReadHandler> HANDLERS =
-      Map.of(
-          "ev",
-          (reader, tag, count) -> {
-            long id = reader.readInt();
-            long nanos = reader.readInt();
-            String type = String.valueOf(reader.readObject());
-            return new Event(id, nanos, type.equals("recv"), (Message) reader.readObject());
-          },
-          "msg",
-          (reader, tag, count) ->
-              new Message(
-                  reader.readInt(),
-                  String.valueOf(reader.readObject()),
-                  String.valueOf(reader.readObject()),
-                  reader.readObject()),
-          "key",
-          (reader, tag, count) -> {
-            reader.readObject(); // its namespace, which none has
-            return String.valueOf(reader.readObject());
-          },
-          "map",
-          (reader, tag, count) -> {
-            List<?> entries = (List<?>) reader.readObject();
-            Map<Object, Object> map = new LinkedHashMap<>();
-            for (int i = 0; i + 1 < entries.size(); i += 2) {
-              map.put(entries.get(i), entries.get(i + 1));
-            }
-            return map;
-          });
+  /** Reads a value that Maelstrom or Clojure has a tag for. */
+  private static Object tagged(Reader in, Object tag, int count) throws IOException {
+    return switch (tag.toString()) {
+      case "ev" ->
+          new Event(in.readInt(), in.readInt(), text(in).equals("recv"), (Message) in.readObject());
+      case "msg" -> new Message(in.readInt(), text(in), text(in), in.readObject());
+      case "key" -> {
+        in.readObject(); // its namespace, which none has
+        yield text(in);
+      }
+      default -> map((List<?>) in.readObject());
+    };
+  }
+
+  private static String text(Reader in) throws IOException {
+    return String.valueOf(in.readObject());
+  }
+
+  private static Map<Object, Object> map(List<?> entries) {
+    Map<Object, Object> map = new LinkedHashMap<>();
+    for (int i = 0; i + 1 < entries.size(); i += 2) {
+      map.put(entries.get(i), entries.get(i + 1));
+    }
+    return map;
+  }
 
   /** By how much the journal's clock is ahead of the history's. */
   private static long offset(List<Event> events, List<Operation> history) {
-    Set<String> functions =
-        history.stream().map(Operation::function).collect(Collectors.toUnmodifiableSet());
-    List<Long> differences = new ArrayList<>();
-    for (Event event : events) {
-      int place = differences.size();
-      if (!event.isReceipt
-          && Packet.isClient(event.message.src)
-          && functions.contains(type(event.message))
-          && place < Math.min(history.size(), ALIGNED_BY)) {
-        differences.add(event.nanos - history.get(place).invokedNanos());
-      }
-    }
-    if (differences.isEmpty()) {
-      return events.isEmpty() ? 0 : events.getFirst().nanos;
-    }
-    differences.sort(null);
-    return differences.get((differences.size() - 1) / 2);
-  }
-
-  private static String type(Message message) {
-    return message.body instanceof Map<?, ?> body ? String.valueOf(body.get("type")) : "";
-  }
-
-  private static List<TracedMessage> trace(List<Event> events, long offsetNanos) {
-    long lastNanos = events.isEmpty() ? 0 : events.getLast().nanos;
-    Map<Long, Long> received = new HashMap<>();
-    for (Event event : events) {
-      if (event.isReceipt) {
-        received.putIfAbsent(event.message.id, event.nanos);
-      }
-    }
-    List<TracedMessage> messages = new ArrayList<>(events.size() / 2);
-    for (Event event : events) {
-      if (event.isReceipt) {
-        continue;
-      }
-      Message message = event.message;
-      Long receipt = received.get(message.id);
-      boolean isPending =
-          Packet.isClient(message.src)
-              || Packet.isClient(message.dest)
-              || event.nanos > lastNanos - PENDING_NANOS;
-      // A partition is the only fault that Maelstrom has.
-      Fate fate = receipt != null ? Fate.DELIVERED : isPending ? Fate.PENDING : Fate.CUT;
-      long sent = event.nanos - offsetNanos;
-      long ended = receipt == null ? sent : Math.max(receipt - offsetNanos, sent);
-      messages.add(
-          new TracedMessage(
-              message.id, message.src, message.dest, sent, fate, ended, false, json(message)));
-    }
-    return messages;
-  }
-
-  private static String json(Message message) {
-    ObjectNode json = Json.object();
-    json.put("src", message.src);
-    json.put("dest", message.dest);
-    json.set("body", Json.value(message.body));
-    return json.toString();
+    Set<String> functions = history.stream().map(Operation::function).collect(Collectors.toSet());
+    List<Event> requests =
+        events.stream()
+            .filter(event -> !event.isReceipt && Packet.isClient(event.message.src))
+            .filter(event -> functions.contains(event.message.type()))
+            .limit(Math.min(history.size(), ALIGNED_BY))
+            .toList();
+    return IntStream.range(0, requests.size())
+        .mapToLong(place -> requests.get(place).nanos - history.get(place).invokedNanos())
+        .sorted()
+        .skip((requests.size() - 1) / 2) // to the median
+        .findFirst()
+        .orElse(events.isEmpty() ? 0 : events.getFirst().nanos);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,16 +45,13 @@ public final class Vocabulary {
       fitting.put(name, history.stream().filter(operation -> fits(name, operation)).count());
     }
     long most = Collections.max(fitting.values());
-    if (2 * most < history.size()) {
-      throw new IllegalArgumentException(
-          "not a history of %s: it has %s. No workload fits it."
-              .formatted(workload, words(counts)));
-    }
-    if (fitting.get(workload) < most) {
+    boolean fitsAny = 2 * most >= history.size();
+    if (!fitsAny || fitting.get(workload) < most) {
       fitting.values().retainAll(List.of(most));
+      String advice =
+          fitsAny ? "Try -w " + String.join(" or -w ", fitting.keySet()) : "No workload fits it";
       throw new IllegalArgumentException(
-          "not a history of %s: it has %s. Try -w %s."
-              .formatted(workload, words(counts), String.join(" or -w ", fitting.keySet())));
+          "not a history of %s: it has %s. %s.".formatted(workload, words(counts), advice));
     }
     Set<String> known = Workloads.functions(workload);
     counts.keySet().removeAll(known);
@@ -77,13 +75,9 @@ public final class Vocabulary {
     JsonNode answer = operation.output();
     return switch (operation.function()) {
       case "txn" -> {
-        String write = workload.equals("txn-list-append") ? "append" : "w";
+        Set<String> steps = Set.of("r", workload.equals("txn-list-append") ? "append" : "w");
         yield isTransaction(operation.input())
-            && operation
-                .input()
-                .valueStream()
-                .noneMatch(step ->
-                    !step.get(0).asString().equals("r") && !step.get(0).asString().equals(write));
+            && steps(operation.input()).allMatch(steps::contains);
       }
       case "send" -> operation.input().isObject();
       case "add" -> !workload.endsWith("counter") || operation.input().isIntegralNumber();
@@ -102,10 +96,13 @@ public final class Vocabulary {
   private static boolean isTransaction(JsonNode value) {
     return value.isArray()
         && !value.isEmpty()
-        && value
-            .valueStream()
-            .allMatch(step ->
-                step.isArray() && step.size() > 1 && STEPS.containsKey(step.get(0).asString("")));
+        && value.valueStream().allMatch(step -> step.size() > 1)
+        && steps(value).allMatch(STEPS::containsKey);
+  }
+
+  /** The names of a transaction's steps. */
+  private static Stream<String> steps(JsonNode transaction) {
+    return transaction.valueStream().map(step -> step.path(0).asString(""));
   }
 
   /**
@@ -119,11 +116,8 @@ public final class Vocabulary {
     } else if (isTransaction(value)) {
       ArrayNode plain = event.put("f", "txn").putArray("value");
       for (JsonNode step : value) {
-        plain
-            .addArray()
-            .add(STEPS.get(step.get(0).asString()))
-            .add(step.get(1))
-            .add(step.size() > 2 ? step.get(2) : Json.nothing());
+        JsonNode written = step.size() > 2 ? step.get(2) : Json.nothing();
+        plain.addArray().add(STEPS.get(step.get(0).asString())).add(step.get(1)).add(written);
       }
     }
   }
@@ -131,13 +125,8 @@ public final class Vocabulary {
   /** Whether a history can be wrong: whether somebody was answered more than that it was done. */
   public static boolean saysSomething(List<Operation> history) {
     return history.stream()
-        .anyMatch(operation ->
-            operation.isOk()
-                && !SILENT.contains(operation.function())
-                && (!operation.function().equals("txn")
-                    || operation
-                        .output()
-                        .valueStream()
-                        .anyMatch(step -> step.path(0).asString("").equals("r"))));
+        .filter(one -> one.isOk() && !SILENT.contains(one.function()))
+        .anyMatch(
+            one -> !one.function().equals("txn") || steps(one.output()).anyMatch("r"::equals));
   }
 }

@@ -46,9 +46,8 @@ public final class Lessons {
   /** For each workload its title, and of each step the idea, what breaks it, source and run. */
   public static ObjectNode json() {
     ObjectNode lessons = Json.object();
-    FOLDERS
-        .keySet()
-        .forEach(workload -> lessons.set(workload, lesson(text(workload).lines().toList())));
+    FOLDERS.forEach(
+        (workload, _) -> lessons.set(workload, lesson(text(workload).lines().toList())));
     return lessons;
   }
 

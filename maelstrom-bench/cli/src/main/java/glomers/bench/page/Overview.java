@@ -13,6 +13,7 @@ import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
             .orElse("");
     return (run.isMaelstroms()
             ? "Tested by Maelstrom on real time"
-            : run.results().path("simulated").asBoolean(false)
+            : run.isSimulated()
                 ? "Simulated by maelstrom-bench on virtual time"
                 : "Tested by maelstrom-bench on real time")
         + time;
@@ -71,19 +72,17 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
     if (counts.isEmpty() || run.failure().isPresent()) {
       return words + ": " + ended(run.remarks().stream().findFirst().orElse("no reason is known"));
     }
-    return words
-        + ": "
-        + whatHappened(run).map(sentence -> ended(sentence) + " ").orElse("")
-        + counts.properties().stream()
-            .map(count -> format("%,d × %s", count.getValue().asLong(), count.getKey()))
-            .collect(
-                Collectors.joining(
-                    ", ", "", format(" among %,d operations.", run.history().size())));
+    List<String> anomalies = new ArrayList<>();
+    counts.forEachEntry((type, count) -> anomalies.add(format("%,d × %s", count.asLong(), type)));
+    String cause = whatHappened(run).map(sentence -> ended(sentence) + " ").orElse("");
+    return format(
+        "%s: %s%s among %,d operations.",
+        words, cause, String.join(", ", anomalies), run.history().size());
   }
 
   /** The cause if it is known, or else the first anomaly; Maelstrom has no words for its own. */
   private static Optional<String> whatHappened(FinishedRun run) {
-    return run.remarks(Remark.Kind.HINT)
+    return run.remarks(Remark.Kind.HINT).stream()
         .findFirst()
         .or(() ->
             Optional.of(run.results().at("/anomalies/0/description").asString(""))

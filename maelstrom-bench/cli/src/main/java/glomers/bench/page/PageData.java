@@ -105,11 +105,10 @@ final class PageData {
       logs.add(Log.read(node.asString(), run.folder().log(node.asString())));
     }
     data.put("logs", logs);
+    Path folder = run.folder().path();
     data.put(
         "files",
-        FILES.stream()
-            .filter(file -> Files.exists(run.folder().path().resolve(file.getFirst())))
-            .toList());
+        FILES.stream().filter(file -> Files.exists(folder.resolve(file.getFirst()))).toList());
     return data;
   }
 
@@ -169,35 +168,30 @@ final class PageData {
         .toList();
   }
 
-  /**
-   * A message with what it says.
-   *
-   * @param body empty if the page has no room for it
-   */
-  private record Said(TracedMessage message, String type, String body) {}
-
   private static Map<String, List<Object>> messages(List<TracedMessage> all, double focusNanos) {
+    Map<String, List<Object>> columns =
+        columns(
+            all,
+            Map.of(
+                "id", TracedMessage::id,
+                "src", TracedMessage::src,
+                "dest", TracedMessage::dest,
+                "sentNanos", TracedMessage::sentNanos,
+                "fate", message -> label(message.fate()),
+                "endNanos", TracedMessage::endNanos,
+                "isCopy", TracedMessage::isCopy));
     long before = all.stream().takeWhile(message -> message.sentNanos() < focusNanos).count();
     long first = Math.max(0, Math.min(before - MAX_BODIES / 4, all.size() - MAX_BODIES));
-    List<Said> said = new ArrayList<>(all.size());
+    List<Object> types = new ArrayList<>();
+    List<Object> bodies = new ArrayList<>();
     for (TracedMessage message : all) {
       JsonNode body = JsonWords.body(message.json());
-      boolean isShown = said.size() >= first && said.size() < first + MAX_BODIES;
-      String text = isShown ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "";
-      said.add(new Said(message, JsonWords.type(body), text));
+      boolean hasRoom = bodies.size() >= first && bodies.size() < first + MAX_BODIES;
+      types.add(JsonWords.type(body));
+      bodies.add(hasRoom ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "");
     }
-    return columns(
-        said,
-        Map.of(
-            "id", one -> one.message().id(),
-            "src", one -> one.message().src(),
-            "dest", one -> one.message().dest(),
-            "sentNanos", one -> one.message().sentNanos(),
-            "fate", one -> label(one.message().fate()),
-            "endNanos", one -> one.message().endNanos(),
-            "isCopy", one -> one.message().isCopy(),
-            "type", Said::type,
-            "body", Said::body));
+    columns.putAll(Map.of("type", types, "body", bodies));
+    return columns;
   }
 
   /** The end of a node's log, and how many lines it has. */

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -44,18 +45,8 @@ public final class PageWriter {
   /** Plots: Chart.js, from its WebJar; its version stands in the pom, too. */
   private static final String CHARTS = "/META-INF/resources/webjars/chart.js/4.5.1/";
 
-  private static final List<String> SCRIPTS =
-      List.of(
-          "elements.js",
-          "timeline.js",
-          "run.js",
-          "summary.js",
-          "anomalies.js",
-          "plots.js",
-          "messages.js",
-          "main.js");
-
-  private static final String[] PLAY_STYLES = {"page.css", "cluster.css", "play.css"};
+  private static final String POLICY =
+      "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; style-src %s; script-src %s";
 
   private static final Pattern GAP = Pattern.compile("\\{\\{([a-z]+)}}");
 
@@ -85,11 +76,10 @@ public final class PageWriter {
   }
 
   static String html(FinishedRun run, OptionalDouble focusNanos) throws IOException {
-    List<String> scripts =
-        Stream.concat(
-                Stream.of(resource(CHARTS + "dist/chart.umd.min.js")),
-                SCRIPTS.stream().map(PageWriter::own))
-            .toList();
+    List<String> scripts = new ArrayList<>(List.of(resource(CHARTS + "dist/chart.umd.min.js")));
+    scripts.addAll(
+        scripts(
+            "elements", "timeline", "run", "summary", "anomalies", "plots", "messages", "main"));
     Overview overview = Overview.of(run);
     return filled(
         own("page.html"),
@@ -123,7 +113,7 @@ public final class PageWriter {
    */
   public static String play(String command) {
     ObjectNode lessons = Lessons.json().put("command", command);
-    return play("server.js", "; connect-src 'self'", lessons);
+    return play("server", "; connect-src 'self'", lessons);
   }
 
   /**
@@ -132,32 +122,25 @@ public final class PageWriter {
    * @param lessons what the page says of the course
    */
   public static String playAlone(ObjectNode lessons) {
-    return play("worker.js", " 'self' file:; worker-src blob:", lessons);
+    return play("worker", " 'self' file:; worker-src blob:", lessons);
   }
 
   private static String play(String answers, String partner, ObjectNode lessons) {
-    List<String> scripts =
-        Stream.of(
-                "elements.js",
-                "timeline.js",
-                "kinds.js",
-                "cluster.js",
-                answers,
-                "own.js",
-                "play.js")
-            .map(PageWriter::own)
-            .toList();
+    var scripts = scripts("elements", "timeline", "kinds", "cluster", answers, "own", "play");
+    String style = own("page.css", "cluster.css", "play.css");
     return filled(
-        own("play.html"),
-        partner,
-        own(PLAY_STYLES),
-        scripts,
-        Map.of("lessons", Html.script(lessons)));
+        own("play.html"), partner, style, scripts, Map.of("lessons", Html.script(lessons)));
+  }
+
+  private static List<String> scripts(String... names) {
+    return Stream.of(names).map(name -> own(name + ".js")).toList();
   }
 
   /** Some of the pages' scripts or styles, one after the other. */
   public static String own(String... names) {
-    return Stream.of(names).map(PageWriter::own).collect(Collectors.joining("\n"));
+    return Stream.of(names)
+        .map(name -> resource("/glomers/bench/page/" + name))
+        .collect(Collectors.joining("\n"));
   }
 
   /**
@@ -168,24 +151,11 @@ public final class PageWriter {
   private static String filled(
       String page, String partner, String style, List<String> scripts, Map<String, String> others) {
     Map<String, String> parts = new HashMap<>(others);
-    parts.put(
-        "policy",
-        "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; style-src %s; script-src %s%s"
-            .formatted(
-                Html.hash(style),
-                scripts.stream().map(Html::hash).collect(Collectors.joining(" ")),
-                partner));
+    String hashes = scripts.stream().map(Html::hash).collect(Collectors.joining(" "));
+    parts.put("policy", POLICY.formatted(Html.hash(style), hashes + partner));
     parts.put("style", style);
-    parts.put(
-        "scripts",
-        scripts.stream()
-            .map(script -> "<script>" + script + "</script>\n")
-            .collect(Collectors.joining()));
+    parts.put("scripts", "<script>" + String.join("</script>\n<script>", scripts) + "</script>\n");
     return GAP.matcher(page).replaceAll(gap -> Matcher.quoteReplacement(parts.get(gap.group(1))));
-  }
-
-  private static String own(String name) {
-    return resource("/glomers/bench/page/" + name);
   }
 
   static String resource(String path) {

@@ -1,5 +1,7 @@
 package glomers.bench.perf;
 
+import static glomers.bench.flag.Flags.require;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.List;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -33,35 +34,27 @@ final class EchoProcess implements AutoCloseable {
 
   private final Process process;
 
-  /** Starts the program. What it has to say on STDERR goes to nowhere. */
-  EchoProcess(List<String> command) {
+  /** Starts the program, and sends it {@code init}. What it says on STDERR goes to nowhere. */
+  EchoProcess(String... command) {
     try {
       process = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot run " + command.getFirst(), e);
+      throw new UncheckedIOException("cannot run " + command[0], e);
     }
-  }
-
-  /** Sends {@code init} and waits for the answer. */
-  void awaitInit() {
-    StringBuilder answer = new StringBuilder();
     try {
       process.getOutputStream().write(INIT.getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
-      int next = process.getInputStream().read();
-      for (; next >= 0 && next != '\n'; next = process.getInputStream().read()) {
-        answer.append((char) next);
-      }
-      if (next == '\n' && !answer.toString().contains("init_ok")) {
-        throw new IllegalStateException("the node answered init with " + answer);
-      }
-      if (next == '\n') {
-        return;
-      }
     } catch (IOException e) {
-      // Its end of the pipe is closed, which says no more than this.
+      process.toHandle().destroyForcibly(); // it reads nothing, and awaitInit says that it ended
     }
-    throw new IllegalStateException("the node ended before it had answered init");
+  }
+
+  void awaitInit() throws IOException {
+    StringBuilder answer = new StringBuilder();
+    for (int next; (next = process.getInputStream().read()) != '\n'; answer.append((char) next)) {
+      require(next >= 0, "the node ended before it had answered init");
+    }
+    require(answer.toString().contains("init_ok"), "the node answered init with %s", answer);
   }
 
   /** The most memory that it ever held, where the system tells (Linux does). */
@@ -107,7 +100,7 @@ final class EchoProcess implements AutoCloseable {
    * Makes sure that each request has its answer.
    *
    * @return whether they came in order
-   * @throws IllegalStateException if one is missing or wrong
+   * @throws IllegalArgumentException if one is missing or wrong
    */
   static boolean checkAnswers(String output, int requests) {
     boolean isInOrder = true;
@@ -116,19 +109,13 @@ final class EchoProcess implements AutoCloseable {
     for (String line : (Iterable<String>) output.lines()::iterator) {
       Matcher number = IN_REPLY_TO.matcher(line);
       int request = number.find() ? Integer.parseInt(number.group(1)) : 0;
-      if (request < 1
-          || request > requests
-          || answered.get(request)
-          || !line.contains("\"Please echo " + request % 128 + "\"")) {
-        throw new IllegalStateException("it answered " + line);
-      }
+      boolean isDue = request >= 1 && request <= requests && !answered.get(request);
+      require(
+          isDue && line.contains("\"Please echo " + request % 128 + "\""), "it answered %s", line);
       isInOrder &= request == ++count;
       answered.set(request);
     }
-    if (count < requests) {
-      throw new IllegalStateException(
-          "answer " + answered.nextClearBit(1) + " of " + requests + " is missing");
-    }
+    require(count == requests, "answer %d of %d is missing", answered.nextClearBit(1), requests);
     return isInOrder;
   }
 

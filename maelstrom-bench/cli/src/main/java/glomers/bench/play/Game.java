@@ -8,6 +8,7 @@ import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Partition;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -29,7 +30,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
@@ -79,14 +79,9 @@ final class Game {
     for (int i = 0; i < CLIENTS; i++) {
       options.nodes().forEach(node -> clients.put(clients.size(), node));
     }
-    TestOptions played =
-        options
-            .withLoad(new Load(CONCURRENCY, 1, 1, 10))
-            .withAdversity(
-                options
-                    .adversity()
-                    .withLatency(LATENCY)
-                    .withNemeses(Set.of(NemesisKind.KILL, NemesisKind.PARTITION)));
+    var nemeses = Set.of(NemesisKind.KILL, NemesisKind.PARTITION);
+    Adversity adversity = options.adversity().withLatency(LATENCY).withNemeses(nemeses);
+    TestOptions played = options.withLoad(new Load(CONCURRENCY, 1, 1, 10)).withAdversity(adversity);
     this.beginning =
         new Plan(
             Clock.VIRTUAL,
@@ -245,9 +240,7 @@ final class Game {
     SortedMap<DecisionName, Long> decisions = holding(before, now);
     switch (act) {
       case ARRIVE, LOSE, TWICE ->
-          before.flying().stream()
-              .filter(sent -> choice.message().equals(Optional.of(sent.name())))
-              .forEach(sent -> decide(sent, act, at, now, decisions));
+          before.about(choice).ifPresent(sent -> decide(sent, act, at, now, decisions));
       case ALL -> before.flying().forEach(sent -> hold(sent, at, decisions));
       case WAIT -> {}
       case ASK -> {
@@ -281,14 +274,8 @@ final class Game {
     before.flying().stream()
         .filter(sent -> isCut(sent, cut) && decisions.containsKey(sent.name()))
         .forEach(sent -> hold(sent, at + ACT_NANOS, decisions));
-    Plan plan =
-        before
-            .plan()
-            .withOperations(operations)
-            .withFaults(faults)
-            .withDecisions(decisions)
-            .withEnd(now);
-    return moment(plan, down, cut);
+    Plan plan = before.plan().withOperations(operations).withFaults(faults);
+    return moment(plan.withDecisions(decisions).withEnd(now), down, cut);
   }
 
   /** All that was decided, and what is under way held back until some time. */

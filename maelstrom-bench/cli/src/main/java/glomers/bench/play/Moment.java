@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -100,6 +101,13 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
   /** What is under way. */
   List<Sent> flying() {
     return sent.stream().filter(one -> one.isFlying(nanos())).toList();
+  }
+
+  /** The message that a choice is about, if it is under way. */
+  Optional<Sent> about(Choice choice) {
+    return flying().stream()
+        .filter(one -> choice.message().equals(Optional.of(one.name())))
+        .findFirst();
   }
 
   /** What was sent, each with its name. */

@@ -1,5 +1,7 @@
 package glomers.bench.play;
 
+import static glomers.bench.flag.Flags.require;
+
 import glomers.bench.checker.RuleSet;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
@@ -55,38 +57,7 @@ public final class PlayApp {
       TestOptions options,
       List<String> arguments,
       Function<List<String>, ProgramSource> load,
-      BiFunction<Plan, SeedRun, Map<String, String>> keep) {
-
-    private Game game(Setting setting) {
-      List<String> commandLine = new ArrayList<>(arguments);
-      if (!setting.step().isEmpty()) {
-        commandLine.addAll(List.of("--step", setting.step()));
-      }
-      if (setting.hasDisk()) {
-        commandLine.addAll(DISK);
-      }
-      TestOptions played =
-          setting.nodeCount() == 0
-              ? options
-              : options.withNodes(TestOptions.defaults(name, setting.nodeCount()).nodes());
-      return new Game(load.apply(commandLine), played, commandLine);
-    }
-  }
-
-  /**
-   * Which cluster plays.
-   *
-   * @param program whose nodes
-   * @param step which of its steps
-   * @param nodeCount how many nodes; as many as the command was told if 0
-   * @param hasDisk whether they keep data on a disk that survives kills
-   */
-  private record Setting(String program, String step, int nodeCount, boolean hasDisk) {
-
-    Setting withStep(String other) {
-      return new Setting(program, other, nodeCount, hasDisk);
-    }
-  }
+      BiFunction<Plan, SeedRun, Map<String, String>> keep) {}
 
   /**
    * What the page asks.
@@ -115,7 +86,8 @@ public final class PlayApp {
   private final Map<String, Playable> programs = new LinkedHashMap<>();
   private final Question first;
 
-  private final Map<Setting, Game> games = new ConcurrentHashMap<>();
+  /** By program, step, number of nodes, and whether they have a disk. */
+  private final Map<List<Object>, Game> games = new ConcurrentHashMap<>();
 
   /**
    * An app for some programs.
@@ -139,11 +111,25 @@ public final class PlayApp {
   }
 
   private Game game(String program, String step) {
-    return game(new Setting(program, step, 0, false));
+    return game(program, step, 0, false);
   }
 
-  private Game game(Setting setting) {
-    return games.computeIfAbsent(setting, _ -> programs.get(setting.program()).game(setting));
+  private Game game(Question question, String step) {
+    return game(question.program(), step, question.nodeCount(), question.hasDisk());
+  }
+
+  private Game game(String name, String step, int nodeCount, boolean hasDisk) {
+    Playable program = programs.get(name);
+    List<String> commandLine = new ArrayList<>(program.arguments);
+    commandLine.addAll(step.isEmpty() ? List.of() : List.of("--step", step));
+    commandLine.addAll(hasDisk ? DISK : List.of());
+    TestOptions options =
+        nodeCount == 0
+            ? program.options
+            : program.options.withNodes(TestOptions.defaults(name, nodeCount).nodes());
+    return games.computeIfAbsent(
+        List.of(name, step, nodeCount, hasDisk),
+        _ -> new Game(program.load.apply(commandLine), options, commandLine));
   }
 
   private String lastStep(String program) {
@@ -170,40 +156,31 @@ public final class PlayApp {
   }
 
   private Object answer(Question question) {
-    if (!programs.containsKey(question.program())) {
-      throw new IllegalArgumentException(
-          "This run is one of " + question.program() + ", and no such program plays here.");
-    }
-    if (question.nodeCount() < 0 || question.nodeCount() > MAX_NODES) {
-      throw new IllegalArgumentException("Up to " + MAX_NODES + " nodes can play.");
-    }
+    String name = question.program();
+    require(
+        programs.containsKey(name), "This run is one of %s, and no such program plays here.", name);
+    int nodeCount = question.nodeCount();
+    require(nodeCount >= 0 && nodeCount <= MAX_NODES, "Up to %s nodes can play.", MAX_NODES);
     if (question.wish().equals("reload")) {
-      games.keySet().removeIf(setting -> setting.program().equals(question.program()));
+      games.keySet().removeIf(key -> key.getFirst().equals(name));
     }
-    List<String> steps = game(question.program(), "").program.steps();
-    Setting setting =
-        new Setting(
-            question.program(),
-            steps.contains(question.step()) ? question.step() : firstStep(question.program()),
-            question.nodeCount(),
-            question.hasDisk());
-    Game game = game(setting);
+    List<String> steps = game(name, "").program.steps();
+    String step = steps.contains(question.step()) ? question.step() : firstStep(name);
+    Game game = game(question, step);
     return switch (question.wish()) {
       case "search" ->
           Search.from(game, question.choices(), SEARCHED, new SplittableRandom(question.tried()));
       case "report" -> StepReport.of(game);
-      default -> view(question, steps, setting, game);
+      default -> view(question, steps, step, game);
     };
   }
 
-  private Map<String, Object> view(
-      Question question, List<String> steps, Setting setting, Game game) {
-    boolean isElsewhere =
-        steps.contains(question.chosenIn()) && !question.chosenIn().equals(setting.step());
+  private Map<String, Object> view(Question question, List<String> steps, String step, Game game) {
+    boolean isElsewhere = steps.contains(question.chosenIn()) && !question.chosenIn().equals(step);
     List<Choice> choices =
         question.choices().isEmpty() || !isElsewhere
             ? question.choices()
-            : Walk.again(question.choices(), game(setting.withStep(question.chosenIn())), game);
+            : Walk.again(question.choices(), game(question, question.chosenIn()), game);
     List<Moment> moments =
         IntStream.rangeClosed(0, choices.size())
             .mapToObj(count -> game.after(choices.subList(0, count)))
@@ -214,9 +191,9 @@ public final class PlayApp {
     view.put("programs", programs.keySet());
     view.put("program", program.name());
     view.put("steps", steps);
-    view.put("step", setting.step());
-    view.put("nodeCount", setting.nodeCount());
-    view.put("hasDisk", setting.hasDisk());
+    view.put("step", step);
+    view.put("nodeCount", question.nodeCount());
+    view.put("hasDisk", question.hasDisk());
     view.put("canStore", canStore(game));
     view.put("choices", choices);
     view.put(

@@ -41,9 +41,7 @@ public final class PlayServer implements StoreServer.App {
   @Override
   public byte[] answer(byte[] question) {
     String wish = Json.parse(question).path("wish").asString("");
-    return CompletableFuture.supplyAsync(
-            () -> app.answer(question),
-            List.of("search", "report").contains(wish) ? searching : playing)
-        .join();
+    Executor thread = List.of("search", "report").contains(wish) ? searching : playing;
+    return CompletableFuture.supplyAsync(() -> app.answer(question), thread).join();
   }
 }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
@@ -62,22 +63,20 @@ record Sight(
     Map<String, Map<String, String>> fields = new HashMap<>();
     Map<String, List<Stored>> logs = new HashMap<>();
     long lookNanos = now.run().result().beganNanos() + now.nanos();
+    BiConsumer<String, Guest> look =
+        (name, guest) -> {
+          Map<Field, Object> values = values(guest);
+          fields.put(name, fields(values, game.nodes()));
+          values.values().stream()
+              .filter(Log.class::isInstance)
+              .forEach(log -> logs.put(name, stored((Log) log)));
+        };
     ProgramSource watched =
         arguments -> {
           Function<Guest.World, Guest> starter = game.program.starter(arguments);
           return world -> {
             Guest guest = starter.apply(world);
-            String name = world.output().name();
-            world
-                .loop()
-                .at(
-                    lookNanos,
-                    () -> {
-                      fields.put(name, fields(guest, game.nodes()));
-                      values(guest).values().stream()
-                          .filter(Log.class::isInstance)
-                          .forEach(log -> logs.put(name, stored((Log) log)));
-                    });
+            world.loop().at(lookNanos, () -> look.accept(world.output().name(), guest));
             return guest;
           };
         };
@@ -140,16 +139,15 @@ record Sight(
   }
 
   /** Small fields that change, and those that name a node, such as the leader. */
-  private static Map<String, String> fields(Guest guest, List<String> nodes) {
+  private static Map<String, String> fields(Map<Field, Object> values, List<String> nodes) {
     Map<String, String> small = new LinkedHashMap<>();
-    values(guest)
-        .forEach((field, any) -> {
-          String value = String.valueOf(any);
-          boolean canChange = !Modifier.isFinal(field.getModifiers());
-          if (nodes.contains(value) || canChange && value.matches("true|[1-9]\\d{0,5}")) {
-            small.put(field.getName(), value);
-          }
-        });
+    values.forEach((field, any) -> {
+      String value = String.valueOf(any);
+      boolean canChange = !Modifier.isFinal(field.getModifiers());
+      if (nodes.contains(value) || canChange && value.matches("true|[1-9]\\d{0,5}")) {
+        small.put(field.getName(), value);
+      }
+    });
     return small;
   }
 

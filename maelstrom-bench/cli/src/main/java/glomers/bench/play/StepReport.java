@@ -70,21 +70,16 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Figure.
     int nodes = game.nodes().size();
     int clients = nodes * Workloads.concurrencyUnit(game.workload(), nodes);
     double often = 0.2;
-    TestOptions options =
-        promised
-            .withLoad(new Load(clients, SECONDS, RATE, 10))
-            .withAdversity(
-                new Adversity(
-                        LATENCY,
-                        new LinkFaults(
-                            harm == Act.LOSE ? often : 0, harm == Act.TWICE ? often : 0, 0),
-                        harm == Act.KILL
-                            ? Set.of(NemesisKind.KILL)
-                            : harm == Act.CUT ? Set.of(NemesisKind.PARTITION) : Set.of(),
-                        1,
-                        promised.adversity().maxDown())
-                    .withDurability(promised.adversity().durability()))
-            .withSeed(seed);
+    var links = new LinkFaults(harm == Act.LOSE ? often : 0, harm == Act.TWICE ? often : 0, 0);
+    Set<NemesisKind> nemeses =
+        harm == Act.KILL
+            ? Set.of(NemesisKind.KILL)
+            : harm == Act.CUT ? Set.of(NemesisKind.PARTITION) : Set.of();
+    Adversity adversity =
+        new Adversity(LATENCY, links, nemeses, 1, promised.adversity().maxDown())
+            .withDurability(promised.adversity().durability());
+    Load load = new Load(clients, SECONDS, RATE, 10);
+    TestOptions options = promised.withLoad(load).withAdversity(adversity).withSeed(seed);
     return SeedRun.of(new SeedTest(options, game.program, game.arguments()), Repetition.NEVER)
         .judgement();
   }

@@ -59,24 +59,19 @@ final class Walk {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < choices.size(); i++) {
       Choice choice = choices.get(i);
-      Optional<Sent> about = about(choice, before.after(choices.subList(0, i)));
+      Optional<Sent> about = before.after(choices.subList(0, i)).about(choice);
       while (about.isPresent()
           && !steps.isEmpty()
           && steps.getLast().choice.act() == Act.WAIT
-          && about(choice, before.after(choices.subList(0, (int) steps.getLast().nanos)))
+          && before
+              .after(choices.subList(0, (int) steps.getLast().nanos))
+              .about(choice)
               .isEmpty()) {
         steps.removeLast();
       }
       steps.add(new Step(i, choice, about));
     }
     return through(steps, game);
-  }
-
-  /** The message that a choice is about, if it is under way. */
-  private static Optional<Sent> about(Choice choice, Moment now) {
-    return now.flying().stream()
-        .filter(sent -> choice.message().equals(Optional.of(sent.name())))
-        .findFirst();
   }
 
   /** As far as it takes to fail. */

@@ -1,8 +1,8 @@
 package glomers.bench.serve;
 
 import static glomers.bench.text.PlainText.label;
+import static java.util.Comparator.comparing;
 
-import glomers.bench.json.Json;
 import glomers.bench.page.Html;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,27 +55,18 @@ final class RunList {
       RunFigures figures) {
 
     static Run of(Path folder) {
-      Optional<ObjectNode> results;
+      Instant changed = Instant.ofEpochMilli(folder.toFile().lastModified());
+      Instant started = RunFolder.started(folder.getFileName().toString()).orElse(changed);
+      int logs = new RunFolder(folder).loggedNodes().size();
       try {
-        results = Optional.of(FinishedRun.results(folder));
+        ObjectNode results = FinishedRun.results(folder);
+        JsonNode nodes = results.at("/options/nodes"); // Maelstrom's results have no options
+        int nodeCount = nodes.isArray() ? nodes.size() : logs;
+        var validity = Optional.of(FinishedRun.validity(results));
+        return new Run(folder, started, validity, nodeCount, FinishedRun.figures(results));
       } catch (IOException e) {
-        results = Optional.empty();
+        return new Run(folder, started, Optional.empty(), logs, RunFigures.NONE);
       }
-      return new Run(
-          folder,
-          RunFolder.started(folder.getFileName().toString())
-              .orElse(Instant.ofEpochMilli(folder.toFile().lastModified())),
-          results.map(FinishedRun::validity),
-          nodeCount(folder, results.orElse(Json.object())),
-          results.map(FinishedRun::figures).orElse(RunFigures.NONE));
-    }
-
-    /** As the options say, or, where they are not kept, by the nodes' logs. */
-    private static int nodeCount(Path folder, ObjectNode results) {
-      String[] logs =
-          folder.resolve("node-logs").toFile().list((logFolder, name) -> name.endsWith(".log"));
-      JsonNode nodes = results.at("/options/nodes");
-      return nodes.isArray() ? nodes.size() : logs == null ? 0 : logs.length;
     }
 
     String workload() {
@@ -82,30 +74,22 @@ final class RunList {
     }
   }
 
-  /** What stands above a column, and the order in which it puts runs. */
-  private record Column(String title, Comparator<Run> order) {}
+  /** The orders in which the columns put runs, by what the page's address calls them. */
+  private static final Map<String, Comparator<Run>> COLUMNS = new LinkedHashMap<>();
 
-  /** By what the page's address calls them. */
-  private static final Map<String, Column> COLUMNS = new LinkedHashMap<>();
+  /** What stands above a column, where that is not its name. */
+  private static final Map<String, String> TITLES = new HashMap<>();
 
   static {
-    COLUMNS.put("workload", new Column("workload", Comparator.comparing(Run::workload)));
-    COLUMNS.put("time", new Column("time", Comparator.comparing(Run::started)));
+    COLUMNS.put("workload", comparing(Run::workload));
+    COLUMNS.put("time", comparing(Run::started));
     COLUMNS.put(
-        "verdict",
-        new Column(
-            "verdict",
-            Comparator.comparing(
-                run -> run.validity.map(Enum::ordinal).orElse(Integer.MAX_VALUE))));
-    COLUMNS.put("nodes", new Column("nodes", Comparator.comparing(Run::nodeCount)));
+        "verdict", comparing(run -> run.validity.map(Enum::ordinal).orElse(Integer.MAX_VALUE)));
+    COLUMNS.put("nodes", comparing(Run::nodeCount));
     for (Figure figure : Figure.values()) {
       // What was not measured counts as less than all that was.
-      COLUMNS.put(
-          label(figure),
-          new Column(
-              figure.title(),
-              Comparator.comparingDouble(
-                  run -> figure.of(run.figures).orElse(Double.NEGATIVE_INFINITY))));
+      COLUMNS.put(label(figure), comparing(run -> figure.of(run.figures).orElse(-1)));
+      TITLES.put(label(figure), figure.title());
     }
   }
 
@@ -125,7 +109,10 @@ final class RunList {
         COLUMNS.keySet().stream().filter(name -> wishes.contains("sort=" + name)).findFirst();
     String sorted = wanted.orElse("time");
     boolean isDescending = wanted.isEmpty() || wishes.contains("order=desc");
-    Comparator<Run> order = COLUMNS.get(sorted).order;
+    Comparator<Run> order =
+        (isDescending ? COLUMNS.get(sorted).reversed() : COLUMNS.get(sorted))
+            .thenComparing(comparing(Run::started).reversed())
+            .thenComparing(Run::folder);
     return StorePage.of(
         "Runs",
         """
@@ -143,22 +130,14 @@ final class RunList {
                 COLUMNS.keySet().stream()
                     .map(name -> heading(name, name.equals(sorted), isDescending))
                     .collect(Collectors.joining()),
-                runs.stream()
-                    .sorted(
-                        (isDescending ? order.reversed() : order)
-                            .thenComparing(Comparator.comparing(Run::started).reversed())
-                            .thenComparing(Run::folder))
-                    .map(RunList::row)
-                    .collect(Collectors.joining())));
+                runs.stream().sorted(order).map(RunList::row).collect(Collectors.joining())));
   }
 
   private Run run(Path folder) {
-    List<Object> state =
+    Stream<Long> changes =
         Stream.of("", RunFolder.RESULTS, FinishedRun.MAELSTROMS)
-            .<Object>map(name -> folder.resolve(name).toFile().lastModified())
-            .collect(Collectors.toList());
-    state.add(folder);
-    return known.computeIfAbsent(state, unused -> Run.of(folder));
+            .map(name -> folder.resolve(name).toFile().lastModified());
+    return known.computeIfAbsent(List.of(folder, changes.toList()), _ -> Run.of(folder));
   }
 
   /** A column's head, a click on which sorts by it, or the other way round. */
@@ -169,7 +148,7 @@ final class RunList {
             isSorted ? " aria-sort=\"" + order + "\"" : "",
             name,
             isSorted && !isDescending ? "&amp;order=desc" : "",
-            COLUMNS.get(name).title,
+            TITLES.getOrDefault(name, name),
             isSorted ? isDescending ? " ▾" : " ▴" : "");
   }
 
@@ -189,7 +168,7 @@ final class RunList {
             verdict,
             run.nodeCount,
             Stream.of(Figure.values())
-                .map(figure -> "<td>" + figure.text(run.figures) + "</td>")
+                .map(figure -> "<td>" + figure.text(figure.of(run.figures)) + "</td>")
                 .collect(Collectors.joining()));
   }
 }

@@ -1,14 +1,12 @@
 package glomers.bench.serve;
 
-import static glomers.bench.text.PlainText.format;
-
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import glomers.bench.page.Html;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -23,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,23 +61,33 @@ public final class StoreServer implements AutoCloseable {
 
   private static final int MAX_QUESTION_BYTES = 1 << 20;
 
+  private static final String HTML = "text/html; charset=utf-8";
+  private static final String JSON = "application/json";
   private static final String TEXT = "text/plain; charset=utf-8";
 
   /** By the end of a file's name. Whatever is not here is downloaded rather than shown. */
   private static final Map<String, String> TYPES =
-      Map.ofEntries(
-          Map.entry("html", "text/html; charset=utf-8"),
-          Map.entry("svg", "image/svg+xml"),
-          Map.entry("png", "image/png"),
-          Map.entry("json", "application/json"),
-          Map.entry("jsonl", TEXT),
-          Map.entry("edn", TEXT),
-          Map.entry("txt", TEXT),
-          Map.entry("log", TEXT));
+      Map.of(
+          "html",
+          HTML,
+          "svg",
+          "image/svg+xml",
+          "png",
+          "image/png",
+          "json",
+          JSON,
+          "jsonl",
+          TEXT,
+          "edn",
+          TEXT,
+          "txt",
+          TEXT,
+          "log",
+          TEXT);
 
   private final HttpServer server;
   private final String name;
-  private final ExecutorService executor;
+  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Path root;
   private final Function<Path, String> report;
   private final RunList list;
@@ -94,17 +103,6 @@ public final class StoreServer implements AutoCloseable {
     byte[] answer(byte[] question);
   }
 
-  private StoreServer(
-      HttpServer server, String name, Path root, Function<Path, String> report, Optional<App> app) {
-    this.server = server;
-    this.name = name;
-    this.app = app;
-    this.root = root;
-    this.report = report;
-    this.list = new RunList(root);
-    this.executor = Executors.newVirtualThreadPerTaskExecutor();
-  }
-
   /**
    * Starts to serve.
    *
@@ -112,29 +110,24 @@ public final class StoreServer implements AutoCloseable {
    * @param host the name or address of this machine to listen at
    * @param port where to listen; any that is free if 0
    * @param report the command that makes the page of the run in a folder
+   * @param app what stands beside the runs, at {@link #APP}
    * @throws java.net.BindException if the port cannot be had
    * @throws java.net.UnknownHostException if there is no such host
    * @throws IOException if there is no such folder
    */
-  public static StoreServer start(Path store, String host, int port, Function<Path, String> report)
-      throws IOException {
-    return start(store, host, port, report, Optional.empty());
-  }
-
-  /** The same with an app beside the runs, at {@link #APP}. */
-  public static StoreServer start(
+  public StoreServer(
       Path store, String host, int port, Function<Path, String> report, Optional<App> app)
       throws IOException {
-    Path root = store.toRealPath();
+    this.root = store.toRealPath();
+    this.list = new RunList(root);
+    this.report = report;
+    this.app = app;
     InetAddress place =
         host.equals("localhost") ? InetAddress.getLoopbackAddress() : InetAddress.getByName(host);
-    var address = new InetSocketAddress(place, port);
-    String name = place.isAnyLocalAddress() ? "localhost" : host;
-    StoreServer server = new StoreServer(HttpServer.create(address, 0), name, root, report, app);
-    server.server.createContext("/", server::handle);
-    server.server.setExecutor(server.executor);
-    server.server.start();
-    return server;
+    this.name = place.isAnyLocalAddress() ? "localhost" : host;
+    this.server = HttpServer.create(new InetSocketAddress(place, port), 0, "/", this::handle);
+    server.setExecutor(executor);
+    server.start();
   }
 
   public String address() {
@@ -155,15 +148,21 @@ public final class StoreServer implements AutoCloseable {
     try (exchange) {
       String host = exchange.getRequestHeaders().getFirst("Host");
       String method = exchange.getRequestMethod();
+      String path = exchange.getRequestURI().getRawPath();
       if (host == null || !isOwnName(host.replaceFirst(":\\d+$", ""))) {
         sendProblem(exchange, 421, "This server is called " + name);
-      } else if (app.isPresent() && exchange.getRequestURI().getRawPath().equals("/" + APP)) {
+      } else if (app.isPresent() && path.equals("/" + APP)) {
         answer(exchange, app.get());
       } else if (!method.equals("GET") && !method.equals("HEAD")) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
         sendProblem(exchange, 405, "This server is read-only");
+      } else if (!path.equals("/")) {
+        answer(exchange, path);
+      } else if (Files.isDirectory(root)) {
+        sendPage(
+            exchange, 200, list.page(exchange.getRequestURI().getRawQuery()), StorePage.POLICY);
       } else {
-        answer(exchange);
+        sendProblem(exchange, 500, "Cannot read the store. Is the folder still there?");
       }
     } catch (RuntimeException e) {
       throw new IOException("cannot answer " + exchange.getRequestURI(), e);
@@ -179,36 +178,28 @@ public final class StoreServer implements AutoCloseable {
    * can only send if this server allowed it, which it never does.
    */
   private void answer(HttpExchange exchange, App played) throws IOException {
-    String type = exchange.getRequestHeaders().getFirst("Content-Type");
     if (!exchange.getRequestMethod().equals("POST")) {
       sendPage(exchange, 200, played.page(), POLICY_OF_APP);
-    } else if (type == null || !type.equals(TYPES.get("json"))) {
-      sendProblem(exchange, 415, "Questions must be " + TYPES.get("json"));
+    } else if (!JSON.equals(exchange.getRequestHeaders().getFirst("Content-Type"))) {
+      sendProblem(exchange, 415, "Questions must be " + JSON);
     } else {
       byte[] answer = played.answer(exchange.getRequestBody().readNBytes(MAX_QUESTION_BYTES));
-      setHeaders(exchange, type, POLICY_OF_FILES);
-      send(exchange, 200, answer.length, new ByteArrayInputStream(answer));
+      begin(exchange, 200, JSON, POLICY_OF_FILES, answer.length).write(answer);
     }
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getRawPath();
-    Optional<Path> found = resolve(path);
-    if (path.equals("/")) {
-      if (Files.isDirectory(root)) {
-        sendPage(exchange, 200, list.page(exchange.getRequestURI().getRawQuery()));
-      } else {
-        sendProblem(exchange, 500, "Cannot read the store. Is the folder still there?");
-      }
-    } else if (found.isPresent() && Files.isDirectory(found.get())) {
-      answerFolder(exchange, path, found.get());
-    } else if (found.isEmpty() || !Files.isRegularFile(found.get())) {
+  /** Answers with a file or a folder of the store. */
+  private void answer(HttpExchange exchange, String path) throws IOException {
+    Path found = resolve(path).orElse(null);
+    if (found == null || !Files.isDirectory(found) && !Files.isRegularFile(found)) {
       sendProblem(exchange, 404, "There is no such file in the store");
-    } else if (found.get().endsWith(PAGE) && !found.get().getParent().equals(root)) {
+    } else if (Files.isDirectory(found)) {
+      answerFolder(exchange, path, found);
+    } else if (found.endsWith(PAGE) && !found.getParent().equals(root)) {
       // At its folder's address it may have scripts; at its own it would be dead.
-      redirect(exchange, found.get().getParent());
+      redirect(exchange, found.getParent());
     } else {
-      sendFile(exchange, found.get(), POLICY_OF_FILES);
+      sendFile(exchange, found, POLICY_OF_FILES);
     }
   }
 
@@ -246,33 +237,22 @@ public final class StoreServer implements AutoCloseable {
     } else if (Files.isRegularFile(page, LinkOption.NOFOLLOW_LINKS)) {
       sendFile(exchange, page, POLICY_OF_PAGES);
     } else {
-      sendPage(exchange, 200, folderPage(folder));
+      sendPage(exchange, 200, folderPage(folder), StorePage.POLICY);
     }
   }
 
   /** The files of a folder, folders first. */
   private String folderPage(Path folder) throws IOException {
-    StringBuilder rows = new StringBuilder();
+    String rows;
     try (Stream<Path> children = Files.list(folder)) {
-      children
-          .filter(child -> !child.getFileName().toString().startsWith("."))
-          .sorted(
-              Comparator.comparing((Path child) -> !Files.isDirectory(child))
-                  .thenComparing(Comparator.naturalOrder()))
-          .forEach(child -> {
-            String name = child.getFileName().toString();
-            String slash = Files.isDirectory(child) ? "/" : "";
-            rows.append(
-                format(
-                    """
-                    <tr><td><a href="./%s%s">%s%s</a></td><td class="number">%s</td></tr>
-                    """,
-                    Html.escape(StorePage.step(name)),
-                    slash,
-                    Html.escape(name),
-                    slash,
-                    slash.isEmpty() ? "%,d bytes".formatted(child.toFile().length()) : ""));
-          });
+      rows =
+          children
+              .filter(child -> !child.getFileName().toString().startsWith("."))
+              .sorted(
+                  Comparator.comparing((Path child) -> !Files.isDirectory(child))
+                      .thenComparing(child -> child))
+              .map(StoreServer::row)
+              .collect(Collectors.joining());
     }
     boolean isRun = Files.isDirectory(folder.resolve("node-logs"), LinkOption.NOFOLLOW_LINKS);
     String hint =
@@ -288,6 +268,14 @@ public final class StoreServer implements AutoCloseable {
             .formatted(isRun ? hint : "", rows));
   }
 
+  private static String row(Path child) {
+    String name = child.getFileName().toString();
+    String slash = Files.isDirectory(child) ? "/" : "";
+    String size = slash.isEmpty() ? "%,d bytes".formatted(child.toFile().length()) : "";
+    return "<tr><td><a href=\"./%s\">%s</a></td><td class=\"number\">%s</td></tr>\n"
+        .formatted(Html.escape(StorePage.step(name)) + slash, Html.escape(name) + slash, size);
+  }
+
   private void redirect(HttpExchange exchange, Path folder) throws IOException {
     StringBuilder place = new StringBuilder("/");
     if (!folder.equals(root)) {
@@ -299,44 +287,33 @@ public final class StoreServer implements AutoCloseable {
   }
 
   private void sendProblem(HttpExchange exchange, int status, String sentence) throws IOException {
-    sendPage(exchange, status, StorePage.of(sentence, "<p><a href=\"/\">All runs</a></p>"));
-  }
-
-  private void sendPage(HttpExchange exchange, int status, String html) throws IOException {
+    String html = StorePage.of(sentence, "<p><a href=\"/\">All runs</a></p>");
     sendPage(exchange, status, html, StorePage.POLICY);
   }
 
   private void sendPage(HttpExchange exchange, int status, String html, String policy)
       throws IOException {
-    byte[] bytes = html.getBytes(StandardCharsets.UTF_8);
-    setHeaders(exchange, TYPES.get("html"), policy);
     // The HTML standard refuses a page that has this and a sandbox: a run's page has the sandbox.
     exchange.getResponseHeaders().set("Cross-Origin-Opener-Policy", "same-origin");
-    send(exchange, status, bytes.length, new ByteArrayInputStream(bytes));
+    byte[] bytes = html.getBytes(StandardCharsets.UTF_8);
+    begin(exchange, status, HTML, policy, bytes.length).write(bytes);
   }
 
   private void sendFile(HttpExchange exchange, Path file, String policy) throws IOException {
-    String name = file.getFileName().toString();
-    String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+    String suffix = file.getFileName().toString().replaceFirst("(?s).*\\.", "");
+    if (!TYPES.containsKey(suffix)) {
+      exchange.getResponseHeaders().set("Content-Disposition", "attachment");
+    }
     try (InputStream in = Files.newInputStream(file)) {
-      setHeaders(exchange, type == null ? "application/octet-stream" : type, policy);
-      if (type == null) {
-        exchange.getResponseHeaders().set("Content-Disposition", "attachment");
-      }
-      send(exchange, 200, 0, in); // in pieces: a log may grow while it is sent
+      String type = TYPES.getOrDefault(suffix, "application/octet-stream");
+      in.transferTo(begin(exchange, 200, type, policy, 0)); // a log may grow while it is sent
     }
   }
 
-  private static void send(HttpExchange exchange, int status, long length, InputStream content)
+  /** Sends the headers, and returns where the content goes. A length of 0 sends it in pieces. */
+  private static OutputStream begin(
+      HttpExchange exchange, int status, String type, String policy, long length)
       throws IOException {
-    boolean isHead = exchange.getRequestMethod().equals("HEAD");
-    exchange.sendResponseHeaders(status, isHead ? -1 : length);
-    if (!isHead) {
-      content.transferTo(exchange.getResponseBody());
-    }
-  }
-
-  private static void setHeaders(HttpExchange exchange, String type, String policy) {
     Headers headers = exchange.getResponseHeaders();
     headers.set("Content-Type", type);
     headers.set("Content-Security-Policy", policy);
@@ -344,5 +321,8 @@ public final class StoreServer implements AutoCloseable {
     headers.set("Referrer-Policy", "no-referrer");
     headers.set("Cross-Origin-Resource-Policy", "same-origin");
     headers.set("Cache-Control", "no-cache");
+    boolean isHead = exchange.getRequestMethod().equals("HEAD");
+    exchange.sendResponseHeaders(status, isHead ? -1 : length);
+    return isHead ? OutputStream.nullOutputStream() : exchange.getResponseBody();
   }
 }

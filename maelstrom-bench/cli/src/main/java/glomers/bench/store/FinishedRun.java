@@ -1,7 +1,5 @@
 package glomers.bench.store;
 
-import static glomers.bench.text.PlainText.label;
-
 import glomers.bench.exchange.Edn;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.MemoryLoss;
@@ -13,18 +11,17 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunResult;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Remark;
 import glomers.bench.verdict.RunFigures;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -81,19 +78,18 @@ public record FinishedRun(
       throw new IOException(
           folder + " is not the folder of a finished run. Use for example store/latest.");
     }
-    JsonNode read;
-    try (Reader text = Files.newBufferedReader(file)) {
-      read =
-          file.equals(ours)
+    try {
+      return (ObjectNode)
+          (file.equals(ours)
               ? Json.parse(Files.readAllBytes(file))
-              : new Edn(text.readAllAsString()).value();
+              : new Edn(Files.readString(file)).value());
     } catch (RuntimeException | IOException e) {
-      read = Json.nothing();
+      throw new IOException(file + " is damaged or incomplete. Run the test again.", e);
     }
-    if (!(read instanceof ObjectNode results)) {
-      throw new IOException(file + " is damaged or incomplete. Run the test again.");
-    }
-    return results;
+  }
+
+  public boolean isSimulated() {
+    return results.path("simulated").asBoolean(false);
   }
 
   public boolean isMaelstroms() {
@@ -126,27 +122,20 @@ public record FinishedRun(
     return RunFigures.of(validity(results) == Validity.VALID, Json.convert(results, Map.class));
   }
 
-  /** What there is to say besides the anomalies, a sentence each. */
-  public List<String> remarks() {
-    return remarks(unused -> true).toList();
-  }
-
-  /** Those of one kind. */
-  public Stream<String> remarks(Remark.Kind kind) {
-    return remarks(label(kind)::equals);
-  }
-
-  private Stream<String> remarks(Predicate<String> kind) {
+  /** What there is to say besides the anomalies, a sentence each: of the given kinds, or of all. */
+  public List<String> remarks(Remark.Kind... kinds) {
+    List<String> wanted = Stream.of(kinds).map(PlainText::label).toList();
     return results
         .path("remarks")
         .valueStream()
-        .filter(remark -> kind.test(remark.path("kind").asString("")))
-        .map(remark -> remark.path("sentence").asString(""));
+        .filter(remark -> wanted.isEmpty() || wanted.contains(remark.path("kind").asString("")))
+        .map(remark -> remark.path("sentence").asString(""))
+        .toList();
   }
 
   /** Why it was broken off, if it was. */
   public Optional<RunResult.Failure> failure() {
-    return remarks(Remark.Kind.BROKEN_OFF)
+    return remarks(Remark.Kind.BROKEN_OFF).stream()
         .map(sentence -> new RunResult.Failure(validity(results) == Validity.CRASHED, sentence))
         .findFirst();
   }

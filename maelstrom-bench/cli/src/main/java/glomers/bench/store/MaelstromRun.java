@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +57,7 @@ final class MaelstromRun {
     if (!Files.exists(file)) {
       throw new IOException(folder.path() + " has no history.edn. Did the run break off?");
     }
-    List<String> nodes = nodes(folder.path().resolve("node-logs"));
+    List<String> nodes = folder.loggedNodes();
     String command = command(folder.path().resolve("jepsen.log"));
     EventHistory history =
         HistoryReader.readEvents(file, nodes, concurrency(command, nodes.size()));
@@ -69,32 +68,18 @@ final class MaelstromRun {
     Judgement judgement = Hints.explained(new MaelstromRun(history).judgement(results), run);
 
     String workload = option(command, "-w", "%s") + option(command, "--workload", "%s");
-    results.put(
-        "title",
-        "%s, %d %s%s%s"
-            .formatted(
-                workload.isEmpty()
-                    ? folder.path().toRealPath().getParent().getFileName()
-                    : workload,
-                nodes.size(),
-                nodes.size() == 1 ? "node" : "nodes",
-                option(command, "--time-limit", ", %s s"),
-                option(command, "--rate", " at %s a second")));
+    if (workload.isEmpty()) {
+      workload = folder.path().toRealPath().getParent().getFileName().toString();
+    }
+    String load =
+        option(command, "--time-limit", ", %s s") + option(command, "--rate", " at %s a second");
+    results.put("title", workload + ", " + RunReport.nodes(nodes) + load);
     results.put("command", command);
     results.put("run-nanos", history.lastNanos());
     RunReport.putVerdict(results, judgement);
     RunReport.putAnomalies(results, judgement, Stories.of(judgement.anomalies(), run));
     results.putObject("options").set("nodes", Json.value(nodes));
     return new FinishedRun(folder, results, operations, history.faults(), messages);
-  }
-
-  /** The nodes' names, taken from their logs; n10 comes after n9. */
-  private static List<String> nodes(Path logs) {
-    String[] names = logs.toFile().list((folder, name) -> name.endsWith(".log"));
-    return Stream.of(names == null ? new String[0] : names)
-        .map(name -> name.substring(0, name.length() - ".log".length()))
-        .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-        .toList();
   }
 
   /** The log's second line, under "Command line:". */
@@ -128,29 +113,19 @@ final class MaelstromRun {
   private Judgement judgement(ObjectNode results) {
     Validity validity = FinishedRun.validity(results);
     List<Remark> remarks = new ArrayList<>();
-    results
-        .properties()
-        .forEach(checker -> {
-          String said = checker.getValue().path("valid?").asString("true");
-          if (validity != Validity.VALID && !said.equals("true")) {
-            remarks.add(
-                new Remark(
-                    Remark.Kind.MAELSTROMS_CHECKER,
-                    "Maelstrom's checker '%s' says %s."
-                        .formatted(
-                            checker.getKey(), said.equals("false") ? "invalid" : "unknown")));
-          }
-        });
+    for (var checker : results.properties()) {
+      String said = checker.getValue().path("valid?").asString("true");
+      if (validity != Validity.VALID && !said.equals("true")) {
+        String word = said.equals("false") ? "invalid" : "unknown";
+        String sentence = "Maelstrom's checker '%s' says %s.".formatted(checker.getKey(), word);
+        remarks.add(new Remark(Remark.Kind.MAELSTROMS_CHECKER, sentence));
+      }
+    }
     findAnomalies(results.path("workload"));
     Map<String, Long> counts = new LinkedHashMap<>();
     anomalies.forEach(anomaly -> counts.merge(anomaly.type(), 1L, Long::sum));
-    return new Judgement(
-        RuleSet.MAELSTROM,
-        Map.of(RuleSet.ALL, validity, RuleSet.MAELSTROM, validity),
-        remarks,
-        anomalies,
-        counts,
-        Map.of());
+    var validities = Map.of(RuleSet.ALL, validity, RuleSet.MAELSTROM, validity);
+    return new Judgement(RuleSet.MAELSTROM, validities, remarks, anomalies, counts, Map.of());
   }
 
   /**
@@ -159,25 +134,21 @@ final class MaelstromRun {
    */
   private void findAnomalies(JsonNode workload) {
     // Elle: a map of types, each with a list of cases.
-    workload
-        .path("anomalies")
-        .properties()
-        .forEach(type -> type.getValue().forEach(found -> add(type.getKey(), found)));
+    workload.path("anomalies").forEachEntry((type, cases) -> cases.forEach(one -> add(type, one)));
     // Kafka: the bad types by name, and each of them with a count and some cases.
     for (JsonNode type : workload.path("bad-error-types")) {
       workload.path(type.asString()).path("errs").forEach(found -> add(type.asString(), found));
     }
     // Broadcast: a list of values.
     for (JsonNode value : workload.path("lost")) {
-      anomalies.add(
-          new Anomaly(
-                  AnomalyType.ofMaelstrom("lost"),
-                  "value " + value + " is lost: it was acknowledged, but no later read has it",
-                  history.operations().stream()
-                      .filter(operation -> operation.function().equals("broadcast"))
-                      .filter(operation -> operation.input().equals(value))
-                      .toList())
-              .about(Subject.ofValue(value)));
+      String sentence =
+          "value " + value + " is lost: it was acknowledged, but no later read has it";
+      List<Operation> broadcasts =
+          history.operations().stream()
+              .filter(one -> one.function().equals("broadcast") && one.input().equals(value))
+              .toList();
+      Anomaly lost = new Anomaly(AnomalyType.ofMaelstrom("lost"), sentence, broadcasts);
+      anomalies.add(lost.about(Subject.ofValue(value)));
     }
     if (anomalies.isEmpty() && workload.path("valid?").asString("").equals("false")) {
       add("invalid", workload);
@@ -186,23 +157,15 @@ final class MaelstromRun {
 
   private void add(String type, JsonNode found) {
     if (anomalies.stream().filter(anomaly -> anomaly.type().equals(type)).count() < MAX_OF_A_TYPE) {
-      Map<Integer, Operation> mentioned = new LinkedHashMap<>();
-      collect(found, mentioned);
-      anomalies.add(
-          new Anomaly(
-              AnomalyType.ofMaelstrom(type),
-              UserText.cut(found.toString(), MAX_TEXT_CHARS),
-              List.copyOf(mentioned.values())));
+      String text = UserText.cut(found.toString(), MAX_TEXT_CHARS);
+      List<Operation> operations = mentioned(found).distinct().toList();
+      anomalies.add(new Anomaly(AnomalyType.ofMaelstrom(type), text, operations));
     }
   }
 
-  private void collect(JsonNode value, Map<Integer, Operation> mentioned) {
-    if (value.isObject() && value.has("index") && value.has("process") && value.has("f")) {
-      history
-          .byEvent(value.path("index").asLong(-1))
-          .ifPresent(operation -> mentioned.putIfAbsent(operation.index(), operation));
-    } else {
-      value.forEach(inner -> collect(inner, mentioned));
-    }
+  private Stream<Operation> mentioned(JsonNode value) {
+    return value.has("index") && value.has("process") && value.has("f")
+        ? history.byEvent(value.path("index").asLong(-1)).stream()
+        : value.valueStream().flatMap(this::mentioned);
   }
 }

@@ -1,16 +1,17 @@
 package glomers.bench.store;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import glomers.bench.exchange.EventWriter;
 import glomers.bench.exchange.RunLines;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.LogSink;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.RunResult;
 import glomers.bench.suite.Limits;
-import glomers.bench.text.PlainText;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -119,11 +119,24 @@ public record RunFolder(Path path) {
   }
 
   private static Stream<Path> folders(Path parent) {
-    String[] names = parent.toFile().list((folder, name) -> !name.startsWith("."));
-    return Stream.of(names == null ? new String[0] : names)
-        .sorted()
+    return names(parent)
+        .filter(name -> !name.startsWith("."))
         .map(parent::resolve)
         .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS));
+  }
+
+  /** What a folder holds, sorted; nothing if it cannot be read. */
+  private static Stream<String> names(Path folder) {
+    return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of).sorted();
+  }
+
+  /** The names of the nodes that have a log; n10 comes after n9. */
+  public List<String> loggedNodes() {
+    return names(path.resolve(LOGS))
+        .filter(name -> name.endsWith(".log"))
+        .map(name -> name.substring(0, name.length() - ".log".length()))
+        .sorted(Comparator.comparingInt(String::length))
+        .toList();
   }
 
   /**
@@ -146,7 +159,7 @@ public record RunFolder(Path path) {
     try {
       Files.deleteIfExists(fresh);
       Files.createSymbolicLink(fresh, target);
-      Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(fresh, link, ATOMIC_MOVE, REPLACE_EXISTING);
     } catch (IOException | UnsupportedOperationException e) {
       Files.deleteIfExists(fresh);
     }
@@ -166,7 +179,7 @@ public record RunFolder(Path path) {
     write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private interface Content {
+  interface Content {
     void writeTo(OutputStream out) throws IOException;
   }
 
@@ -175,31 +188,15 @@ public record RunFolder(Path path) {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unfinished), 1 << 16)) {
       content.writeTo(out);
     }
-    Files.move(
-        unfinished,
-        path.resolve(name),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
+    Files.move(unfinished, path.resolve(name), ATOMIC_MOVE, REPLACE_EXISTING);
   }
 
   /** Opens a node's log, which can be read while the run lasts. */
-  public LogSink openNodeLog(String node) {
-    Path file = log(node);
+  public PrintWriter openLog(String node) {
     try {
-      var writer = new PrintWriter(Files.newBufferedWriter(file), true);
-      return new LogSink() {
-        @Override
-        public void line(String line) {
-          writer.println(PlainText.line(line));
-        }
-
-        @Override
-        public void close() {
-          writer.close();
-        }
-      };
+      return new PrintWriter(Files.newBufferedWriter(log(node)), true);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
+      throw new UncheckedIOException("cannot write " + log(node), e);
     }
   }
 

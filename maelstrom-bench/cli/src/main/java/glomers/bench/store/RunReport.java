@@ -9,7 +9,6 @@ import glomers.bench.checker.Subject;
 import glomers.bench.checker.Subject.Item;
 import glomers.bench.flag.Flags;
 import glomers.bench.json.Json;
-import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.run.HistoryWriter;
@@ -20,9 +19,9 @@ import glomers.bench.story.Story.Arrow;
 import glomers.bench.story.Story.Line;
 import glomers.bench.sweep.SeedRun;
 import glomers.bench.verdict.Judgement;
+import glomers.bench.verdict.Remark;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +48,11 @@ public record RunReport(
   /** A run without a plan. */
   public RunReport(String title, String command, boolean isSimulated, SeedRun run) {
     this(title, command, isSimulated, run, Optional.empty(), List.of());
+  }
+
+  /** How many nodes there are, for a title. */
+  public static String nodes(List<String> nodes) {
+    return nodes.size() + (nodes.size() == 1 ? " node" : " nodes");
   }
 
   /** Writes all files of the run but its page. They replace those of the unfinished run. */
@@ -91,7 +95,8 @@ public record RunReport(
     json.put("fault-count", result.faults().size());
     json.setAll(Json.tree(judgement.results()));
     putAnomalies(json, judgement, stories);
-    json.set("options", Json.tree(options(run.options())));
+    ObjectNode options = Json.tree(Flags.values(run.options()));
+    json.set("options", options.put("max-down", run.options().maxDownOrMinority()));
     json.set("judged", Json.tree(FinishedRun.Judged.of(run.options(), result)));
     return json;
   }
@@ -105,13 +110,9 @@ public record RunReport(
     }
     judgement.reasons().forEach(json.putArray("reasons")::add);
     ArrayNode remarks = json.putArray("remarks");
-    judgement
-        .remarks()
-        .forEach(remark ->
-            remarks
-                .addObject()
-                .put("kind", label(remark.kind()))
-                .put("sentence", remark.sentence()));
+    for (Remark remark : judgement.remarks()) {
+      remarks.addObject().put("kind", label(remark.kind())).put("sentence", remark.sentence());
+    }
   }
 
   static void putAnomalies(ObjectNode json, Judgement judgement, List<Story> stories) {
@@ -127,9 +128,8 @@ public record RunReport(
     json.put("type", anomaly.type());
     json.put("rule", label(anomaly.rule()));
     json.put("description", anomaly.description());
-    anomaly.operations().stream()
-        .map(HistoryWriter::toJson)
-        .forEach(json.putArray("operations")::add);
+    ArrayNode operations = json.putArray("operations");
+    anomaly.operations().forEach(operation -> operations.add(HistoryWriter.toJson(operation)));
     if (!anomaly.dependencies().isEmpty()) {
       json.set("dependencies", Json.value(anomaly.dependencies()));
     }
@@ -188,12 +188,5 @@ public record RunReport(
             ? OptionalInt.of(json.path("operation").asInt())
             : OptionalInt.empty(),
         json.path("messages").valueStream().map(JsonNode::asLong).toList());
-  }
-
-  /** Options by their names on the command line. */
-  private static Map<String, Object> options(TestOptions options) {
-    Map<String, Object> entry = Flags.values(options);
-    entry.put("max-down", options.maxDownOrMinority());
-    return entry;
   }
 }

@@ -1,5 +1,9 @@
 package glomers.bench.store;
 
+import static glomers.bench.store.RunFolder.FAULTS;
+import static glomers.bench.store.RunFolder.HISTORY;
+import static glomers.bench.store.RunFolder.MESSAGES;
+
 import glomers.bench.engine.Clock;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -13,41 +17,54 @@ import glomers.bench.plan.PlanFile;
 import glomers.bench.plan.PlanFormatException;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.sweep.SeedRun;
+import glomers.bench.verdict.Judge;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A run of processes that is going on, or in the middle of which the bench was killed. It has a
- * folder in its run's own, with the same files, of which there are as many lines as things have
- * happened, in the order in which they became known.
+ * Appends what happens in a run of processes to files while it happens, on a thread of its own:
+ * whatever becomes of the bench, what was handed to the operating system stays, and {@link #finish}
+ * can judge it. The files are in a folder within the run's own. They have the names of the run's
+ * files, and their lines in the order in which things became known.
  *
- * @param title what is tested, in a line
- * @param command what repeats the run
- * @param process the bench's process
- * @param processStart when that began
+ * <p>A full disk spoils no run: the rest is left out here, and the run's own files say so when they
+ * cannot be written.
  */
-public record UnfinishedRun(
-    RunFolder files,
-    String title,
-    String command,
-    TestOptions options,
-    long process,
-    String processStart) {
+public class UnfinishedRun implements RunObserver {
 
   private static final String RUN = "run.json";
+  private static final List<String> LINES = List.of(HISTORY, FAULTS, MESSAGES);
+
+  private final Map<String, OutputStream> files = new HashMap<>();
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("files of the run").factory());
+
+  /** The moment at which clients begin, from which times count. */
+  private final CompletableFuture<Long> originNanos = new CompletableFuture<>();
+
+  private volatile boolean isWriting;
+
+  /** Writes nothing until {@link #beginFiles} is called. */
+  protected UnfinishedRun() {}
 
   private static RunFolder in(RunFolder run) {
     return new RunFolder(run.path().resolve("unfinished"));
@@ -56,9 +73,11 @@ public record UnfinishedRun(
   /**
    * Begins to write down a run of this very process.
    *
+   * @param title what is tested, in a line
+   * @param command what repeats the run
    * @throws IOException if there is no place for it
    */
-  public static Writer begin(RunFolder run, String title, String command, TestOptions options)
+  public void beginFiles(RunFolder run, String title, String command, TestOptions options)
       throws IOException {
     ProcessHandle self = ProcessHandle.current();
     ObjectNode json = Json.object().put("title", title).put("command", command);
@@ -76,134 +95,108 @@ public record UnfinishedRun(
             0,
             false);
     json.set("plan", Json.parse(PlanFile.write(plan)));
-    RunFolder files = in(run);
-    Files.createDirectories(files.path());
-    files.writeText(RUN, Json.pretty(json) + "\n");
-    return new Writer(files);
-  }
-
-  /**
-   * What a run left that has no results; empty if there is none.
-   *
-   * @throws IOException if it cannot be read
-   */
-  public static Optional<UnfinishedRun> of(RunFolder run) throws IOException {
-    Path file = in(run).path().resolve(RUN);
-    if (run.hasResults() || !Files.isRegularFile(file)) {
-      return Optional.empty();
+    Path folder = Files.createDirectories(in(run).path());
+    in(run).writeText(RUN, Json.pretty(json) + "\n");
+    for (String name : LINES) {
+      files.put(name, Files.newOutputStream(folder.resolve(name)));
     }
-    try {
-      JsonNode json = Json.parse(Files.readAllBytes(file));
-      return Optional.of(
-          new UnfinishedRun(
-              in(run),
-              json.required("title").asString(),
-              json.required("command").asString(),
-              PlanFile.read(json.required("plan").toString()).options(),
-              json.required("process").asLong(),
-              json.required("processStart").asString()));
-    } catch (JacksonException | PlanFormatException e) {
-      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** Whether the process that writes it is still alive. */
-  public boolean isGoingOn() {
-    return ProcessHandle.of(process)
-        .filter(ProcessHandle::isAlive)
-        .map(UnfinishedRun::start)
-        .equals(Optional.of(processStart));
+    thread.execute(originNanos::join);
+    isWriting = true;
   }
 
   private static String start(ProcessHandle process) {
     return process.info().startInstant().map(Instant::toString).orElse("");
   }
 
-  /** Takes its files away, when the run's own are complete. */
-  static void delete(RunFolder run) throws IOException {
-    Path folder = in(run).path();
-    for (String name : List.of(RunFolder.HISTORY, RunFolder.FAULTS, RunFolder.MESSAGES, RUN, "")) {
-      Files.deleteIfExists(folder.resolve(name));
-    }
-  }
-
-  /**
-   * Appends what happens in a run to its files while it happens, on a thread of its own: whatever
-   * becomes of the bench, what was handed to the operating system stays. A disk that is full spoils
-   * no run: the rest is left out here, and the run's own files say so when they cannot be written.
-   */
-  public static final class Writer implements RunObserver, AutoCloseable {
-
-    private final OutputStream history;
-    private final OutputStream faults;
-    private final OutputStream messages;
-    private final ExecutorService thread =
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("files of the run").factory());
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private volatile long originNanos;
-    private volatile boolean hasFailed;
-
-    private Writer(RunFolder folder) throws IOException {
-      history = Files.newOutputStream(folder.path().resolve(RunFolder.HISTORY));
-      faults = Files.newOutputStream(folder.path().resolve(RunFolder.FAULTS));
-      messages = Files.newOutputStream(folder.path().resolve(RunFolder.MESSAGES));
-      append(begun::await); // times count from the moment at which clients begin
-    }
-
-    private interface Line {
-      void append() throws IOException, InterruptedException;
-    }
-
-    private void append(Line line) {
+  private void append(String name, RunFolder.Content line) {
+    if (isWriting) {
       thread.execute(() -> {
         try {
-          if (!hasFailed) {
-            line.append();
-          }
-        } catch (IOException | InterruptedException | RuntimeException e) {
-          hasFailed = true;
+          line.writeTo(isWriting ? files.get(name) : OutputStream.nullOutputStream());
+        } catch (IOException | RuntimeException e) {
+          isWriting = false;
         }
       });
     }
+  }
 
-    @Override
-    public void began(long loopNanos) {
-      originNanos = loopNanos;
-      begun.countDown();
+  @Override
+  public void began(long loopNanos) {
+    originNanos.complete(loopNanos);
+  }
+
+  @Override
+  public void operation(Operation operation) {
+    append(HISTORY, out -> HistoryWriter.write(List.of(operation), out));
+  }
+
+  @Override
+  public void fault(FaultEvent event) {
+    append(FAULTS, out -> HistoryWriter.writeFaults(List.of(event), out));
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {
+    RunFolder.Content line =
+        out -> {
+          var message =
+              TracedMessage.of(packet, packet.copy() != 0, fate, nowNanos, originNanos.join());
+          HistoryWriter.writeMessages(List.of(message), out);
+        };
+    if (fate != Fate.PENDING) {
+      append(MESSAGES, line);
     }
+  }
 
-    @Override
-    public void operation(Operation operation) {
-      append(() -> HistoryWriter.write(List.of(operation), history));
+  /** Writes what still waits; nothing may happen any more. */
+  public void close() {
+    originNanos.complete(0L);
+    LINES.forEach(name -> append(name, OutputStream::close));
+    thread.close();
+  }
+
+  /**
+   * If the bench was killed during a run, judges what it left, and writes the run's files.
+   *
+   * @param analysis gives for the number of operations who is told each checker's name
+   * @throws IOException if that cannot be read, or the run is still going on
+   */
+  public static void finish(RunFolder run, IntFunction<Consumer<String>> analysis)
+      throws IOException {
+    RunFolder left = in(run);
+    Path file = left.path().resolve(RUN);
+    if (run.hasResults() || !Files.isRegularFile(file)) {
+      return;
     }
-
-    @Override
-    public void fault(FaultEvent event) {
-      append(() -> HistoryWriter.writeFaults(List.of(event), faults));
-    }
-
-    @Override
-    public void saw(Packet packet, Fate fate, long nowNanos) {
-      if (fate != Fate.PENDING) {
-        append(() -> {
-          boolean isCopy = packet.copy() != 0;
-          HistoryWriter.writeMessages(
-              List.of(TracedMessage.of(packet, isCopy, fate, nowNanos, originNanos)), messages);
-        });
+    try {
+      JsonNode json = Json.parse(Files.readAllBytes(file));
+      String title = json.required("title").asString();
+      String command = json.required("command").asString();
+      TestOptions options = PlanFile.read(json.required("plan").toString()).options();
+      long process = json.required("process").asLong();
+      var start =
+          ProcessHandle.of(process).filter(ProcessHandle::isAlive).map(UnfinishedRun::start);
+      if (start.equals(Optional.of(json.required("processStart").asString()))) {
+        throw new IOException(
+            "The run in %s is still running (process %d). Wait for its end, or kill it."
+                .formatted(run.path(), process));
       }
+      String sentence =
+          "the bench was killed during the run. Values from its last moments may seem lost";
+      var failure = Optional.of(new RunResult.Failure(true, sentence));
+      var result = RunResult.written(left.history(), left.faults(), left.messages(), failure);
+      var judgement = Judge.judge(options, result, false, analysis.apply(result.history().size()));
+      new RunReport(title, command, false, new SeedRun(options, result, judgement))
+          .write(RunFolder.at(run.path()));
+    } catch (JacksonException | PlanFormatException e) {
+      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
     }
+  }
 
-    /** Writes what still waits; nothing may happen any more. */
-    @Override
-    public void close() {
-      begun.countDown();
-      append(() -> {
-        history.close();
-        faults.close();
-        messages.close();
-      });
-      thread.close();
+  /** Takes its files away, when the run's own are complete. */
+  static void delete(RunFolder run) throws IOException {
+    for (String name : List.of(HISTORY, FAULTS, MESSAGES, RUN, "")) {
+      Files.deleteIfExists(in(run).path().resolve(name));
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 
 /** What is measured of a run: its names, units and digits in all tables. */
 public enum Figure {
@@ -47,14 +48,12 @@ public enum Figure {
   private final String title;
   private final String format;
   private final Function<RunFigures, OptionalDouble> value;
-
   private final String meaning;
 
   Figure(String title, String format, Function<RunFigures, OptionalDouble> value, String meaning) {
     this.title = title;
     this.format = format;
     this.value = value;
-
     this.meaning = meaning;
   }
 
@@ -91,7 +90,7 @@ public enum Figure {
         rows.add(
             new Row(
                 figure.title,
-                value.isPresent() ? figure.text(figures) : "none",
+                value.isPresent() ? figure.text(value) : "none",
                 limit.isPresent() ? "below " + Limits.grouped(limit.getAsDouble()) + unit : "",
                 limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
                 figure.meaning));
@@ -108,12 +107,17 @@ public enum Figure {
     return value.apply(figures);
   }
 
-  /** How much, with its unit; empty if it was not measured. */
-  public String text(RunFigures figures) {
-    return text(of(figures));
+  /** The figures of those seeds that measured it. */
+  DoubleStream of(List<RunFigures> seeds) {
+    return seeds.stream().map(value).flatMapToDouble(OptionalDouble::stream);
   }
 
-  /** The same of any value. */
+  /** The middle one of the seeds' figures; of an even number the higher of the two. */
+  public OptionalDouble median(List<RunFigures> seeds) {
+    return of(seeds).sorted().skip(of(seeds).count() / 2).findFirst();
+  }
+
+  /** How much, with its unit; empty if it was not measured. */
   public String text(OptionalDouble measured) {
     return measured.isPresent() ? format(format, measured.getAsDouble()) : "";
   }

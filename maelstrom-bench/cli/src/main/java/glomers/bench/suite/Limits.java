@@ -75,21 +75,12 @@ public record Limits(
   }
 
   /**
-   * A limit in digits, for a terminal: all that it was given with, and no others. Rounded, 1.5
-   * would read 2, and a figure of 1.6 that misses it would seem to keep it.
+   * A limit with all digits that it was given with, and no others: {@code 1,000} or {@code 1.5}.
+   * Rounded, 1.5 would read 2, and a figure of 1.6 that misses it would seem to keep it.
    */
-  public static String text(double limit) {
-    return ("%." + decimals(limit) + "f").formatted(limit);
-  }
-
-  /** The same with separators of thousands, for example {@code 1,000} or {@code 1.5}. */
   public static String grouped(double limit) {
-    return ("%,." + decimals(limit) + "f").formatted(limit);
-  }
-
-  private static int decimals(double limit) {
-    return Double.isFinite(limit)
-        ? Math.max(0, BigDecimal.valueOf(limit).stripTrailingZeros().scale())
-        : 0;
+    int decimals =
+        Double.isFinite(limit) ? BigDecimal.valueOf(limit).stripTrailingZeros().scale() : 0;
+    return ("%,." + Math.max(0, decimals) + "f").formatted(limit);
   }
 }

@@ -1,5 +1,6 @@
 package glomers.bench.suite;
 
+import glomers.bench.flag.Flags;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,10 +47,9 @@ public record Scenario(String name, List<String> arguments, List<String> limits)
         scenarios.add(scenario);
       }
     }
-    if (scenarios.isEmpty()) {
-      throw new IllegalArgumentException(
-          "The list is empty. Write one test per line: NAME | OPTIONS OF test.");
-    }
+    Flags.require(
+        !scenarios.isEmpty(),
+        "The list is empty. Write one test per line: NAME | OPTIONS OF test.");
     return scenarios;
   }
 
@@ -75,8 +75,6 @@ public record Scenario(String name, List<String> arguments, List<String> limits)
   }
 
   private static void require(boolean condition, int number, String problem) {
-    if (!condition) {
-      throw new IllegalArgumentException("Line " + number + " of the list " + problem + ".");
-    }
+    Flags.require(condition, "Line %d of the list %s.", number, problem);
   }
 }

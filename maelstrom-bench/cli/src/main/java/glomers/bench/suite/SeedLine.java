@@ -1,5 +1,7 @@
 package glomers.bench.suite;
 
+import static glomers.bench.flag.Flags.require;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -65,9 +67,7 @@ public record SeedLine(
       Json.convert(json, Test.class); // the whole says nothing of what its parts lack
       Json.convert(json, SeedOutcome.class);
       SeedLine seed = Json.convert(json, SeedLine.class);
-      if (seed.place() < 0) {
-        throw new IllegalArgumentException("place must not be " + seed.place());
-      }
+      require(seed.place() >= 0, "place must not be %d", seed.place());
       return seed;
     } catch (JacksonException e) {
       throw new IllegalArgumentException(Json.flaw(e, json), e);

@@ -5,8 +5,6 @@ import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.function.Function;
-import java.util.stream.DoubleStream;
 
 /**
  * The end of a list of scenarios: a row each, figures beside their limits. It is Markdown whose
@@ -24,8 +22,7 @@ public final class SuiteTable {
           "maximum, ms",
           "ok",
           "time");
-  private static final int FIRST_NUMBER = 2;
-  private static final int VERDICT = 1;
+
   private static final double ROUND_FROM = 100;
 
   private SuiteTable() {}
@@ -64,13 +61,13 @@ public final class SuiteTable {
           valid == seeds.size() && over == 0 ? Validity.VALID : Validity.INVALID,
           new RunFigures(
               valid == seeds.size(),
-              median(seeds, RunFigures::messagesPerOperation),
-              median(seeds, RunFigures::bytesPerOperation),
-              median(seeds, RunFigures::medianMillis),
-              measured(seeds, RunFigures::maxMillis).max(),
-              median(seeds, RunFigures::operationMedianMillis),
-              measured(seeds, RunFigures::operationMaxMillis).max(),
-              measured(seeds, RunFigures::okFraction).min()),
+              Figure.MESSAGES.median(seeds),
+              Figure.BYTES.median(seeds),
+              Figure.STABLE_MEDIAN.median(seeds),
+              Figure.STABLE_MAXIMUM.of(seeds).max(),
+              Figure.MEDIAN.median(seeds),
+              Figure.MAXIMUM.of(seeds).max(),
+              seeds.stream().flatMapToDouble(seed -> seed.okFraction().stream()).min()),
           limits,
           seconds);
     }
@@ -88,37 +85,43 @@ public final class SuiteTable {
     }
   }
 
-  private static DoubleStream measured(
-      List<RunFigures> seeds, Function<RunFigures, OptionalDouble> figure) {
-    return seeds.stream().map(figure).flatMapToDouble(OptionalDouble::stream);
-  }
-
-  /** The middle one of the seeds' figures; of an even number the higher of the two. */
-  public static OptionalDouble median(
-      List<RunFigures> seeds, Function<RunFigures, OptionalDouble> figure) {
-    return measured(seeds, figure).sorted().skip(measured(seeds, figure).count() / 2).findFirst();
-  }
-
   /**
    * The table's lines.
    *
    * @param color whether colours may be used
    */
   public static List<String> lines(List<Row> rows, boolean color) {
-    List<List<String>> cells = rows.stream().map(Row::cells).toList();
-    int[] widths = HEADINGS.stream().mapToInt(String::length).toArray();
-    for (List<String> row : cells) {
-      for (int i = 0; i < widths.length; i++) {
-        widths[i] = Math.max(widths[i], row.get(i).length());
-      }
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add(join(pad(HEADINGS, widths)));
-    lines.add(rule(widths));
+    List<String> lines = aligned(HEADINGS, 2, rows.stream().map(Row::cells).toList());
+    int from = lines.getFirst().indexOf("verdict");
+    int to = lines.getFirst().indexOf(" | ", from);
     for (int i = 0; i < rows.size(); i++) {
-      List<String> padded = pad(cells.get(i), widths);
-      padded.set(VERDICT, rows.get(i).validity().paint(padded.get(VERDICT), color));
-      lines.add(join(padded));
+      String line = lines.get(i + 2); // below the headings and the rule
+      String verdict = rows.get(i).validity().paint(line.substring(from, to), color);
+      lines.set(i + 2, line.substring(0, from) + verdict + line.substring(to));
+    }
+    return lines;
+  }
+
+  /**
+   * The lines of any table.
+   *
+   * @param texts how many columns are aligned left; numbers follow, aligned right
+   */
+  static List<String> aligned(List<String> headings, int texts, List<List<String>> rows) {
+    String format = "|";
+    String rule = "|";
+    for (int i = 0; i < headings.size(); i++) {
+      int width = headings.get(i).length();
+      for (List<String> row : rows) {
+        width = Math.max(width, row.get(i).length());
+      }
+      format += (i < texts ? " %-" : " %") + width + "s |";
+      // Two more for the blanks around a cell, one of them for the colon that aligns numbers right.
+      rule += "-".repeat(width + 1) + (i < texts ? "-|" : ":|");
+    }
+    List<String> lines = new ArrayList<>(List.of(format.formatted(headings.toArray()), rule));
+    for (List<String> row : rows) {
+      lines.add(format.formatted(row.toArray()));
     }
     return lines;
   }
@@ -137,32 +140,10 @@ public final class SuiteTable {
     }
     String relation =
         figure.isEmpty() ? "of" : figure.getAsDouble() < limit.getAsDouble() ? "<" : "OVER";
-    return text + " " + relation + " " + Limits.text(limit.getAsDouble());
+    return text + " " + relation + " " + Limits.grouped(limit.getAsDouble()).replace(",", "");
   }
 
   private static String text(OptionalDouble figure, String format) {
     return figure.isPresent() ? format.formatted(figure.getAsDouble()) : "-";
-  }
-
-  private static List<String> pad(List<String> cells, int[] widths) {
-    List<String> padded = new ArrayList<>();
-    for (int i = 0; i < widths.length; i++) {
-      String blanks = " ".repeat(widths[i] - cells.get(i).length());
-      padded.add(i < FIRST_NUMBER ? cells.get(i) + blanks : blanks + cells.get(i));
-    }
-    return padded;
-  }
-
-  private static String rule(int[] widths) {
-    StringBuilder rule = new StringBuilder("|");
-    for (int i = 0; i < widths.length; i++) {
-      // Two more for the blanks around a cell, one of them for the colon that aligns numbers right.
-      rule.append("-".repeat(widths[i] + 1)).append(i < FIRST_NUMBER ? "-|" : ":|");
-    }
-    return rule.toString();
-  }
-
-  private static String join(List<String> cells) {
-    return "| " + String.join(" | ", cells) + " |";
   }
 }

@@ -1,5 +1,7 @@
 package glomers.bench.suite;
 
+import static glomers.bench.flag.Flags.require;
+
 import glomers.bench.sweep.SeedOutcome;
 import glomers.bench.verdict.RunFigures;
 import glomers.bench.verdict.Validity;
@@ -22,24 +24,13 @@ import java.util.stream.Stream;
  */
 public final class SweepResults {
 
-  /** Seeds fail alike if the first thing that is wrong with them is of the same type. */
-  private record Kind(
-      String test, Validity validity, Optional<String> finding, boolean isRepeatable) {
-
-    static Kind of(SeedLine line) {
-      SeedOutcome outcome = line.outcome();
-      Optional<String> finding = outcome.findings().stream().findFirst();
-      return new Kind(line.test().name(), outcome.validity(), finding, outcome.isRepeatable());
-    }
-  }
-
   /** What a swarm drew: an option's values stand together, smaller numbers first. */
   private static final Comparator<String> FEATURE_ORDER =
       Comparator.comparing((String feature) -> feature.split(" ")[0])
           .thenComparing(String::length)
           .thenComparing(feature -> feature);
 
-  /** How the bench was called, at the beginning of a sweep's name: a word, quoted or not. */
+  /** The bench's path at the beginning of a sweep's name, which may differ between machines. */
   private static final Pattern PROGRAM =
       Pattern.compile("^(?:java -jar )?(?:'[^']*'|\\\\.|[^\\s'\\\\]++)+ (?=(?:test|swarm) )");
 
@@ -59,20 +50,17 @@ public final class SweepResults {
   public synchronized void add(SeedLine line) {
     SeedLine.Test test = line.test();
     sweep = sweep.isEmpty() ? test.sweep() : sweep;
-    if (!withoutProgram(sweep).equals(withoutProgram(test.sweep()))) {
-      throw new IllegalArgumentException(
-          "the files are from different sweeps, '" + sweep + "' and '" + test.sweep() + "'");
-    }
+    boolean isSame =
+        PROGRAM
+            .matcher(sweep)
+            .replaceFirst("")
+            .equals(PROGRAM.matcher(test.sweep()).replaceFirst(""));
+    require(isSame, "the files are from different sweeps, '%s' and '%s'", sweep, test.sweep());
     if (tests.computeIfAbsent(test, _ -> new TreeMap<>()).putIfAbsent(line.place(), line) != null) {
       repeated++;
     } else if (!line.isGood()) {
       failed++;
     }
-  }
-
-  /** A sweep's name without the bench's path, which may differ between machines. */
-  private static String withoutProgram(String sweep) {
-    return PROGRAM.matcher(sweep).replaceFirst("");
   }
 
   private Stream<SeedLine> all() {
@@ -145,15 +133,23 @@ public final class SweepResults {
    */
   public synchronized List<String> failures(boolean color) {
     List<String> lines = new ArrayList<>();
-    Map<Kind, List<SeedLine>> byKind =
+    var byKind =
         all()
             .filter(line -> !line.isGood())
-            .collect(Collectors.groupingBy(Kind::of, LinkedHashMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(SweepResults::kind, LinkedHashMap::new, Collectors.toList()));
     for (List<SeedLine> alike : byKind.values()) {
       lines.addAll(describe(alike.getFirst(), alike.size(), color).lines().toList());
       lines.add("  repeat with   " + alike.getFirst().command());
     }
     return lines;
+  }
+
+  /** Seeds fail alike if the first thing that is wrong with them is of the same type. */
+  private static List<Object> kind(SeedLine line) {
+    SeedOutcome outcome = line.outcome();
+    Optional<String> finding = outcome.findings().stream().findFirst();
+    return List.of(line.test().name(), outcome.validity(), finding, outcome.isRepeatable());
   }
 
   private static String describe(SeedLine line, int count, boolean color) {
@@ -184,20 +180,17 @@ public final class SweepResults {
 
   /** Seeds and failures of a swarm by what they had: a table, a line each. */
   public synchronized List<String> coverage() {
-    List<String> features =
-        all().flatMap(line -> line.features().stream()).distinct().sorted(FEATURE_ORDER).toList();
-    String heading = "feature";
-    int width = features.stream().mapToInt(String::length).reduce(heading.length(), Math::max);
-    String row = "| %-" + width + "s | %7s | %8s |";
-    List<String> lines = new ArrayList<>();
-    lines.add(row.formatted(heading, "seeds", "failures"));
-    lines.add("|" + "-".repeat(width + 2) + "|--------:|---------:|");
-    for (String feature : features) {
-      List<SeedLine> seeds = all().filter(line -> line.features().contains(feature)).toList();
-      long failures = seeds.stream().filter(line -> !line.isGood()).count();
-      lines.add(row.formatted(feature, seeds.size(), failures));
+    SortedMap<String, List<SeedLine>> byFeature = new TreeMap<>(FEATURE_ORDER);
+    for (SeedLine line : all().toList()) {
+      line.features()
+          .forEach(one -> byFeature.computeIfAbsent(one, _ -> new ArrayList<>()).add(line));
     }
-    return lines;
+    List<List<String>> rows = new ArrayList<>();
+    byFeature.forEach((feature, seeds) -> {
+      long failures = seeds.stream().filter(line -> !line.isGood()).count();
+      rows.add(List.of(feature, "" + seeds.size(), "" + failures));
+    });
+    return SuiteTable.aligned(List.of("feature", "  seeds", "failures"), 1, rows);
   }
 
   public synchronized List<SuiteTable.Row> rows() {

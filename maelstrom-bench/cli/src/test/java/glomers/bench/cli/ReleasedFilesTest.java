@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -79,7 +80,8 @@ final class ReleasedFilesTest {
   @Test
   void all_runs_are_in_the_index() throws IOException {
     try (StoreServer server =
-            StoreServer.start(copy.resolve("store"), "localhost", 0, Path::toString);
+            new StoreServer(
+                copy.resolve("store"), "localhost", 0, Path::toString, Optional.empty());
         var page = URI.create(server.address()).toURL().openStream()) {
       assertThat(new String(page.readAllBytes()))
           .contains("broadcast/simulated", "broadcast/processes", "kafka/simulated");

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -245,7 +246,8 @@ final class PageInBrowserTest {
     Path store = Files.createDirectories(directory.resolve("store"));
     Path run = Files.createDirectories(store.resolve("broadcast/20261121T101112.131"));
     PageWriter.write(Pages.withTextEverywhere(run, "hello"), OptionalDouble.empty());
-    try (StoreServer server = StoreServer.start(store, "localhost", 0, Path::toString)) {
+    try (StoreServer server =
+        new StoreServer(store, "localhost", 0, Path::toString, Optional.empty())) {
       browser.open(URI.create(server.address() + "broadcast/" + run.getFileName() + "/"));
       assertThat(browser.complaints()).isEmpty();
       assertThat(paintedPixels(".plot.latency canvas")).isGreaterThan(1_000);

@@ -51,7 +51,7 @@ final class PlayPageTest {
     assumeTrue(Browser.installed().isPresent(), "there is no Chromium to open the page in");
     PlayServer app = new PlayServer(app(Optional.empty()), "bench play");
     Path store = Files.createDirectory(directory.resolve("store"));
-    server = StoreServer.start(store, "127.0.0.1", 0, Path::toString, Optional.of(app));
+    server = new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.of(app));
     Path profile = Files.createDirectory(directory.resolve("profile"));
     browser = new Browser(Browser.installed().orElseThrow(), profile);
     browser.emulate(1280, 900, false, false);

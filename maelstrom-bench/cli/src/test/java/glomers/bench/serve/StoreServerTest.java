@@ -48,7 +48,9 @@ final class StoreServerTest {
   void start() throws IOException {
     store = Files.createDirectories(directory.resolve("store"));
     Files.writeString(directory.resolve("secret.txt"), "secret");
-    server = StoreServer.start(store, "localhost", 0, folder -> "report '" + folder + "'");
+    server =
+        new StoreServer(
+            store, "localhost", 0, folder -> "report '" + folder + "'", Optional.empty());
     client = HttpClient.newHttpClient();
   }
 
@@ -285,7 +287,8 @@ final class StoreServerTest {
 
   @Test
   void it_is_called_as_the_address_that_it_listens_at() throws IOException {
-    try (StoreServer other = StoreServer.start(store, "127.0.0.1", 0, Path::toString)) {
+    try (StoreServer other =
+        new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.empty())) {
       assertThat(other.address()).startsWith("http://127.0.0.1:");
     }
   }
@@ -327,7 +330,7 @@ final class StoreServerTest {
           }
         };
     try (StoreServer other =
-        StoreServer.start(store, "127.0.0.1", 0, Path::toString, Optional.of(app))) {
+        new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.of(app))) {
       URI address = URI.create(other.address() + StoreServer.APP);
       assertThat(client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString()))
           .satisfies(page -> assertThat(page.body()).isEqualTo("the app"))
@@ -370,7 +373,8 @@ final class StoreServerTest {
   @Test
   void a_port_that_is_taken_cannot_be_had_twice() {
     int port = URI.create(server.address()).getPort();
-    assertThatThrownBy(() -> StoreServer.start(store, "localhost", port, Path::toString))
+    assertThatThrownBy(
+            () -> new StoreServer(store, "localhost", port, Path::toString, Optional.empty()))
         .isInstanceOf(BindException.class);
   }
 }

@@ -1,0 +1,24 @@
+package glomers.bench.cli;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ParentCommand;
+
+/** A command of the program. It prints to the terminal, and returns the exit status. */
+abstract class Subcommand implements Callable<Integer> {
+
+  @ParentCommand Main main;
+
+  /** Prints a line, which is a format if there are values. */
+  void print(String line, Object... values) {
+    main.terminal.println(values.length == 0 ? line : line.formatted(values));
+  }
+
+  void print(List<String> lines) {
+    lines.forEach(main.terminal::println);
+  }
+
+  boolean hasColor() {
+    return main.terminal.hasColor();
+  }
+}
