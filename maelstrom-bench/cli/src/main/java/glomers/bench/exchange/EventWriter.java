@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -67,10 +66,10 @@ public final class EventWriter {
     line.append(", :node ").append(Json.line(operation.node()));
     line.append(", :f :").append(operation.function());
     boolean hasSteps = operation.function().matches("txn|send|poll");
-    line.append(", :value ").append(edn(KafkaEvents.value(operation, isEnd), hasSteps ? 2 : 0));
+    append(line.append(", :value "), KafkaEvents.value(operation, isEnd), hasSteps ? 2 : 0);
     JsonNode offsets = (isOk ? operation.output() : operation.input()).path("offsets");
     if (!offsets.isMissingNode()) {
-      line.append(", :offsets ").append(edn(offsets, 0));
+      append(line.append(", :offsets "), offsets, 0);
     }
     if (operation.input().path("seekToBeginning").asBoolean(false)) {
       line.append(", :seek-to-beginning? true");
@@ -96,26 +95,36 @@ public final class EventWriter {
   }
 
   /**
-   * A value as EDN.
+   * Writes a value.
    *
    * @param keywordDepth in how many lists a text is a keyword that comes first in the innermost: a
    *     transaction's {@code [[:r 1 nil]]}; 0 for nowhere
    */
-  private static String edn(JsonNode value, int keywordDepth) {
+  private static void append(StringBuilder line, JsonNode value, int keywordDepth) {
     if (value.isArray()) {
-      StringJoiner list = new StringJoiner(" ", "[", "]");
-      for (int i = 0; i < value.size(); i++) {
-        boolean isKeyword = keywordDepth == 1 && i == 0 && value.get(i).isString();
-        list.add(isKeyword ? ":" + value.get(i).asString() : edn(value.get(i), keywordDepth - 1));
+      String separator = "[";
+      for (JsonNode element : value) {
+        line.append(separator);
+        if (keywordDepth == 1 && separator.equals("[") && element.isString()) {
+          line.append(':').append(element.asString());
+        } else {
+          append(line, element, Math.max(0, keywordDepth - 1));
+        }
+        separator = " ";
       }
-      return list.toString();
+      line.append(value.isEmpty() ? "[]" : "]");
+    } else if (value.isObject()) {
+      String separator = "{";
+      for (var entry : value.properties()) {
+        line.append(separator).append(Json.line(entry.getKey())).append(' ');
+        append(line, entry.getValue(), 0);
+        separator = ", ";
+      }
+      line.append(value.isEmpty() ? "{}" : "}");
+    } else if (value.isInt() || value.isLong()) {
+      line.append(value.longValue());
+    } else {
+      line.append(value.isNull() || value.isMissingNode() ? "nil" : Json.line(value));
     }
-    if (value.isObject()) {
-      StringJoiner map = new StringJoiner(", ", "{", "}");
-      value.forEachEntry((key, inner) -> map.add(Json.line(key) + " " + edn(inner, 0)));
-      return map.toString();
-    }
-    boolean isNil = value.isNull() || value.isMissingNode();
-    return isNil ? "nil" : value.isIntegralNumber() ? value.asString() : Json.line(value);
   }
 }
