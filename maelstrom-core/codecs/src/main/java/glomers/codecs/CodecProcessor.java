@@ -8,7 +8,6 @@ import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.annotation.processing.SupportedAnnotationTypes;
 import javax.lang.model.SourceVersion;
-import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
@@ -44,23 +43,20 @@ public final class CodecProcessor extends AbstractProcessor {
     ElementFilter.typesIn(type.getEnclosedElements()).forEach(inner -> visit(inner, body));
     if (type.getKind() == ElementKind.RECORD
         && processingEnv.getTypeUtils().isAssignable(type.asType(), body.asType())
-        && new JsonAnnotations(type).has(JsonAnnotations.TYPE_NAME)) {
+        && new JsonAnnotations(type).has("JsonTypeName")) {
       try {
         CodecSource source = new CodecSource(processingEnv, type);
-        write(source.className, source.text, type);
+        try (Writer file =
+            processingEnv.getFiler().createSourceFile(source.className, type).openWriter()) {
+          file.write(source.text);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       } catch (NotKnown e) {
         processingEnv
             .getMessager()
             .printNote("left to Jackson, for its codec cannot be written: " + e.getMessage(), type);
       }
-    }
-  }
-
-  private void write(String className, String text, Element origin) {
-    try (Writer file = processingEnv.getFiler().createSourceFile(className, origin).openWriter()) {
-      file.write(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -96,7 +96,7 @@ final class CodecSource {
             home.isUnnamed() ? "" : "package " + home.getQualifiedName() + ";\n",
             className.substring(className.lastIndexOf('.') + 1),
             body.asType(),
-            new JsonAnnotations(body).text(JsonAnnotations.TYPE_NAME, "value", ""),
+            new JsonAnnotations(body).text("JsonTypeName.value", ""),
             readKeys(body.asType(), properties, "others.read(key, in)").indent(4),
             writeKeys(properties).indent(4),
             String.join("", pairs));

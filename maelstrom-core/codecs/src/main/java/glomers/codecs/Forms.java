@@ -109,7 +109,7 @@ final class Forms {
     annotations.mustBeAmong("JsonCreator.mode");
     Element owner = type.asElement();
     boolean isDelegating =
-        annotations.text("JsonCreator", "mode", "").equals("DELEGATING")
+        annotations.says("JsonCreator.mode", "DELEGATING")
             || owner.getKind() == ElementKind.CLASS && annotated(owner, "JsonValue").isPresent();
     if (!isDelegating
         || creator.getParameters().size() != 1
@@ -130,10 +130,10 @@ final class Forms {
     }
     List<String> keys = properties.stream().map(Property::key).toList();
     if (annotations.has("JsonPropertyOrder")
-        && !annotations.value("JsonPropertyOrder", "value").equals(Optional.of(keys))) {
+        && !annotations.says("JsonPropertyOrder.value", keys.toString())) {
       throw new NotKnown("an order that is not that of the components");
     }
-    if (!annotations.text("JsonFormat", "shape", "").equals("ARRAY")) {
+    if (!annotations.says("JsonFormat.shape", "ARRAY")) {
       return new Form.Struct(properties);
     }
     for (Property property : properties) {
@@ -150,23 +150,22 @@ final class Forms {
     var annotations = new JsonAnnotations(component);
     List<String> known = new ArrayList<>(List.of("JsonProperty.value", "JsonProperty.required"));
     // A codec refuses null in a list or a map anyway, unless that holds any JSON value.
-    if (annotations.text("JsonSetter", "contentNulls", "").equals("FAIL")
+    if (annotations.says("JsonSetter.contentNulls", "FAIL")
         && !type.toString().contains("JsonNode")) {
       known.add("JsonSetter.contentNulls");
     }
     Presence presence =
         type.toString().startsWith("java.util.Optional") ? Presence.OPTIONAL : Presence.REQUIRED;
-    if (isText(type) && annotations.text("JsonSetter", "nulls", "").equals("AS_EMPTY")) {
+    if (isText(type) && annotations.says("JsonSetter.nulls", "AS_EMPTY")) {
       known.add("JsonSetter.nulls");
       presence = Presence.TEXT_OR_NOTHING;
     }
-    if (type.toString().equals("boolean")
-        && annotations.text("JsonInclude", "value", "").equals("NON_DEFAULT")) {
+    if (type.toString().equals("boolean") && annotations.says("JsonInclude.value", "NON_DEFAULT")) {
       known.add("JsonInclude.value");
       presence = Presence.IF_TRUE;
     }
     annotations.mustBeAmong(known.toArray(String[]::new));
-    return new Property(name, type, annotations.text("JsonProperty", "value", name), presence);
+    return new Property(name, type, annotations.text("JsonProperty.value", name), presence);
   }
 
   /** Jackson also heeds a record's methods, constructors and supertypes. */

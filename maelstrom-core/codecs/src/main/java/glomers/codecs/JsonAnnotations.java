@@ -1,99 +1,71 @@
 package glomers.codecs;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
 
 /**
- * What Jackson's annotations at one element say, by the annotations' simple names and their
- * elements' names.
+ * What Jackson's annotations at one element say. An annotation is named as {@code JsonProperty},
+ * and one of its elements as {@code JsonProperty.required}.
  */
 final class JsonAnnotations {
 
-  static final String TYPE_NAME = "JsonTypeName";
-
-  private final Map<String, Map<String, Object>> values;
+  /** The values of the elements as texts; an annotation itself has the empty one. */
+  private final Map<String, String> values = new LinkedHashMap<>();
 
   JsonAnnotations(Element element) {
-    values =
-        with(element)
-            .flatMap(e -> e.getAnnotationMirrors().stream())
-            .filter(JsonAnnotations::isOfJackson)
-            .collect(
-                Collectors.toMap(
-                    mirror -> mirror.getAnnotationType().asElement().getSimpleName().toString(),
-                    JsonAnnotations::valuesOf,
-                    (one, same) -> one));
+    element.getAnnotationMirrors().forEach(this::add);
+    if (element instanceof RecordComponentElement component) {
+      component.getAccessor().getAnnotationMirrors().forEach(this::add);
+    }
   }
 
-  /** An annotation of a record's component may stand at its accessor, too. */
-  private static Stream<Element> with(Element element) {
-    return element instanceof RecordComponentElement component
-        ? Stream.of(component, component.getAccessor())
-        : Stream.of(element);
+  private void add(AnnotationMirror mirror) {
+    DeclaredType type = mirror.getAnnotationType();
+    String name = type.asElement().getSimpleName().toString();
+    if (type.toString().matches("(com\\.fasterxml|tools)\\.jackson\\..*") && !has(name)) {
+      values.put(name, "");
+      mirror
+          .getElementValues()
+          .forEach((key, value) -> values.put(name + "." + key.getSimpleName(), text(value)));
+    }
   }
 
-  private static boolean isOfJackson(AnnotationMirror mirror) {
-    String name = mirror.getAnnotationType().toString();
-    return name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson.");
-  }
-
-  private static Map<String, Object> valuesOf(AnnotationMirror mirror) {
-    return mirror.getElementValues().entrySet().stream()
-        .collect(
-            Collectors.toMap(
-                entry -> entry.getKey().getSimpleName().toString(),
-                entry -> plain(entry.getValue())));
-  }
-
-  /** Texts, enum constants' names, and lists of these. */
-  private static Object plain(AnnotationValue value) {
+  /** An enum's constant is its name, and an array looks as a list does. */
+  private static String text(AnnotationValue value) {
     return switch (value.getValue()) {
       case VariableElement constant -> constant.getSimpleName().toString();
-      case List<?> list -> list.stream().map(element -> plain((AnnotationValue) element)).toList();
-      default -> value.getValue();
+      case List<?> list ->
+          list.stream().map(each -> text((AnnotationValue) each)).toList().toString();
+      case Object other -> other.toString();
     };
   }
 
-  boolean has(String annotation) {
-    return values.containsKey(annotation);
+  boolean has(String name) {
+    return values.containsKey(name);
   }
 
-  /** What an annotation's element says, if it is there and says anything. */
-  Optional<Object> value(String annotation, String element) {
-    return Optional.ofNullable(values.getOrDefault(annotation, Map.of()).get(element));
+  boolean says(String element, String value) {
+    return value.equals(values.get(element));
   }
 
-  String text(String annotation, String element, String otherwise) {
-    return value(annotation, element).map(Object::toString).orElse(otherwise);
+  String text(String element, String otherwise) {
+    return values.getOrDefault(element, otherwise);
   }
 
-  /**
-   * Makes sure that nothing is said but this.
-   *
-   * @param known annotations with the elements that may have a value, such as {@code
-   *     "JsonProperty.value"}; without any, {@code "JsonValue"}
-   */
+  /** Makes sure that nothing is said but these elements, and their annotations. */
   void mustBeAmong(String... known) throws NotKnown {
-    Set<String> allowed = Set.of(known);
-    for (Map.Entry<String, Map<String, Object>> annotation : values.entrySet()) {
-      String name = annotation.getKey();
-      boolean isAllowed =
-          annotation.getValue().isEmpty()
-              ? allowed.stream().anyMatch(k -> k.equals(name) || k.startsWith(name + "."))
-              : annotation.getValue().keySet().stream()
-                  .allMatch(element -> allowed.contains(name + "." + element));
-      if (!isAllowed) {
-        throw new NotKnown("@" + name + annotation.getValue());
+    for (String name : values.keySet()) {
+      if (Stream.of(known).noneMatch(each -> each.equals(name) || each.startsWith(name + "."))) {
+        throw new NotKnown("@" + name);
       }
     }
   }
@@ -102,9 +74,7 @@ final class JsonAnnotations {
   static void mustBeSilent(Element type, Predicate<Element> isApart) throws NotKnown {
     for (Element member : type.getEnclosedElements()) {
       boolean isType = member.getKind().isClass() || member.getKind().isInterface();
-      if (!isType
-          && !isApart.test(member)
-          && member.getAnnotationMirrors().stream().anyMatch(JsonAnnotations::isOfJackson)) {
+      if (!isType && !isApart.test(member) && !new JsonAnnotations(member).values.isEmpty()) {
         throw new NotKnown(type + "." + member);
       }
     }
