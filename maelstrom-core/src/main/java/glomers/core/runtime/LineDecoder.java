@@ -25,7 +25,7 @@ public final class LineDecoder {
   /** Where the next line begins. */
   private int start;
 
-  private LineDecoder(MessageCodec codec, byte[] bytes) {
+  LineDecoder(MessageCodec codec, byte[] bytes) {
     this.codec = codec;
     this.bytes = bytes;
   }
@@ -50,7 +50,7 @@ public final class LineDecoder {
   }
 
   /** The shortcut. Returns false if it has stopped before a line that it cannot take. */
-  private boolean decodeRestAtOnce() {
+  boolean decodeRestAtOnce() {
     int offset = start;
     if (bytes[offset] != '{' || bytes.length - offset > MessageCodec.SHORT_LINE_BYTES) {
       return false;
@@ -86,7 +86,7 @@ public final class LineDecoder {
    * The codec for the next line's body, or null. A search finds the verb, since {@code type} often
    * follows the other keys. It is a guess: a client's value may have a {@code type}, too.
    */
-  private BodyCodec<? extends Body> guessCodec() {
+  BodyCodec<? extends Body> guessCodec() {
     int verb = find('"', endOfTypeKey());
     for (BodyCodec<? extends Body> each : codec.bodyCodecs) {
       if (isQuoted(each.verb(), verb)) {
@@ -96,7 +96,11 @@ public final class LineDecoder {
     return null;
   }
 
-  /** Where the next {@code "type"} ends. One of its letters is among every fourth byte. */
+  /**
+   * Where the next {@code "type"} ends. One of its letters is among every fourth byte. {@code
+   * String.indexOf} would cost a tenth more for each echo: nodes run without the optimizing
+   * compiler.
+   */
   private int endOfTypeKey() {
     int limit = Math.min(bytes.length, start + MAX_VERB_SEARCH_BYTES);
     for (int i = start + 4; i < limit; i += 4) {

@@ -122,6 +122,21 @@ class LineDecoderTest {
         .contains(1L, 2L, 3L);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'src':'c1','dest':'n0','body':{'type':'echo','msg_id':1,'echo':'é'}}",
+        "{'id':4,'src':'c1','dest':'n0','body':{'echo':'é','type':'echo','msg_id':1}}",
+        "{'src': 'c1', 'dest': 'n0', 'body': {'type': 'echo', 'msg_id': 1, 'echo': 'é'}}"
+      })
+  void the_shortcut_takes_ordinary_lines_and_finds_their_codec(String quoted) {
+    String line = quoted.replace('\'', '"');
+    assertThat(new LineDecoder(codec, utf8(line + "\n" + line + "\n")).decodeRestAtOnce()).isTrue();
+    assertThat(new LineDecoder(codec, utf8(line)).decodeRestAtOnce()).isTrue();
+    assertThat(new LineDecoder(codec, utf8(line)).guessCodec())
+        .isSameAs(BodyCodecs.of(Echo.class).orElseThrow());
+  }
+
   @Test
   void a_message_that_goes_on_on_the_next_line_is_none() {
     String message = good(7);
