@@ -17,10 +17,10 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.JsonNodeFeature;
-import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.NullNode;
@@ -97,11 +97,7 @@ final class Databind {
   }
 
   /** Reads any value as codecs do. */
-  private static final class AnyValueDeserializer extends StdDeserializer<JsonNode> {
-
-    AnyValueDeserializer() {
-      super(JsonNode.class);
-    }
+  private static final class AnyValueDeserializer extends ValueDeserializer<JsonNode> {
 
     @Override
     public JsonNode deserialize(JsonParser in, DeserializationContext context) {

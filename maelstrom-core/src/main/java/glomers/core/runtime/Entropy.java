@@ -1,9 +1,8 @@
 package glomers.core.runtime;
 
+import java.io.DataInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 
 /**
@@ -19,14 +18,10 @@ final class Entropy {
 
   /** 64 unpredictable bits. */
   static long nextLong() {
-    try (InputStream source = new FileInputStream(SOURCE)) {
-      byte[] bytes = source.readNBytes(Long.BYTES);
-      if (bytes.length == Long.BYTES) {
-        return ByteBuffer.wrap(bytes).getLong();
-      }
+    try (var source = new DataInputStream(new FileInputStream(SOURCE))) {
+      return source.readLong();
     } catch (IOException e) {
-      // A system without it: the long way.
+      return new SecureRandom().nextLong(); // a system without that file
     }
-    return new SecureRandom().nextLong();
   }
 }

@@ -3,7 +3,6 @@ package glomers.core.runtime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -28,20 +27,24 @@ final class FileDisk implements Disk {
   private static final byte[] EMPTY_LINE = {'\n'};
 
   private final Path file;
-  private final OutputStream out;
+  private final Consumer<byte[]> out;
   private final Consumer<Throwable> onFailure;
   private final Consumer<String> log;
   private final Thread writer;
   private FileChannel channel;
 
-  // What has gathered. Output comes after the changes that it has to wait for.
-  private ByteArrayOutputStream changes = new ByteArrayOutputStream();
-  private ByteArrayOutputStream output = new ByteArrayOutputStream();
-  private boolean isReplaced;
+  private Batch gathered = new Batch();
   private boolean isClosed;
 
   /** Whether the file does, or will when a new one is in its place. */
   private boolean endsWithEmptyLine;
+
+  /** Changes to the file, and the output that waits for them. */
+  private static final class Batch {
+    private final ByteArrayOutputStream changes = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private boolean replacesFile;
+  }
 
   /**
    * Opens a file, which need not be there.
@@ -51,7 +54,7 @@ final class FileDisk implements Disk {
    * @param log takes a line for people
    * @throws UncheckedIOException if the file cannot be written
    */
-  FileDisk(Path file, OutputStream out, Consumer<Throwable> onFailure, Consumer<String> log) {
+  FileDisk(Path file, Consumer<byte[]> out, Consumer<Throwable> onFailure, Consumer<String> log) {
     this.file = file.toAbsolutePath();
     this.out = out;
     this.onFailure = onFailure;
@@ -121,26 +124,26 @@ final class FileDisk implements Disk {
 
   @Override
   public synchronized void append(byte[] bytes) {
-    if (changes.size() == 0) {
+    if (gathered.changes.size() == 0) {
       if (!endsWithEmptyLine) {
-        changes.writeBytes(EMPTY_LINE);
+        gathered.changes.writeBytes(EMPTY_LINE);
       }
       endsWithEmptyLine = false;
     }
-    changes.writeBytes(bytes);
+    gathered.changes.writeBytes(bytes);
   }
 
   @Override
   public synchronized void replace(byte[] bytes) {
-    changes.reset();
-    changes.writeBytes(bytes);
-    isReplaced = true;
+    gathered.changes.reset();
+    gathered.changes.writeBytes(bytes);
+    gathered.replacesFile = true;
     endsWithEmptyLine = true;
   }
 
   /** Lets output go when all changes so far are safe. */
-  synchronized void outputWhenSafe(byte[] bytes, int offset, int length) {
-    output.write(bytes, offset, length);
+  synchronized void outputWhenSafe(byte[] lines) {
+    gathered.output.writeBytes(lines);
     notifyAll();
   }
 
@@ -162,41 +165,30 @@ final class FileDisk implements Disk {
 
   // ------------------------------------------------------------------------------- the thread
 
-  private record Gathered(
-      ByteArrayOutputStream changes, ByteArrayOutputStream output, boolean isReplaced) {}
-
   /** Waits for output, since without it nobody waits for the changes. */
-  private synchronized Gathered take() throws InterruptedException {
-    while (output.size() == 0 && !isClosed) {
+  private synchronized Batch take() throws InterruptedException {
+    while (gathered.output.size() == 0 && !isClosed) {
       wait();
     }
-    var gathered = new Gathered(changes, output, isReplaced);
-    changes = new ByteArrayOutputStream();
-    output = new ByteArrayOutputStream();
-    isReplaced = false;
-    return gathered;
+    Batch taken = gathered;
+    gathered = new Batch();
+    return taken;
   }
 
   private void write() {
     try {
-      for (Gathered next = take(); next.output.size() + next.changes.size() > 0; next = take()) {
-        store(next);
-        MessageEncoder.write(next.output, out);
-      }
-    } catch (InterruptedException | RuntimeException | Error e) {
-      onFailure.accept(e);
-    }
-  }
-
-  private void store(Gathered gathered) {
-    try {
-      if (gathered.isReplaced) {
-        replaceFile(gathered.changes);
-      } else if (gathered.changes.size() > 0) {
-        append(gathered.changes.toByteArray(), channel);
+      for (Batch next = take(); next.output.size() + next.changes.size() > 0; next = take()) {
+        if (next.replacesFile) {
+          replaceFile(next.changes);
+        } else if (next.changes.size() > 0) {
+          append(next.changes.toByteArray(), channel);
+        }
+        out.accept(next.output.toByteArray());
       }
     } catch (IOException e) {
-      throw cannotWrite(e);
+      onFailure.accept(cannotWrite(e));
+    } catch (InterruptedException | RuntimeException | Error e) {
+      onFailure.accept(e);
     }
   }
 

@@ -2,19 +2,17 @@ package glomers.core.runtime;
 
 import glomers.core.message.Message;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * Gathers messages as JSON, and writes many at a time to a stream. One generator writes them all,
- * because a new one costs as much as a short message. Not thread-safe.
+ * Gathers messages as JSON, and hands on many at a time. One generator writes them all, because a
+ * new one costs as much as a short message. Not thread-safe.
  */
 public final class MessageEncoder {
 
   private final MessageCodec codec;
-  private final OutputStream out;
+  private final Consumer<byte[]> out;
   private final Buffer buffer = new Buffer();
   private JsonGenerator json;
 
@@ -30,7 +28,7 @@ public final class MessageEncoder {
   }
 
   /** An encoder that writes as the codec does. */
-  public MessageEncoder(MessageCodec codec, OutputStream out) {
+  public MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
     this.codec = codec;
     this.out = out;
     this.json = codec.generator(buffer);
@@ -58,25 +56,12 @@ public final class MessageEncoder {
     return buffer.count() + json.streamWriteOutputBuffered();
   }
 
-  /**
-   * Writes out what has gathered.
-   *
-   * @throws UncheckedIOException if nobody reads any more
-   */
+  /** Hands on what has gathered. */
   public void flush() {
     json.flush();
     if (buffer.count() > 0) {
-      write(buffer, out);
+      out.accept(buffer.toByteArray());
       buffer.reset();
-    }
-  }
-
-  static void write(ByteArrayOutputStream lines, OutputStream out) {
-    try {
-      lines.writeTo(out);
-      out.flush();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write to STDOUT: " + e.getMessage(), e);
     }
   }
 }

@@ -138,11 +138,6 @@ public final class NodeHost {
     return Optional.ofNullable(node);
   }
 
-  /** Whether the node has been made. */
-  boolean isStarted() {
-    return node != null;
-  }
-
   private void deliver(Message<?> message) {
     if (message.body() instanceof Init init) {
       start(message, init);

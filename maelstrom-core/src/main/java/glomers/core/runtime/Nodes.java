@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What a node's {@code main} calls: runs a program with the process's command line, on STDIN and
@@ -50,11 +51,7 @@ public final class Nodes {
 
   /** Runs a program. Ends the process with a status as {@link StdioRuntime#main} says. */
   public static void run(String[] commandLine, NodeProgram<?, ?> program) {
-    if (TAKER.get() != null) {
-      TAKER.get().accept(program);
-    } else {
-      StdioRuntime.main(program, commandLine);
-    }
+    start(commandLine, () -> program);
   }
 
   /**
@@ -64,18 +61,15 @@ public final class Nodes {
    *     says so and ends
    */
   public static void run(String[] commandLine, Step... steps) {
-    NodeProgram<?, ?> program;
-    try {
-      program = Step.choose(commandLine, steps);
-    } catch (IllegalArgumentException e) {
-      if (TAKER.get() != null) {
-        throw e;
-      }
-      System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(StdioRuntime.STATUS_USAGE);
-      return;
+    start(commandLine, () -> Step.choose(commandLine, steps));
+  }
+
+  private static void start(String[] commandLine, Supplier<NodeProgram<?, ?>> program) {
+    if (TAKER.get() != null) {
+      TAKER.get().accept(program.get());
+    } else {
+      StdioRuntime.main(program, commandLine);
     }
-    run(commandLine, program);
   }
 
   /**

@@ -5,7 +5,6 @@ import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -28,7 +27,7 @@ final class Rehearsal implements Platform, Disk {
   private long nowMillis;
 
   private Rehearsal(MessageCodec codec) {
-    encoder = new MessageEncoder(codec, OutputStream.nullOutputStream());
+    encoder = new MessageEncoder(codec, lines -> {});
   }
 
   /**

@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -45,7 +46,7 @@ public final class StdioRuntime {
 
   private static final int MAX_FINISH_SECONDS = 5;
   private static final int STATUS_OUTPUT_BROKEN = 1;
-  static final int STATUS_USAGE = 2;
+  private static final int STATUS_USAGE = 2;
   private static final int STATUS_NODE_FAILED = 3;
 
   private final NodeProgram<?, ?> program;
@@ -89,7 +90,7 @@ public final class StdioRuntime {
     this.program = program;
     this.arguments = List.copyOf(arguments);
     this.codec = NodeHost.codecFor(program);
-    this.output = new MessageEncoder(codec, new Output());
+    this.output = new MessageEncoder(codec, this::release);
     this.in = in;
     this.out = out;
     this.err = err;
@@ -102,22 +103,20 @@ public final class StdioRuntime {
    * with status 0; with 1 if its input cannot be read, nobody reads its output any more, or its
    * journal cannot be kept, 2 if its options make no sense, 3 if the node has failed.
    */
-  static void main(NodeProgram<?, ?> program, String[] arguments) {
+  static void main(Supplier<NodeProgram<?, ?>> program, String[] arguments) {
     OutputStream stdout = new FileOutputStream(FileDescriptor.out);
     System.setOut(System.err); // whatever a library may print must not look like a message
     try {
       var runtime =
           new StdioRuntime(
-              program,
+              program.get(),
               List.of(arguments),
               new FileInputStream(FileDescriptor.in),
               stdout,
               System.err);
-      Thread onSignal = new Thread(runtime::finishOnSignal);
-      Runtime.getRuntime().addShutdownHook(onSignal);
+      Runtime.getRuntime().addShutdownHook(new Thread(runtime::finishOnSignal));
       runtime.run();
       runtime.finished.countDown();
-      removeHook(onSignal);
     } catch (IllegalArgumentException e) {
       System.err.println(e.getMessage());
       Runtime.getRuntime().halt(STATUS_USAGE);
@@ -135,14 +134,6 @@ public final class StdioRuntime {
       } finally { // there may be no memory for words
         Runtime.getRuntime().halt(STATUS_NODE_FAILED);
       }
-    }
-  }
-
-  private static void removeHook(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
-      // The hook is running already, and ends the process.
     }
   }
 
@@ -188,7 +179,7 @@ public final class StdioRuntime {
         if (queue.isEmpty()) {
           output.flush();
         }
-        boolean wasStarted = host.isStarted();
+        boolean wasStarted = host.node().isPresent();
         long waitNanos = silence.nanosUntil(host.nextTimerNanos());
         Batch batch = queue.poll(waitNanos, TimeUnit.NANOSECONDS);
         if (batch != null) {
@@ -201,7 +192,7 @@ public final class StdioRuntime {
         }
         silence.endIfDue();
         host.runTimers();
-        if (host.isStarted() && !wasStarted) {
+        if (!wasStarted && host.node().isPresent()) {
           output.flush(); // init has to be answered in time, whatever else there is to do
           rehearse();
         }
@@ -264,21 +255,16 @@ public final class StdioRuntime {
   }
 
   /** Where whole lines go: out, or first to the disk, whose thread lets them out. */
-  private final class Output extends OutputStream {
+  private void release(byte[] lines) {
+    disk.ifPresentOrElse(file -> file.outputWhenSafe(lines), () -> print(lines));
+  }
 
-    @Override
-    public void write(int b) throws IOException {
-      write(new byte[] {(byte) b}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      if (disk.isPresent()) {
-        disk.get().outputWhenSafe(bytes, offset, length);
-      } else {
-        out.write(bytes, offset, length);
-        out.flush();
-      }
+  private void print(byte[] lines) {
+    try {
+      out.write(lines);
+      out.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write to STDOUT: " + e.getMessage(), e);
     }
   }
 
@@ -308,8 +294,10 @@ public final class StdioRuntime {
 
     @Override
     public Disk disk(String folder, String file) {
+      Path path = Path.of(folder, file);
       disk =
-          Optional.of(new FileDisk(Path.of(folder, file), out, StdioRuntime.this::fail, this::log));
+          Optional.of(
+              new FileDisk(path, StdioRuntime.this::print, StdioRuntime.this::fail, this::log));
       return disk.get();
     }
 

@@ -1,12 +1,13 @@
 package glomers.web.instead.glomers.core.runtime;
 
 import glomers.core.node.NodeProgram;
+import java.util.function.Supplier;
 
 /** A page has no standard streams. */
 public final class StdioRuntime {
   private StdioRuntime() {}
 
-  static void main(NodeProgram<?, ?> program, String[] commandLine) {
+  static void main(Supplier<NodeProgram<?, ?>> program, String[] commandLine) {
     throw new IllegalStateException("no process");
   }
 }
