@@ -4,6 +4,7 @@ import glomers.bench.checker.Verdict.Undecided;
 import glomers.bench.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,42 +20,62 @@ public final class AnomalyList {
   /** What was added, and which operation gave it away. */
   private record Found(int operationIndex, Supplier<Anomaly> anomaly) {}
 
-  private final Map<AnomalyType, List<Found>> byType = new LinkedHashMap<>();
+  /** What can be said of an anomaly besides its sentence. */
+  public static final class Details {
+    private Subject subject = Subject.NONE;
+    private List<Operation> operations = List.of();
+
+    private Details() {}
+
+    public Details about(Subject what) {
+      subject = what;
+      return this;
+    }
+
+    public void shownBy(Operation... story) {
+      shownBy(List.of(story));
+    }
+
+    public void shownBy(List<Operation> story) {
+      operations = story;
+    }
+  }
+
+  private final Map<AnomalyType, List<Found>> shown = new LinkedHashMap<>();
+  private final Map<AnomalyType, Integer> counts = new HashMap<>();
   private Optional<Undecided> undecided = Optional.empty();
 
-  /** A list whose types come in the order in which they are found. */
-  public AnomalyList() {}
-
-  /** A list with an order of types; others come last. */
-  public AnomalyList(List<AnomalyType> order) {
-    order.forEach(type -> byType.put(type, new ArrayList<>()));
+  /** A list whose types come in the given order, and others in the order of their discovery. */
+  public AnomalyList(AnomalyType... order) {
+    List.of(order).forEach(type -> shown.put(type, new ArrayList<>()));
   }
 
-  /** Adds one. Of its type the first to be added are shown. */
-  public void add(AnomalyType type, Supplier<String> description, Operation... operations) {
-    add(type, Subject.NONE, description, operations);
-  }
-
-  /** The same for one that is about something in particular. */
-  public void add(
-      AnomalyType type, Subject subject, Supplier<String> description, Operation... operations) {
-    add(type, () -> new Anomaly(type, description.get(), List.of(operations)).about(subject));
+  /** Adds one, whose sentence is a format with its values. Of its type the first are shown. */
+  public Details add(AnomalyType type, String words, Object... values) {
+    Details details = new Details();
+    Supplier<String> sentence = () -> words.formatted(values);
+    add(type, () -> new Anomaly(type, sentence.get(), details.operations).about(details.subject));
+    return details;
   }
 
   /** The same for one that is made at the end, or never. */
   public void add(AnomalyType type, Supplier<Anomaly> anomaly) {
-    add(type, 0, anomaly);
+    add(type, new Found(0, anomaly));
   }
 
   /** Adds one. Of its type those are shown that the earliest operations gave away. */
   public void add(AnomalyType type, Operation at, Supplier<Anomaly> anomaly) {
-    add(type, at.index(), anomaly);
+    add(type, new Found(at.index(), anomaly));
   }
 
-  private void add(AnomalyType type, int operationIndex, Supplier<Anomaly> anomaly) {
-    byType
-        .computeIfAbsent(type, unused -> new ArrayList<>())
-        .add(new Found(operationIndex, anomaly));
+  private void add(AnomalyType type, Found found) {
+    counts.merge(type, 1, Integer::sum);
+    List<Found> first = shown.computeIfAbsent(type, unused -> new ArrayList<>());
+    first.add(found);
+    first.sort(Comparator.comparingInt(Found::operationIndex)); // a stable order
+    if (first.size() > Verdict.MAX_ANOMALIES_SHOWN) {
+      first.removeLast();
+    }
   }
 
   /** Notes that something could not be decided. The first that is noted will be told. */
@@ -63,29 +84,21 @@ public final class AnomalyList {
   }
 
   public int count(AnomalyType type) {
-    return byType.getOrDefault(type, List.of()).size();
+    return counts.getOrDefault(type, 0);
   }
 
   /** How many there are of each type that was added, by its name. */
   public Map<String, Long> counts() {
-    Map<String, Long> counts = new LinkedHashMap<>();
-    byType.forEach((type, all) -> {
-      if (!all.isEmpty()) {
-        counts.merge(type.name(), (long) all.size(), Long::sum);
-      }
-    });
-    return counts;
+    Map<String, Long> byName = new LinkedHashMap<>();
+    shown.keySet().stream()
+        .filter(counts::containsKey)
+        .forEach(type -> byName.merge(type.name(), (long) count(type), Long::sum));
+    return byName;
   }
 
   /** Those that are shown. */
   public List<Anomaly> anomalies() {
-    return byType.values().stream()
-        .flatMap(all ->
-            all.stream()
-                .sorted(Comparator.comparingInt(Found::operationIndex)) // a stable order
-                .limit(Verdict.MAX_ANOMALIES_SHOWN))
-        .map(found -> found.anomaly().get())
-        .toList();
+    return shown.values().stream().flatMap(List::stream).map(found -> found.anomaly.get()).toList();
   }
 
   /** The verdict: valid if nothing was added. */

@@ -20,18 +20,18 @@ public record AvailabilityChecker(
   public Verdict check(List<Operation> history) {
     AnomalyList anomalies = new AnomalyList();
     Map<String, Object> figures = new LinkedHashMap<>();
-    figures.put("ok-fraction", okFraction(history, operation -> true));
+    double okFraction = okFraction(history, operation -> true);
+    figures.put("ok-fraction", okFraction);
     requiredOkFraction.ifPresent(required -> {
       figures.put("required-ok-fraction", required);
-      boolean isEnoughOnMaelstrom = okFraction(history, isMaelstroms) >= required;
-      if (okFraction(history, operation -> true) < required || !isEnoughOnMaelstrom) {
+      Rule rule = okFraction(history, isMaelstroms) >= required ? Rule.OURS : Rule.MAELSTROM;
+      if (okFraction < required || rule == Rule.MAELSTROM) {
         List<Operation> notOk = history.stream().filter(operation -> !operation.isOk()).toList();
-        anomalies.add(
-            new AnomalyType("unavailable", isEnoughOnMaelstrom ? Rule.OURS : Rule.MAELSTROM),
-            () ->
-                "%d of %d operations did not succeed; the first: %s"
-                    .formatted(notOk.size(), history.size(), notOk.getFirst().failure()),
-            notOk.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toArray(Operation[]::new));
+        AnomalyType type = new AnomalyType("unavailable", rule);
+        String words = "%d of %d operations did not succeed; the first: %s";
+        anomalies
+            .add(type, words, notOk.size(), history.size(), notOk.getFirst().failure())
+            .shownBy(notOk.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());
       }
     });
     return anomalies.toVerdict(figures);

@@ -18,8 +18,14 @@ import java.util.stream.Collectors;
  * Judges a counter. As Maelstrom: every final read is the sum of the acknowledged additions and any
  * of the indeterminate ones. Beyond it: every node answers its final read, all with one value in
  * one of two rounds; and a counter that only grows never reads more than was added by then.
+ *
+ * @param nodes all nodes, each of which has to answer a final read
+ * @param mayDecrease whether additions may be negative
+ * @param excuses the deaths of nodes that may have taken along what they alone had: of what such a
+ *     node acknowledged before nobody knows
  */
-public final class CounterChecker implements Checker {
+public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths excuses)
+    implements Checker {
 
   private static final AnomalyType WRONG_SUM = AnomalyType.ofMaelstrom("wrong-sum");
 
@@ -29,22 +35,8 @@ public final class CounterChecker implements Checker {
   private static final AnomalyType NODES_DISAGREE = AnomalyType.ours("nodes-disagree");
   private static final AnomalyType OVERCOUNT = AnomalyType.ours("overcount");
 
-  private final List<String> nodes;
-  private final boolean mayDecrease;
-  private final Deaths excuses;
-
-  /**
-   * A checker.
-   *
-   * @param nodes all nodes, each of which has to answer a final read
-   * @param mayDecrease whether additions may be negative
-   * @param excuses the deaths of nodes that may have taken along what they alone had: of what such
-   *     a node acknowledged before nobody knows
-   */
-  public CounterChecker(List<String> nodes, boolean mayDecrease, Deaths excuses) {
-    this.nodes = List.copyOf(nodes);
-    this.mayDecrease = mayDecrease;
-    this.excuses = excuses;
+  public CounterChecker {
+    nodes = List.copyOf(nodes);
   }
 
   public CounterChecker(List<String> nodes, boolean mayDecrease) {
@@ -96,12 +88,12 @@ public final class CounterChecker implements Checker {
           OptionalLong sum = Json.whole(read.output());
           finalReads.put(read.node(), sum.isPresent() ? sum.getAsLong() : read.output().toString());
           if (sum.isEmpty() || !acceptable.mayContain(sum.getAsLong())) {
+            AnomalyType type = read.finalRound() == 1 ? WRONG_SUM : LATER_WRONG_SUM;
             String words = "%s ended with %s instead of %s";
-            anomalies.add(
-                read.finalRound() == 1 ? WRONG_SUM : LATER_WRONG_SUM,
-                Subject.ofNode(read.node()),
-                () -> words.formatted(read.node(), read.output(), acceptable.words()),
-                read);
+            anomalies
+                .add(type, words, read.node(), read.output(), acceptable.words())
+                .about(Subject.ofNode(read.node()))
+                .shownBy(read);
           } else if (!acceptable.contains(sum.getAsLong())) {
             String words =
                 "%d additions of unknown outcome have too many sums to say whether %s is one, with which %s ended";
@@ -150,12 +142,10 @@ public final class CounterChecker implements Checker {
     String words = "%s ended with %s, %s with %s; they also differed in an earlier final read";
     for (Operation read : differing.getLast()) {
       if (!first.output().equals(read.output())) {
-        anomalies.add(
-            NODES_DISAGREE,
-            Subject.ofNode(read.node()),
-            () -> words.formatted(first.node(), first.output(), read.node(), read.output()),
-            first,
-            read);
+        anomalies
+            .add(NODES_DISAGREE, words, first.node(), first.output(), read.node(), read.output())
+            .about(Subject.ofNode(read.node()))
+            .shownBy(first, read);
       }
     }
   }
@@ -185,19 +175,16 @@ public final class CounterChecker implements Checker {
   private void checkRead(Operation read, long most, AnomalyList anomalies) {
     OptionalLong sum = Json.whole(read.output());
     if (sum.isEmpty() && !read.isFinal()) {
-      String words = "%s read %s, which is no whole number";
-      anomalies.add(
-          LATER_WRONG_SUM,
-          Subject.ofNode(read.node()),
-          () -> words.formatted(read.node(), read.output()),
-          read);
+      anomalies
+          .add(LATER_WRONG_SUM, "%s read %s, which is no whole number", read.node(), read.output())
+          .about(Subject.ofNode(read.node()))
+          .shownBy(read);
     } else if (!mayDecrease && sum.orElse(most) > most) {
       String words = "%s read %s at %s, when at most %d had been added";
-      anomalies.add(
-          OVERCOUNT,
-          Subject.ofNode(read.node()),
-          () -> words.formatted(read.node(), read.output(), read.ended(), most),
-          read);
+      anomalies
+          .add(OVERCOUNT, words, read.node(), read.output(), read.ended(), most)
+          .about(Subject.ofNode(read.node()))
+          .shownBy(read);
     }
   }
 }

@@ -16,28 +16,16 @@ public final class EchoChecker implements Checker {
   @Override
   public Verdict check(List<Operation> history) {
     AnomalyList anomalies = new AnomalyList();
-    for (Operation operation : history) {
-      if (operation.errorKind() == Operation.ErrorKind.CLIENT_CRASHED) {
-        continue;
-      }
-      if (!operation.isOk()) {
-        anomalies.add(
-            NO_ECHO,
-            () ->
-                "%s did not echo %s: %s"
-                    .formatted(operation.node(), operation.input(), operation.failure()),
-            operation);
-      } else if (!operation.output().equals(operation.input())) {
-        anomalies.add(
-            WRONG_ECHO,
-            () ->
-                "%s echoed %s instead of %s (%s)"
-                    .formatted(
-                        operation.node(),
-                        operation.output(),
-                        operation.input(),
-                        operation.legend()),
-            operation);
+    for (Operation echo : history) {
+      if (echo.isOk() && !echo.output().equals(echo.input())) {
+        String words = "%s echoed %s instead of %s (%s)";
+        anomalies
+            .add(WRONG_ECHO, words, echo.node(), echo.output(), echo.input(), echo.legend())
+            .shownBy(echo);
+      } else if (!echo.isOk() && echo.errorKind() != Operation.ErrorKind.CLIENT_CRASHED) {
+        anomalies
+            .add(NO_ECHO, "%s did not echo %s: %s", echo.node(), echo.input(), echo.failure())
+            .shownBy(echo);
       }
     }
     return anomalies.toVerdict(Map.of("echo-count", history.size()));

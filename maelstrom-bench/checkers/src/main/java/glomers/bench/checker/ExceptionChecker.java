@@ -33,16 +33,11 @@ public record ExceptionChecker(Map<String, String> exceptions, boolean isUndistu
       return anomalies.toVerdict(Map.of());
     }
     Operation first = failed.getFirst();
-    anomalies.add(
-        EXCEPTION,
-        () ->
-            String.format(
-                "%,d of %,d operations failed with an exception: %s (%s)",
-                failed.size(),
-                history.size(),
-                exceptionOf(first.node()).orElse(first.error()),
-                first.legend()),
-        failed.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toArray(Operation[]::new));
+    String exception = exceptionOf(first.node()).orElse(first.error());
+    String words = "%,d of %,d operations failed with an exception: %s (%s)";
+    anomalies
+        .add(EXCEPTION, words, failed.size(), history.size(), exception, first.legend())
+        .shownBy(failed.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());
     return anomalies.toVerdict(Map.of("count", failed.size()));
   }
 

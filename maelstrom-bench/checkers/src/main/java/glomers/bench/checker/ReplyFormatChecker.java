@@ -18,12 +18,11 @@ public final class ReplyFormatChecker implements Checker {
     AnomalyList anomalies = new AnomalyList();
     for (Operation operation : history) {
       if (operation.errorKind() == ErrorKind.MALFORMED_REPLY) {
-        anomalies.add(
-            MALFORMED_REPLY,
-            () ->
-                "%s's answer to %s is malformed: %s"
-                    .formatted(operation.node(), operation.function(), operation.failure()),
-            operation);
+        String words = "%s's answer to %s is malformed: %s";
+        anomalies
+            .add(
+                MALFORMED_REPLY, words, operation.node(), operation.function(), operation.failure())
+            .shownBy(operation);
       }
     }
     return anomalies.toVerdict(Map.of());

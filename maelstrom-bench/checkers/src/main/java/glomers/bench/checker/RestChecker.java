@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * When all faults have ended, nobody asks anything, and the nodes have had their time to recover,
- * nobody waits for anything any more: what still waits then does so for ever. No history shows it.
+ * Anything still pending after recovery is stuck: all faults have ended, no client asks anything,
+ * and the nodes have had their time to recover. No history shows it.
  *
  * @param waiting what nodes still wait for, by their names
  */
@@ -17,9 +17,8 @@ public record RestChecker(Map<String, String> waiting) implements Checker {
   @Override
   public Verdict check(List<Operation> history) {
     AnomalyList anomalies = new AnomalyList();
-    waiting.forEach((node, what) ->
-        anomalies.add(
-            STILL_WAITING, () -> node + " still waits for " + what + " after the recovery time"));
+    String words = "%s still waits for %s after the recovery time";
+    waiting.forEach((node, what) -> anomalies.add(STILL_WAITING, words, node, what));
     return anomalies.toVerdict(Map.of());
   }
 }

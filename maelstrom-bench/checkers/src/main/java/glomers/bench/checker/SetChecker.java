@@ -4,6 +4,7 @@ import glomers.bench.history.Deaths;
 import glomers.bench.history.Event;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,8 +25,16 @@ import tools.jackson.databind.JsonNode;
  * refused; a node's reads have what it acknowledged before, and what its earlier reads had; and
  * each node's final read has every acknowledged value. Maelstrom only wants each value to be in the
  * last read of any node.
+ *
+ * @param addition how adding is called
+ * @param nodes all nodes, each of which has to answer a final read
+ * @param nodesKeepTheirMemory whether no node was killed, so that each can be held to what it
+ *     acknowledged
+ * @param excuses the deaths of nodes that may have taken along what they alone had
  */
-public final class SetChecker implements Checker {
+public record SetChecker(
+    Addition addition, List<String> nodes, boolean nodesKeepTheirMemory, Deaths excuses)
+    implements Checker {
 
   private static final AnomalyType LOST = AnomalyType.ofMaelstrom("lost");
   private static final AnomalyType INCOMPLETE_NODE = AnomalyType.ours("incomplete-node");
@@ -60,26 +69,8 @@ public final class SetChecker implements Checker {
     }
   }
 
-  private final Addition addition;
-  private final List<String> nodes;
-  private final boolean nodesKeepTheirMemory;
-  private final Deaths excuses;
-
-  /**
-   * A checker.
-   *
-   * @param addition how adding is called
-   * @param nodes all nodes, each of which has to answer a final read
-   * @param nodesKeepTheirMemory whether no node was killed, so that each can be held to what it
-   *     acknowledged
-   * @param excuses the deaths of nodes that may have taken along what they alone had
-   */
-  public SetChecker(
-      Addition addition, List<String> nodes, boolean nodesKeepTheirMemory, Deaths excuses) {
-    this.addition = addition;
-    this.nodes = List.copyOf(nodes);
-    this.nodesKeepTheirMemory = nodesKeepTheirMemory;
-    this.excuses = excuses;
+  public SetChecker {
+    nodes = List.copyOf(nodes);
   }
 
   public SetChecker(Addition addition, List<String> nodes, boolean nodesKeepTheirMemory) {
@@ -120,11 +111,10 @@ public final class SetChecker implements Checker {
       List<Operation> reads = byNode.getOrDefault(node, List.of());
       reads.stream().filter(Operation::isOk).forEach(onAnswer);
       if (reads.stream().noneMatch(Operation::isOk)) {
-        anomalies.add(
-            NO_FINAL_READ,
-            Subject.ofNode(node),
-            () -> node + " did not answer its final read",
-            reads.toArray(Operation[]::new));
+        anomalies
+            .add(NO_FINAL_READ, "%s did not answer its final read", node)
+            .about(Subject.ofNode(node))
+            .shownBy(reads);
       }
     }
   }
@@ -228,8 +218,11 @@ public final class SetChecker implements Checker {
       if (read.output().isNull()) {
         String answer = "\"%s\": null".formatted(addition.field);
         String mend = "%1$s := []int{}, not var %1$s []int".formatted(addition.field);
-        String words = NullLists.describe(read, answer, mend) + " (" + read.legend() + ")";
-        anomalies.add(NullLists.NULL_FOR_LIST, Subject.ofNode(read.node()), () -> words, read);
+        String words = NullLists.describe(read, answer, mend);
+        anomalies
+            .add(NullLists.NULL_FOR_LIST, "%s (%s)", words, read.legend())
+            .about(Subject.ofNode(read.node()))
+            .shownBy(read);
       }
       read.output().forEach(value -> checkValue(value, read));
       boolean isKeptThere = !excuses.follow(read);
@@ -271,11 +264,10 @@ public final class SetChecker implements Checker {
 
     private void addWrong(
         AnomalyType type, JsonNode value, Operation read, String words, Operation... shown) {
-      anomalies.add(
-          type,
-          Subject.ofValue(value).at(read.node()),
-          () -> words.formatted(read.node(), value, read.ended()),
-          shown);
+      anomalies
+          .add(type, words, read.node(), value, read.ended())
+          .about(Subject.ofValue(value).at(read.node()))
+          .shownBy(shown);
     }
 
     /** A node that keeps its memory reads what it acknowledged, and what its earlier reads had. */
@@ -294,21 +286,18 @@ public final class SetChecker implements Checker {
     private void addLacking(
         AnomalyType type, String verb, Element element, Operation before, Operation read) {
       JsonNode value = element.addition.input();
-      anomalies.add(
-          type,
-          Subject.ofValue(value).at(read.node()),
-          () ->
-              "%s %s %s at %s, but lacks it at %s"
-                  .formatted(read.node(), verb, value, before.ended(), read.began()),
-          before,
-          read);
+      String words = "%s %s %s at %s, but lacks it at %s";
+      anomalies
+          .add(type, words, read.node(), verb, value, before.ended(), read.began())
+          .about(Subject.ofValue(value).at(read.node()))
+          .shownBy(before, read);
     }
 
     Verdict verdict() {
       // Whoever alone had a value may have taken it along.
       elements.values().stream()
           .filter(element -> element.isLost() && element.isKept)
-          .forEach(this::addLost);
+          .forEach(element -> anomalies.add(LOST, () -> lost(element)));
       for (Gone one : gone) {
         // That a lost value is gone is told by its loss.
         if (!one.element().isLost()) {
@@ -322,29 +311,20 @@ public final class SetChecker implements Checker {
       return anomalies.toVerdict(figures());
     }
 
-    private void addLost(Element element) {
+    private Anomaly lost(Element element) {
       Operation added = element.addition;
       JsonNode value = added.input();
       Operation read = element.lastAbsent;
-      anomalies.add(
-          LOST,
-          Subject.ofValue(value),
-          () ->
-              "value %s is lost: %s %s it at %s, %s it at %s"
-                  .formatted(
-                      value,
-                      added.node(),
-                      added.isOk() ? "acknowledged" : "was sent",
-                      added.isOk() ? added.ended() : added.began(),
-                      isInLastReads(value) ? read.node() + " still lacks" : "no node has",
-                      read.began()),
-          added,
-          read);
-    }
-
-    private boolean isInLastReads(JsonNode value) {
-      return lastReads.values().stream()
-          .anyMatch(read -> read.output().valueStream().anyMatch(value::equals));
+      boolean isInLastReads =
+          lastReads.values().stream()
+              .anyMatch(last -> last.output().valueStream().anyMatch(value::equals));
+      String given =
+          added.isOk() ? "acknowledged it at " + added.ended() : "was sent it at " + added.began();
+      String lacking = isInLastReads ? read.node() + " still lacks" : "no node has";
+      String words =
+          "value %s is lost: %s %s, %s it at %s"
+              .formatted(value, added.node(), given, lacking, read.began());
+      return new Anomaly(LOST, words, List.of(added, read)).about(Subject.ofValue(value));
     }
 
     /** A node's final read has every acknowledged value. */
@@ -360,23 +340,22 @@ public final class SetChecker implements Checker {
       if (missing.isEmpty()) {
         return;
       }
-      List<Operation> shown =
-          new ArrayList<>(missing.subList(0, Math.min(missing.size(), MAX_VALUES_NAMED)));
+      List<Operation> shown = new ArrayList<>(missing.stream().limit(MAX_VALUES_NAMED).toList());
       List<JsonNode> named = shown.stream().map(Operation::input).toList();
       shown.add(read);
-      anomalies.add(
-          INCOMPLETE_NODE,
-          Subject.ofValues(named).at(read.node()),
-          () ->
-              "%s still lacks %d acknowledged value%s at %s: %s%s"
-                  .formatted(
-                      read.node(),
-                      missing.size(),
-                      missing.size() == 1 ? "" : "s",
-                      read.began(),
-                      named.stream().map(JsonNode::toString).collect(Collectors.joining(", ")),
-                      missing.size() > named.size() ? ", …" : ""),
-          shown.toArray(Operation[]::new));
+      String count = missing.size() + " acknowledged value" + (missing.size() == 1 ? "" : "s");
+      String values =
+          PlainText.join(named.stream(), ", ") + (missing.size() > named.size() ? ", …" : "");
+      anomalies
+          .add(
+              INCOMPLETE_NODE,
+              "%s still lacks %s at %s: %s",
+              read.node(),
+              count,
+              read.began(),
+              values)
+          .about(Subject.ofValues(named).at(read.node()))
+          .shownBy(shown);
     }
 
     List<StableValue> stableValues() {

@@ -43,16 +43,15 @@ public record StallChecker(
 
   private static final AnomalyType STALLED = AnomalyType.ours("stalled");
 
-  /** A time without success. */
+  /** A time without success, as far as it lies in the period. */
   private record Stall(String function, ConnectedPeriod period, long fromNanos, long toNanos) {
-    long nanos() {
-      return toNanos - fromNanos;
+    Stall {
+      fromNanos = Math.max(period.fromNanos(), fromNanos);
+      toNanos = Math.min(period.toNanos(), toNanos);
     }
 
-    @Override
-    public String toString() {
-      return "no %s succeeded from %s to %s, though %s were connected"
-          .formatted(function, Seconds.of(fromNanos), Seconds.of(toNanos), period.names());
+    long nanos() {
+      return toNanos - fromNanos;
     }
   }
 
@@ -65,6 +64,7 @@ public record StallChecker(
         .collect(Collectors.groupingBy(Operation::function, TreeMap::new, Collectors.toList()))
         .forEach((function, asked) ->
             periods.forEach(period -> addStalls(stalls, function, period, during(period, asked))));
+    stalls.removeIf(stall -> stall.nanos() <= 0);
     Map<String, Object> figures = new LinkedHashMap<>();
     long longestNanos = stalls.stream().mapToLong(Stall::nanos).max().orElse(0);
     if (longestNanos > 0) {
@@ -82,8 +82,7 @@ public record StallChecker(
     figures.put("stall-count", tooLong.size());
     AnomalyList anomalies = new AnomalyList();
     for (Stall stall : tooLong) {
-      anomalies.add(
-          STALLED, () -> new Anomaly(STALLED, stall.toString(), unanswered(history, stall)));
+      anomalies.add(STALLED, () -> anomaly(stall, history));
     }
     return anomalies.toVerdict(figures);
   }
@@ -123,33 +122,28 @@ public record StallChecker(
       boolean isAskedAgain =
           operation.completedNanos() >= successNanos && invokedNanos > toNanos + LULL_NANOS;
       if (successNanos != awaitedNanos || isAskedAgain) {
-        add(stalls, function, period, fromNanos, toNanos);
+        stalls.add(new Stall(function, period, fromNanos, toNanos));
         awaitedNanos = successNanos;
         fromNanos = invokedNanos;
         toNanos = invokedNanos;
       }
       toNanos = Math.max(toNanos, Math.min(operation.completedNanos(), successNanos));
     }
-    add(stalls, function, period, fromNanos, toNanos);
+    stalls.add(new Stall(function, period, fromNanos, toNanos));
   }
 
-  private static void add(
-      List<Stall> stalls, String function, ConnectedPeriod period, long fromNanos, long toNanos) {
-    long begunNanos = Math.max(period.fromNanos(), fromNanos);
-    long endedNanos = Math.min(period.toNanos(), toNanos);
-    if (begunNanos < endedNanos) {
-      stalls.add(new Stall(function, period, begunNanos, endedNanos));
-    }
-  }
-
-  private static List<Operation> unanswered(List<Operation> history, Stall stall) {
-    return history.stream()
-        .filter(operation -> operation.function().equals(stall.function()))
-        .filter(operation -> stall.period().nodes().contains(operation.node()))
-        .filter(operation ->
-            operation.invokedNanos() < stall.toNanos()
-                && operation.completedNanos() >= stall.fromNanos())
-        .limit(Verdict.MAX_ANOMALIES_SHOWN)
-        .toList();
+  private static Anomaly anomaly(Stall stall, List<Operation> history) {
+    List<Operation> unanswered =
+        history.stream()
+            .filter(operation -> operation.function().equals(stall.function()))
+            .filter(operation -> stall.period().nodes().contains(operation.node()))
+            .filter(operation -> operation.invokedNanos() < stall.toNanos())
+            .filter(operation -> operation.completedNanos() >= stall.fromNanos())
+            .limit(Verdict.MAX_ANOMALIES_SHOWN)
+            .toList();
+    String time = Seconds.of(stall.fromNanos()) + " to " + Seconds.of(stall.toNanos());
+    String words = "no %s succeeded from %s, though %s were connected";
+    return new Anomaly(
+        STALLED, words.formatted(stall.function(), time, stall.period().names()), unanswered);
   }
 }

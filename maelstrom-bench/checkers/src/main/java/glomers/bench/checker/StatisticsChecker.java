@@ -2,7 +2,6 @@ package glomers.bench.checker;
 
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
-import glomers.bench.text.PlainText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,20 +32,14 @@ public record StatisticsChecker(Set<String> mayAlwaysFail, Predicate<Operation> 
         .collect(Collectors.groupingBy(Operation::function, TreeMap::new, Collectors.toList()))
         .forEach((function, all) -> {
           byFunction.put(function, counts(all));
-          Predicate<Operation> isSuccess = Operation::isOk;
-          if (mayAlwaysFail.contains(function)
-              || all.stream().anyMatch(isSuccess.and(isMaelstroms))) {
-            return;
-          }
           List<Operation> maelstroms = all.stream().filter(isMaelstroms).toList();
           List<Operation> judged = maelstroms.isEmpty() ? all : maelstroms;
-          if (judged.stream().noneMatch(isSuccess)) {
-            anomalies.add(
-                maelstroms.isEmpty() ? OURS_NEVER_OK : NEVER_OK,
-                () ->
-                    "none of %d %s operations succeeded; the first: %s"
-                        .formatted(judged.size(), function, all.getFirst().failure()),
-                all.getFirst());
+          if (!mayAlwaysFail.contains(function) && judged.stream().noneMatch(Operation::isOk)) {
+            AnomalyType type = maelstroms.isEmpty() ? OURS_NEVER_OK : NEVER_OK;
+            String words = "none of %d %s operations succeeded; the first: %s";
+            anomalies
+                .add(type, words, judged.size(), function, all.getFirst().failure())
+                .shownBy(all.getFirst());
           }
         });
     Map<String, Object> figures = counts(history);
@@ -55,13 +48,9 @@ public record StatisticsChecker(Set<String> mayAlwaysFail, Predicate<Operation> 
   }
 
   private static Map<String, Object> counts(List<Operation> operations) {
-    int[] byOutcome = new int[Outcome.values().length];
-    operations.forEach(operation -> byOutcome[operation.outcome().ordinal()]++);
     Map<String, Object> counts = new LinkedHashMap<>();
     counts.put("count", operations.size());
-    for (Outcome outcome : Outcome.values()) {
-      counts.put(PlainText.label(outcome) + "-count", byOutcome[outcome.ordinal()]);
-    }
+    counts.putAll(Outcome.counts(operations));
     return counts;
   }
 }

@@ -1,6 +1,7 @@
 package glomers.bench.checker;
 
 import glomers.bench.json.Json;
+import glomers.bench.json.JsonWords;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -41,9 +42,9 @@ public record Subject(List<Item> items, Optional<String> node) {
 
     /** It in a few words, for example {@code 7}, {@code key 5} or {@code key 5 = 7}. */
     public String words() {
-      return key.map(known -> "key " + name(known)).orElse("")
+      return key.map(known -> "key " + JsonWords.bare(known)).orElse("")
           + (key.isPresent() && value.isPresent() ? " = " : "")
-          + value.map(Subject::name).orElse("");
+          + value.map(JsonWords::bare).orElse("");
     }
   }
 
@@ -86,9 +87,5 @@ public record Subject(List<Item> items, Optional<String> node) {
   /** Whether it names a value or a key that can be followed. */
   public boolean hasItems() {
     return !items.isEmpty();
-  }
-
-  private static String name(JsonNode value) {
-    return value.isString() ? value.stringValue() : value.toString();
   }
 }

@@ -16,30 +16,22 @@ public final class UniqueIdsChecker implements Checker {
   public Verdict check(List<Operation> history) {
     AnomalyList anomalies = new AnomalyList();
     Map<JsonNode, Operation> firstByIdentifier = new HashMap<>();
-    int acknowledged = 0;
-    for (Operation operation : history) {
-      if (operation.isOk()) {
-        acknowledged++;
-        Operation first = firstByIdentifier.putIfAbsent(operation.output(), operation);
-        if (first != null) {
-          anomalies.add(
-              DUPLICATE_ID,
-              Subject.ofValue(operation.output()),
-              () -> describe(first, operation),
-              first,
-              operation);
-        }
+    List<Operation> acknowledged = history.stream().filter(Operation::isOk).toList();
+    for (Operation later : acknowledged) {
+      JsonNode id = later.output();
+      Operation first = firstByIdentifier.putIfAbsent(id, later);
+      if (first != null) {
+        String words = "%s returned %s at %s, %s again at %s";
+        anomalies
+            .add(DUPLICATE_ID, words, first.node(), id, first.ended(), later.node(), later.ended())
+            .about(Subject.ofValue(id))
+            .shownBy(first, later);
       }
     }
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("attempted-count", history.size());
-    figures.put("acknowledged-count", acknowledged);
+    figures.put("acknowledged-count", acknowledged.size());
     figures.put("duplicated-count", anomalies.count(DUPLICATE_ID));
     return anomalies.toVerdict(figures);
-  }
-
-  private static String describe(Operation first, Operation second) {
-    return "%s returned %s at %s, %s again at %s"
-        .formatted(first.node(), first.output(), first.ended(), second.node(), second.ended());
   }
 }

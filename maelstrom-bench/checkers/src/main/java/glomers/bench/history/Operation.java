@@ -1,7 +1,10 @@
 package glomers.bench.history;
 
+import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -76,11 +79,18 @@ public record Operation(
 
     /** How many operations ended so. */
     public int count(List<Operation> operations) {
-      int count = 0;
-      for (Operation operation : operations) {
-        count += operation.outcome == this ? 1 : 0;
+      return (int) operations.stream().filter(operation -> operation.outcome == this).count();
+    }
+
+    /** The counts of all outcomes as figures: {@code ok-count} and so on. */
+    public static Map<String, Object> counts(List<Operation> operations) {
+      int[] byOrdinal = new int[values().length];
+      operations.forEach(operation -> byOrdinal[operation.outcome.ordinal()]++);
+      Map<String, Object> counts = new LinkedHashMap<>();
+      for (Outcome outcome : values()) {
+        counts.put(PlainText.label(outcome) + "-count", byOrdinal[outcome.ordinal()]);
       }
-      return count;
+      return counts;
     }
   }
 
@@ -143,7 +153,7 @@ public record Operation(
   /** What was asked, where and when: {@code final read at n1, 30 s}, {@code T7 at n1, 0.5 s}. */
   public String legend() {
     String asked = function.equals("txn") ? "T" + index : function;
-    return "%s%s at %s, %s".formatted(isFinal() ? "final " : "", asked, node, began());
+    return (isFinal() ? "final " : "") + asked + " at " + node + ", " + began();
   }
 
   /** Why it did not succeed, and which one it was. */

@@ -26,6 +26,11 @@ public final class PlainText {
     return String.format(Locale.ROOT, format, values);
   }
 
+  /** The parts as texts, with a separator between them. */
+  public static String join(Stream<?> parts, String separator) {
+    return parts.map(Object::toString).collect(joining(separator));
+  }
+
   /** A constant's name as command lines and files have it, for example {@code one-way}. */
   public static String label(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');

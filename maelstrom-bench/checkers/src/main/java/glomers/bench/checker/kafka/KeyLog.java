@@ -114,11 +114,8 @@ final class KeyLog {
   final List<Position> positions = new ArrayList<>();
   final List<Assignment> assignments = new ArrayList<>();
 
-  /** Offsets that were seen with more than one message, and who first contradicted. */
-  final Map<Long, Operation> conflictedOffsets = new LinkedHashMap<>();
-
-  /** Messages that were seen at more than one offset, and who first contradicted. */
-  final Map<Message, Operation> duplicatedMessages = new LinkedHashMap<>();
+  /** Who first showed each message at each of its offsets, in that order. */
+  final Map<Entry, Operation> sightings = new LinkedHashMap<>();
 
   /** The first poll that asked for this key and whose reply, if any, the history lacks. */
   Optional<Operation> unansweredPoll = Optional.empty();
@@ -173,17 +170,11 @@ final class KeyLog {
   }
 
   private void place(Message message, long offset, Operation shownBy) {
-    if (message.offset.isPresent() && message.offset.getAsLong() == offset) {
-      return;
+    if (message.offset.isEmpty() || message.offset.getAsLong() != offset) {
+      sightings.putIfAbsent(new Entry(offset, message), shownBy);
+      byOffset.putIfAbsent(offset, message);
+      message.offset = OptionalLong.of(Math.min(offset, message.offset.orElse(offset)));
     }
-    Message other = byOffset.putIfAbsent(offset, message);
-    if (other != null && other != message) {
-      conflictedOffsets.putIfAbsent(offset, shownBy);
-    }
-    if (message.offset.isPresent()) {
-      duplicatedMessages.putIfAbsent(message, shownBy);
-    }
-    message.offset = OptionalLong.of(Math.min(offset, message.offset.orElse(offset)));
   }
 
   /**

@@ -1,7 +1,5 @@
 package glomers.bench.checker.kafka;
 
-import static java.util.stream.Collectors.joining;
-
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.kafka.KeyLog.Assignment;
 import glomers.bench.checker.kafka.KeyLog.Batch;
@@ -9,10 +7,10 @@ import glomers.bench.checker.kafka.KeyLog.Entry;
 import glomers.bench.checker.kafka.KeyLog.Message;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -59,20 +57,8 @@ final class LogRules {
   }
 
   void check(KafkaHistory history, boolean hasFinalPhase) {
-    log.conflictedOffsets.forEach((offset, at) ->
-        addContradiction(
-            LogAnomaly.INCONSISTENT_OFFSETS,
-            at,
-            offset,
-            entry -> entry.offset() == offset,
-            entry -> entry.message().value));
-    log.duplicatedMessages.forEach((message, at) ->
-        addContradiction(
-            LogAnomaly.DUPLICATE,
-            at,
-            message.value,
-            entry -> entry.message() == message,
-            Entry::offset));
+    checkUnique(LogAnomaly.INCONSISTENT_OFFSETS, Entry::offset, entry -> entry.message().value);
+    checkUnique(LogAnomaly.DUPLICATE, entry -> entry.message().value, Entry::offset);
     for (Message message : log.messages) {
       message.earliestReader.ifPresent(reader -> checkSent(message, reader));
     }
@@ -106,46 +92,26 @@ final class LogRules {
         kind.type, at, () -> log.anomaly(kind, about, kind.words.formatted(arguments), story));
   }
 
-  /** Reports that entries differ that may not, and who first saw each of them. */
-  private void addContradiction(
-      LogAnomaly kind,
-      Operation at,
-      Object what,
-      Predicate<Entry> isMeant,
-      Function<Entry, Object> difference) {
-    anomalies.add(
-        kind.type,
-        at,
-        () -> {
-          Map<Entry, Operation> seen = sightings(isMeant);
-          String differences =
-              seen.keySet().stream()
-                  .map(difference)
-                  .map(Object::toString)
-                  .collect(joining(" and "));
-          return log.anomaly(
-              kind,
-              seen.keySet().stream().map(Entry::message).toList(),
-              kind.words.formatted(what, differences),
-              List.copyOf(seen.values()));
-        });
-  }
-
-  /** Who first saw what. All are gone through, but only for the few anomalies that are shown. */
-  private Map<Entry, Operation> sightings(Predicate<Entry> isMeant) {
-    Map<Entry, Operation> first = new LinkedHashMap<>();
-    for (Message message : log.messages) {
-      message.acknowledged.stream()
-          .mapToObj(offset -> new Entry(offset, message))
-          .filter(isMeant)
-          .forEach(entry -> first.put(entry, message.send.orElseThrow()));
-    }
-    for (Batch batch : log.batches) {
-      batch.entries().stream()
-          .filter(isMeant)
-          .forEach(entry -> first.putIfAbsent(entry, batch.poll()));
-    }
-    return first;
+  /** Entries that agree in one part, the offset or the message, have to agree in the other. */
+  private void checkUnique(LogAnomaly kind, Function<Entry, ?> part, Function<Entry, ?> other) {
+    Map<Object, List<Entry>> byPart = new HashMap<>();
+    log.sightings.forEach((entry, shownBy) -> {
+      List<Entry> rivals = byPart.computeIfAbsent(part.apply(entry), _ -> new ArrayList<>(1));
+      rivals.add(entry);
+      if (rivals.size() == 2) {
+        anomalies.add(
+            kind.type,
+            shownBy,
+            () -> {
+              String differences = PlainText.join(rivals.stream().map(other), " and ");
+              return log.anomaly(
+                  kind,
+                  rivals.stream().map(Entry::message).toList(),
+                  kind.words.formatted(part.apply(entry), differences),
+                  rivals.stream().map(log.sightings::get).toList());
+            });
+      }
+    });
   }
 
   private void checkSent(Message message, Operation reader) {

@@ -3,10 +3,12 @@ package glomers.bench.checker.stale;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -92,14 +94,10 @@ public record Freshness(
   }
 
   private boolean survived(Operation write, ConnectedPeriod side) {
-    for (MemoryLoss loss : memoryLosses) {
-      if (loss.node().equals(write.node())
-          && loss.nanos() >= write.invokedNanos()
-          && loss.nanos() <= side.fromNanos()) {
-        return false;
-      }
-    }
-    return true;
+    return memoryLosses.stream()
+        .filter(loss -> loss.node().equals(write.node()))
+        .noneMatch(
+            loss -> write.invokedNanos() <= loss.nanos() && loss.nanos() <= side.fromNanos());
   }
 
   private long maxStaleNanos() {
@@ -118,18 +116,16 @@ public record Freshness(
   public record CheckedPeriod(
       ConnectedPeriod side, List<Operation> writes, List<Operation> reads, long maxStaleNanos) {
 
-    /** What was acknowledged by then a read has to know of. */
-    long dueNanos(Operation read) {
-      return read.invokedNanos() - maxStaleNanos;
-    }
-
-    /** How many of the writes, from the first on, a read has to know of. */
-    public int dueCount(Operation read) {
-      // None is equal to what is looked for, so that the search ends behind the last that is due.
-      int place =
-          Collections.binarySearch(
-              writes, read, (write, unused) -> write.completedNanos() <= dueNanos(read) ? -1 : 1);
-      return -place - 1;
+    /** Hands out the reads, and before each one the further writes that it has to know of. */
+    public void replay(Consumer<Operation> onWrite, Consumer<Operation> onRead) {
+      Queue<Operation> pending = new ArrayDeque<>(writes);
+      for (Operation read : reads) {
+        long dueNanos = read.invokedNanos() - maxStaleNanos;
+        while (!pending.isEmpty() && pending.peek().completedNanos() <= dueNanos) {
+          onWrite.accept(pending.remove());
+        }
+        onRead.accept(read);
+      }
     }
   }
 }

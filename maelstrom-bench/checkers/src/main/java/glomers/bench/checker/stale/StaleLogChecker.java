@@ -7,15 +7,13 @@ import glomers.bench.checker.stale.Freshness.CheckedPeriod;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
-import glomers.bench.text.Seconds;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
@@ -40,7 +38,7 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
     for (CheckedPeriod period :
         freshness.checkedPeriods(history, one -> isA("send", one), one -> isA("poll", one))) {
       Polls polls = new Polls(period, sentNanos, found);
-      period.reads().forEach(polls::check);
+      period.replay(polls::learn, polls::check);
     }
     Commits commits = new Commits(history, found);
     freshness
@@ -84,8 +82,6 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
     /** By key, the one with the highest offset among the sends that polls have to know of. */
     private final Map<String, Operation> highest = new HashMap<>();
 
-    private int dueCount;
-
     /** By process and key. */
     private final Map<Integer, Map<String, Wish>> unfulfilled = new HashMap<>();
 
@@ -108,22 +104,21 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
       this.found = found;
     }
 
+    void learn(Operation send) {
+      highest.merge(key(send), send, (one, two) -> offset(two) > offset(one) ? two : one);
+    }
+
     void check(Operation poll) {
-      for (; dueCount < period.dueCount(poll); dueCount++) {
-        Operation send = period.writes().get(dueCount);
-        highest.merge(key(send), send, (one, two) -> offset(two) > offset(one) ? two : one);
-      }
+      JsonNode positions = poll.input().path("offsets");
       JsonNode brought = poll.output().get("msgs");
       boolean isEmpty = brought.valueStream().allMatch(JsonNode::isEmpty);
       long latestSentNanos = latestSentNanos(brought);
-      SequencedMap<String, Operation> lacking = new LinkedHashMap<>();
-      boolean isHeld = false;
-      JsonNode offsets = poll.input().path("offsets");
       Map<String, Wish> before = unfulfilled.getOrDefault(poll.process(), Map.of());
       Map<String, Wish> wishes = new HashMap<>();
-      for (Map.Entry<String, JsonNode> asked : offsets.properties()) {
-        String key = asked.getKey();
-        long position = asked.getValue().asLong();
+      List<Operation> lacked = new ArrayList<>();
+      boolean isHeld = false;
+      for (String key : positions.propertyNames()) {
+        long position = positions.get(key).asLong();
         Operation send = highest.get(key);
         boolean isDue = send != null && offset(send) >= position;
         isHeld |= isDue;
@@ -135,8 +130,8 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
                   .after(latestSentNanos);
           wishes.put(key, wish);
           boolean hasWaited = poll.invokedNanos() - wish.sinceNanos >= period.maxStaleNanos();
-          if (isEmpty || hasWaited && wish.passedOver >= offsets.size()) {
-            lacking.put(key, send);
+          if (isEmpty || hasWaited && wish.passedOver >= positions.size()) {
+            lacked.add(send);
           }
         }
       }
@@ -144,22 +139,17 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
       if (isHeld) {
         found.checked();
       }
-      if (!lacking.isEmpty()) {
-        String key = lacking.firstEntry().getKey();
-        Operation send = lacking.firstEntry().getValue();
+      if (!lacked.isEmpty()) {
+        Operation send = lacked.getFirst();
+        long position = positions.get(key(send)).asLong();
         JsonNode message = send.input().get("msg");
+        String keys =
+            key(send) + (lacked.size() == 1 ? "" : " and " + (lacked.size() - 1) + " more keys");
         String lack =
-            "returned nothing from offset %d of key %s%s; message %s had offset %d (%s, %s)"
-                .formatted(
-                    offsets.get(key).asLong(),
-                    key,
-                    lacking.size() == 1 ? "" : " and " + (lacking.size() - 1) + " more keys",
-                    message,
-                    offset(send),
-                    send.node(),
-                    send.ended());
-        Subject subject = Subject.ofVersion(Json.text(key), message);
-        found.add(period.side(), poll, lack, List.copyOf(lacking.values()), subject);
+            "returned nothing from offset %d of key %s; message %s had offset %d (%s, %s)"
+                .formatted(position, keys, message, offset(send), send.node(), send.ended());
+        found.add(
+            period.side(), poll, lack, lacked, Subject.ofVersion(Json.text(key(send)), message));
       }
     }
 
@@ -192,7 +182,7 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
     private final Map<String, List<Commit>> byKey = new HashMap<>();
 
     /** The keys for which a client has no position of its own when it is assigned them. */
-    private final Map<Operation, Set<String>> freshKeysByAssign = new HashMap<>();
+    private final Map<Operation, List<String>> freshKeysByAssign = new HashMap<>();
 
     /**
      * An offset that may have been committed.
@@ -215,90 +205,73 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
       // A client keeps its positions from one assign to the next, and adds those that it polls.
       Map<Integer, Set<String>> ownByProcess = new HashMap<>();
       for (Operation operation : history) {
-        Set<String> own =
-            ownByProcess.computeIfAbsent(operation.process(), unused -> new HashSet<>());
+        Set<String> own = ownByProcess.computeIfAbsent(operation.process(), _ -> new HashSet<>());
         if (isA("poll", operation)) {
-          Map<String, Long> commits = commits(operation);
-          commits.forEach((key, offset) ->
-              byKey
-                  .computeIfAbsent(key, unused -> new ArrayList<>())
-                  .add(new Commit(operation, offset)));
+          Map<String, Commit> commits = commits(operation);
+          commits.forEach(
+              (key, commit) -> byKey.computeIfAbsent(key, _ -> new ArrayList<>()).add(commit));
           own.addAll(operation.isOk() ? commits.keySet() : Set.of());
         } else if (isA("assign", operation) && operation.isOk()) {
-          Set<String> assigned = new HashSet<>(operation.output().get("offsets").propertyNames());
+          Collection<String> assigned = operation.output().get("offsets").propertyNames();
           if (!operation.input().path("seekToBeginning").booleanValue(false)) {
-            Set<String> fresh = new HashSet<>(assigned);
-            fresh.removeAll(own);
-            freshKeysByAssign.put(operation, fresh);
+            freshKeysByAssign.put(
+                operation, assigned.stream().filter(key -> !own.contains(key)).toList());
           }
-          own.clear();
-          own.addAll(assigned);
+          ownByProcess.put(operation.process(), new HashSet<>(assigned));
         }
       }
     }
 
     /** The highest offset of each key that a poll brought, or the lowest that it may have. */
-    private static Map<String, Long> commits(Operation poll) {
-      Map<String, Long> offsets = new LinkedHashMap<>();
+    private static Map<String, Commit> commits(Operation poll) {
+      Map<String, Commit> commits = new HashMap<>();
       if (poll.isOk()) {
-        for (Map.Entry<String, JsonNode> entry : poll.output().get("msgs").properties()) {
-          for (JsonNode pair : entry.getValue()) {
-            offsets.merge(entry.getKey(), pair.get(0).asLong(), Math::max);
-          }
-        }
+        poll.output()
+            .get("msgs")
+            .forEachEntry((key, pairs) ->
+                pairs
+                    .valueStream()
+                    .mapToLong(pair -> pair.get(0).asLong())
+                    .max()
+                    .ifPresent(offset -> commits.put(key, new Commit(poll, offset))));
       } else if (poll.outcome() == Outcome.INFO) {
-        for (Map.Entry<String, JsonNode> asked : poll.input().path("offsets").properties()) {
-          offsets.put(asked.getKey(), asked.getValue().asLong());
-        }
+        poll.input()
+            .path("offsets")
+            .forEachEntry((key, position) -> commits.put(key, new Commit(poll, position.asLong())));
       }
-      return offsets;
+      return commits;
     }
 
     void check(CheckedPeriod period) {
       Map<String, Commit> latest = new HashMap<>();
-      int dueCount = 0;
-      for (Operation assign : period.reads()) {
-        for (; dueCount < period.dueCount(assign); dueCount++) {
-          Operation poll = period.writes().get(dueCount);
-          commits(poll)
-              .forEach(
-                  (key, offset) -> latest.merge(key, new Commit(poll, offset), Commit::orLater));
-        }
-        check(period, assign, latest);
-      }
+      period.replay(
+          poll ->
+              commits(poll).forEach((key, commit) -> latest.merge(key, commit, Commit::orLater)),
+          assign -> check(period, assign, latest));
     }
 
     private void check(CheckedPeriod period, Operation assign, Map<String, Commit> latest) {
-      SequencedMap<String, Commit> ignored = new LinkedHashMap<>();
-      boolean isHeld = false;
-      JsonNode starts = assign.output().get("offsets");
       JsonNode committed = assign.output().path("committed");
-      JsonNode told = committed.isObject() ? committed : starts;
-      for (String key : starts.propertyNames()) {
-        if (freshKeysByAssign.get(assign).contains(key) && latest.containsKey(key)) {
-          isHeld = true;
-          if (told.path(key).asLong(0) < lowestOffset(key, assign, latest.get(key))) {
-            ignored.put(key, latest.get(key));
-          }
-        }
-      }
-      if (isHeld) {
+      JsonNode told = committed.isObject() ? committed : assign.output().get("offsets");
+      List<String> held =
+          freshKeysByAssign.get(assign).stream().filter(latest::containsKey).toList();
+      List<String> ignored =
+          held.stream()
+              .filter(key -> told.path(key).asLong(0) < lowestOffset(key, assign, latest.get(key)))
+              .toList();
+      if (!held.isEmpty()) {
         found.checked();
       }
       if (!ignored.isEmpty()) {
-        String key = ignored.firstEntry().getKey();
-        Commit commit = ignored.firstEntry().getValue();
+        String key = ignored.getFirst();
+        Commit commit = latest.get(key);
         long lowest = lowestOffset(key, assign, commit);
+        String when = commit.poll.node() + ", " + commit.poll.ended();
+        String later = lowest == commit.offset ? "" : " and nothing below " + lowest + " later";
         String lack =
-            "returned offset %d as committed for key %s; %d had been committed (%s, %s)%s"
-                .formatted(
-                    told.path(key).asLong(0),
-                    key,
-                    commit.offset,
-                    commit.poll.node(),
-                    Seconds.of(commit.doneNanos()),
-                    lowest == commit.offset ? "" : " and nothing below " + lowest + " later");
-        List<Operation> polls = ignored.values().stream().map(Commit::poll).toList();
+            "returned offset %d as committed for key %s; %d had been committed (%s)%s"
+                .formatted(told.path(key).asLong(0), key, commit.offset, when, later);
+        List<Operation> polls = ignored.stream().map(each -> latest.get(each).poll).toList();
         found.add(period.side(), assign, lack, polls, Subject.ofKey(Json.text(key)));
       }
     }

@@ -1,5 +1,6 @@
 package glomers.bench.checker.stale;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Subject;
@@ -53,34 +54,24 @@ public final class StaleReads {
     figures.put("checked-read-count", checked);
     figures.put("stale-read-count", cases.values().stream().mapToInt(List::size).sum());
     AnomalyList anomalies = new AnomalyList();
-    cases.forEach((place, reads) -> {
-      Stale first = reads.getFirst();
-      anomalies.add(
-          TYPE,
-          first.subject().at(place.node()),
-          () -> describe(place, reads),
-          Stream.concat(first.lacked().stream(), Stream.of(first.read()))
-              .toArray(Operation[]::new));
-    });
+    cases.forEach((place, reads) -> anomalies.add(TYPE, () -> anomaly(place.side(), reads)));
     return anomalies.toVerdict(figures);
   }
 
-  private static String describe(Place place, List<Stale> reads) {
-    ConnectedPeriod side = place.side();
+  private static Anomaly anomaly(ConnectedPeriod side, List<Stale> reads) {
     Stale first = reads.getFirst();
-    String stale =
-        "%s's %s at %s %s; %s %s since %s"
-            .formatted(
-                place.node(),
-                first.read().function(),
-                first.read().began(),
-                first.lack(),
-                side.names(),
-                side.nodes().size() == 1 ? "was up" : "were connected",
-                Seconds.of(side.fromNanos()));
-    return reads.size() == 1
-        ? stale
-        : "%s; %d more stale reads until %s"
-            .formatted(stale, reads.size() - 1, reads.getLast().read().ended());
+    Operation read = first.read();
+    String state = side.names() + (side.nodes().size() == 1 ? " was up" : " were connected");
+    String since = Seconds.of(side.fromNanos());
+    String words =
+        "%s's %s at %s %s; %s since %s"
+            .formatted(read.node(), read.function(), read.began(), first.lack(), state, since);
+    if (reads.size() > 1) {
+      words +=
+          "; %d more stale reads until %s"
+              .formatted(reads.size() - 1, reads.getLast().read().ended());
+    }
+    List<Operation> story = Stream.concat(first.lacked().stream(), Stream.of(read)).toList();
+    return new Anomaly(TYPE, words, story).about(first.subject().at(read.node()));
   }
 }

@@ -6,9 +6,11 @@ import glomers.bench.checker.Verdict;
 import glomers.bench.checker.stale.Freshness.CheckedPeriod;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -42,45 +44,39 @@ public record StaleSumChecker(Freshness freshness) implements Checker {
     StaleReads found = new StaleReads();
     for (CheckedPeriod period :
         freshness.checkedPeriods(history, StaleSumChecker::isAdd, op -> !isAdd(op))) {
-      Sums known = Sums.NONE;
-      int due = 0;
-      for (Operation read : period.reads()) {
-        for (; due < period.dueCount(read); due++) {
-          known = known.plus(period.writes().get(due));
-        }
-        if (due > 0) {
-          found.checked();
-          Sums possible = begun.floorEntry(read.completedNanos()).getValue();
-          check(period, read, period.writes().subList(0, due), known, possible, found);
-        }
-      }
+      List<Operation> due = new ArrayList<>();
+      List<Sums> runningSums = new ArrayList<>(List.of(Sums.NONE));
+      period.replay(
+          add -> {
+            due.add(add);
+            runningSums.add(runningSums.getLast().plus(add));
+          },
+          read -> {
+            if (!due.isEmpty()) {
+              found.checked();
+              Sums possible = begun.floorEntry(read.completedNanos()).getValue();
+              lack(read.output().asLong(), runningSums.getLast(), possible, due.getLast())
+                  .ifPresent(
+                      lack -> found.add(period.side(), read, lack, due.reversed(), Subject.NONE));
+            }
+          });
     }
     return found.toVerdict();
   }
 
-  private static void check(
-      CheckedPeriod period,
-      Operation read,
-      List<Operation> due,
-      Sums known,
-      Sums possible,
-      StaleReads found) {
-    long value = read.output().asLong();
+  /** What is wrong with a value that was read, if anything. */
+  private static Optional<String> lack(long value, Sums known, Sums possible, Operation lastKnown) {
     long least = known.increments() + possible.decrements();
     long most = known.decrements() + possible.increments();
     // Too much is something else if there is no decrement that could be missing.
-    if (value < least || value > most && known.decrements() < 0) {
-      long sum = known.increments() + known.decrements();
-      long bound = value < least ? least : most;
-      String lack =
-          "returned %d instead of %s%d, the sum acknowledged by %s"
-              .formatted(
-                  value,
-                  bound == sum ? "" : value < bound ? "at least " : "at most ",
-                  bound,
-                  due.getLast().ended());
-      found.add(period.side(), read, lack, due.reversed(), Subject.NONE);
+    if (value >= least && (value <= most || known.decrements() >= 0)) {
+      return Optional.empty();
     }
+    long bound = value < least ? least : most;
+    boolean isExact = bound == known.increments() + known.decrements();
+    String limit = isExact ? "" : value < bound ? "at least " : "at most ";
+    String words = "returned %d instead of %s%d, the sum acknowledged by %s";
+    return Optional.of(words.formatted(value, limit, bound, lastKnown.ended()));
   }
 
   private static boolean isAdd(Operation operation) {

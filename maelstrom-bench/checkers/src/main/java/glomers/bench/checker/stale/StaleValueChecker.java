@@ -5,10 +5,14 @@ import glomers.bench.checker.Subject;
 import glomers.bench.checker.Verdict;
 import glomers.bench.checker.stale.Freshness.CheckedPeriod;
 import glomers.bench.history.Operation;
+import glomers.bench.text.PlainText;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -23,63 +27,44 @@ public record StaleValueChecker(Freshness freshness) implements Checker {
   @Override
   public Verdict check(List<Operation> history) {
     StaleReads found = new StaleReads();
-    for (CheckedPeriod period :
-        freshness.checkedPeriods(
-            history,
-            operation -> !operation.function().equals("read"),
-            operation -> operation.function().equals("read"))) {
+    Predicate<Operation> isRead = operation -> operation.function().equals("read");
+    for (CheckedPeriod period : freshness.checkedPeriods(history, isRead.negate(), isRead)) {
       Map<JsonNode, Integer> places = new HashMap<>();
-      for (Operation write : period.writes()) {
-        places.putIfAbsent(write.input(), places.size());
-      }
-      for (Operation read : period.reads()) {
-        check(period, places, read, found);
-      }
+      period.writes().forEach(write -> places.putIfAbsent(write.input(), places.size()));
+      List<Operation> due = new ArrayList<>();
+      period.replay(due::add, read -> check(period, read, due, places, found));
     }
     return found.toVerdict();
   }
 
+  /** The places number the values in the order of the writes: a read is then a set of bits. */
   private static void check(
-      CheckedPeriod period, Map<JsonNode, Integer> places, Operation read, StaleReads found) {
-    BitSet present = new BitSet(places.size());
-    for (JsonNode value : read.output()) {
-      Integer place = places.get(value);
-      if (place != null) {
-        present.set(place);
-      }
+      CheckedPeriod period,
+      Operation read,
+      List<Operation> due,
+      Map<JsonNode, Integer> places,
+      StaleReads found) {
+    if (due.isEmpty()) {
+      return;
     }
-    int due = period.dueCount(read);
-    if (due > 0) {
-      found.checked();
-    }
+    found.checked();
+    BitSet present = new BitSet();
+    read.output().valueStream().map(places::get).filter(Objects::nonNull).forEach(present::set);
     List<Operation> missing =
-        present.nextClearBit(0) >= due
+        present.nextClearBit(0) >= due.size()
             ? List.of()
-            : period.writes().subList(0, due).stream()
-                .filter(write -> !present.get(places.get(write.input())))
-                .toList();
+            : due.stream().filter(write -> !present.get(places.get(write.input()))).toList();
     if (!missing.isEmpty()) {
-      found.add(
-          period.side(),
-          read,
-          describe(missing),
-          missing,
-          Subject.ofValues(
-              missing.stream().limit(MAX_VALUES_NAMED).map(Operation::input).toList()));
+      List<Operation> named = missing.stream().limit(MAX_VALUES_NAMED).toList();
+      String count = missing.size() + " acknowledged value" + (missing.size() == 1 ? "" : "s");
+      String values = PlainText.join(named.stream().map(StaleValueChecker::describe), ", ");
+      String lack = "lacks " + count + ": " + values + (missing.size() > named.size() ? ", …" : "");
+      Subject subject = Subject.ofValues(named.stream().map(Operation::input).toList());
+      found.add(period.side(), read, lack, missing, subject);
     }
   }
 
-  private static String describe(List<Operation> missing) {
-    List<String> named =
-        missing.stream()
-            .limit(MAX_VALUES_NAMED)
-            .map(write -> "%s (%s, %s)".formatted(write.input(), write.node(), write.ended()))
-            .toList();
-    return "lacks %d acknowledged value%s: %s%s"
-        .formatted(
-            missing.size(),
-            missing.size() == 1 ? "" : "s",
-            String.join(", ", named),
-            missing.size() > named.size() ? ", …" : "");
+  private static String describe(Operation write) {
+    return "%s (%s, %s)".formatted(write.input(), write.node(), write.ended());
   }
 }

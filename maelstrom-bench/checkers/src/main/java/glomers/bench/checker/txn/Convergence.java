@@ -7,7 +7,9 @@ import glomers.bench.checker.txn.Transaction.Step;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,8 +39,7 @@ final class Convergence {
 
   private final boolean isOfLists;
   private final Map<JsonNode, Ending> keys = new LinkedHashMap<>();
-  private final AnomalyList anomalies =
-      new AnomalyList(List.of(DIVERGENCE, LOST_WRITE, UNANSWERED));
+  private final AnomalyList anomalies = new AnomalyList(DIVERGENCE, LOST_WRITE, UNANSWERED);
 
   /** What a transaction wrote to a key, or read from it. */
   private record Access(JsonNode value, Operation operation) {}
@@ -96,15 +97,14 @@ final class Convergence {
   private void compare(JsonNode name, Ending key) {
     // In both rounds n1 reads x = 1 and n2 reads x = 2.
     if (key.valuesByRound.values().stream().filter(values -> values.size() > 1).count() > 1) {
+      Collection<Access> reads = key.reads.values();
       String values =
-          Explainer.join(
-              key.reads.values().stream().map(read -> read.operation.node() + " has " + read.value),
-              ", ");
-      anomalies.add(
-          DIVERGENCE,
-          Subject.ofVersions(name, key.reads.values().stream().map(Access::value).toList()),
-          () -> "nodes ended with different values for key %s: %s".formatted(name, values),
-          key.reads.values().stream().map(Access::operation).toArray(Operation[]::new));
+          PlainText.join(
+              reads.stream().map(read -> read.operation.node() + " has " + read.value), ", ");
+      anomalies
+          .add(DIVERGENCE, "nodes ended with different values for key %s: %s", name, values)
+          .about(Subject.ofVersions(name, reads.stream().map(Access::value).toList()))
+          .shownBy(reads.stream().map(Access::operation).toList());
     }
     key.reads.forEach((node, read) -> {
       List<Access> missing = missing(key.written, read);
@@ -128,29 +128,23 @@ final class Convergence {
       JsonNode key, String node, Map<String, Access> reads, List<Access> missing) {
     Access write = missing.getFirst();
     Operation writer = write.operation();
-    String done = isOfLists ? "appended %s to key %s" : "wrote key %2$s = %1$s";
-    String others = missing.size() == 1 ? "" : " and %d more".formatted(missing.size() - 1);
     List<String> haveIt =
         reads.keySet().stream()
             .filter(other -> missing(List.of(write), reads.get(other)).isEmpty())
             .toList();
-    anomalies.add(
-        LOST_WRITE,
-        Subject.ofVersion(key, write.value()).at(node),
-        () ->
-            "T%d %s at %s, but %s ended without %s%s; %s %s %s"
-                .formatted(
-                    writer.index(),
-                    done.formatted(write.value(), key),
-                    writer.node(),
-                    node,
-                    isOfLists ? "it" : "a value",
-                    others,
-                    haveIt.isEmpty() ? "no node" : String.join(", ", haveIt),
-                    haveIt.size() > 1 ? "have" : "has",
-                    isOfLists ? "it" : "one"),
-        writer,
-        reads.get(node).operation());
+    String holders =
+        (haveIt.isEmpty() ? "no node" : String.join(", ", haveIt))
+            + (haveIt.size() > 1 ? " have" : " has");
+    String more = missing.size() == 1 ? "" : " and " + (missing.size() - 1) + " more";
+    String words =
+        isOfLists
+            ? "T%d appended %3$s to key %2$s at %4$s, but %5$s ended without it%6$s; %7$s it"
+            : "T%d wrote key %s = %s at %s, but %s ended without a value%s; %s one";
+    anomalies
+        .add(
+            LOST_WRITE, words, writer.index(), key, write.value, writer.node(), node, more, holders)
+        .about(Subject.ofVersion(key, write.value()).at(node))
+        .shownBy(writer, reads.get(node).operation());
   }
 
   private void checkAnswered(String node) {
@@ -158,10 +152,9 @@ final class Convergence {
         keys.keySet().stream().filter(key -> !keys.get(key).reads.containsKey(node)).toList();
     if (!unread.isEmpty()) {
       String others = unread.size() == 1 ? "" : " and " + (unread.size() - 1) + " more";
-      anomalies.add(
-          UNANSWERED,
-          Subject.ofKey(unread.getFirst()).at(node),
-          () -> node + " answered no final read of key " + unread.getFirst() + others);
+      anomalies
+          .add(UNANSWERED, "%s answered no final read of key %s%s", node, unread.getFirst(), others)
+          .about(Subject.ofKey(unread.getFirst()).at(node));
     }
   }
 }

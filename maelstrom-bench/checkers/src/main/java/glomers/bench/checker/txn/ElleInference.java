@@ -5,6 +5,7 @@ import glomers.bench.checker.Rule;
 import glomers.bench.checker.Subject;
 import glomers.bench.checker.txn.Edge.Kind;
 import glomers.bench.history.Operation;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,7 @@ final class ElleInference {
         "cyclic-versions",
         Subject.ofVersions(key, values),
         "key %s: versions %s form a cycle, each was read by the writer of another"
-            .formatted(key, Explainer.join(values.stream(), ", ")),
+            .formatted(key, PlainText.join(values.stream(), ", ")),
         versions.stream().map(version -> version.author).toArray(Transaction[]::new));
   }
 }

@@ -1,5 +1,7 @@
 package glomers.bench.checker.txn;
 
+import static glomers.bench.text.PlainText.join;
+
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Anomaly.Dependency;
 import glomers.bench.checker.AnomalyType;
@@ -7,11 +9,10 @@ import glomers.bench.checker.Subject;
 import glomers.bench.checker.Subject.Item;
 import glomers.bench.checker.txn.Edge.Kind;
 import glomers.bench.checker.txn.Transaction.Step;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -29,10 +30,6 @@ record Explainer(TxnHistory history, Graph graph) {
     return !value.isArray() || hidden <= 0
         ? value.toString()
         : "[%d more, %s]".formatted(hidden, join(value.valueStream().skip(hidden), ","));
-  }
-
-  static String join(Stream<?> parts, String separator) {
-    return parts.map(Object::toString).collect(Collectors.joining(separator));
   }
 
   /** Each transaction must come before the next, and the last before the first. */
@@ -194,7 +191,7 @@ record Explainer(TxnHistory history, Graph graph) {
   }
 
   private static String relation(Edge edge) {
-    return edge.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return PlainText.label(edge.kind());
   }
 
   private Transaction at(int id) {

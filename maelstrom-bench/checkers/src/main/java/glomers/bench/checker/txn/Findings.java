@@ -5,7 +5,6 @@ import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Subject;
 import glomers.bench.checker.Verdict.Outcome;
-import glomers.bench.history.Operation;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -46,8 +45,10 @@ final class Findings {
   }
 
   void add(AnomalyType type, Subject subject, String description, Transaction... shown) {
-    Operation[] operations = Stream.of(shown).map(each -> each.operation).toArray(Operation[]::new);
-    found.add(type, subject, () -> description, operations);
+    found
+        .add(type, "%s", description)
+        .about(subject)
+        .shownBy(Stream.of(shown).map(each -> each.operation).toList());
     broken.addAll(brokenBy(type.name()));
   }
 

@@ -10,6 +10,7 @@ import glomers.bench.checker.stale.StaleReads;
 import glomers.bench.checker.txn.Edge.Kind;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.Operation;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,8 +87,7 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
 
   private static String acknowledged(Version version) {
     Operation writer = version.author.operation;
-    return "%s had acknowledged %s at %s"
-        .formatted(writer.node(), version.value, Seconds.of(writer.completedNanos()));
+    return "%s had acknowledged %s at %s".formatted(writer.node(), version.value, writer.ended());
   }
 
   /** The check of one history. */
@@ -156,27 +156,30 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
     private void addReadEdges(CheckedPeriod period) {
       // A session's last version stands for its earlier ones.
       Map<Key, Map<Session, Version>> latest = new HashMap<>();
-      int dueCount = 0;
-      for (Operation read : period.reads()) {
-        for (; dueCount < period.dueCount(read); dueCount++) {
-          Operation writer = period.writes().get(dueCount);
-          for (Version written : transactions.get(writer).writes) {
-            latest.computeIfAbsent(written.key, k -> new HashMap<>()).put(session(writer), written);
-          }
-        }
-        List<Version> versions = transactions.get(read).reads;
-        for (Version version : versions) {
-          Collection<Version> due = latest.getOrDefault(version.key, Map.of()).values();
-          compare(new Witness(period.side(), read), version, due);
-        }
-        if (versions.stream().anyMatch(version -> latest.containsKey(version.key))) {
-          found.checked();
-        }
-      }
+      period.replay(
+          writer -> {
+            for (Version written : transactions.get(writer).writes) {
+              latest
+                  .computeIfAbsent(written.key, _ -> new HashMap<>())
+                  .put(session(writer), written);
+            }
+          },
+          read -> {
+            List<Version> versions =
+                transactions.get(read).reads.stream()
+                    .filter(one -> latest.containsKey(one.key))
+                    .toList();
+            Witness witness = new Witness(period.side(), read);
+            versions.forEach(
+                version -> compare(witness, version, latest.get(version.key).values()));
+            if (!versions.isEmpty()) {
+              found.checked();
+            }
+          });
     }
 
     private void compare(Witness witness, Version read, Collection<Version> due) {
-      if (read.isInitial() && !due.isEmpty()) {
+      if (read.isInitial()) {
         Version lacked = Collections.max(due, Comparator.comparing(version -> version.number));
         String lack =
             "found no value for key %s; %s".formatted(read.key.name, acknowledged(lacked));
@@ -208,7 +211,7 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       path.forEach(step -> story.add(step.later()));
       Version read = story.getFirst();
       Version lacked = story.getLast();
-      String between = Explainer.join(path.stream().skip(1).map(e -> e.earlier().value), ", ");
+      String between = PlainText.join(path.stream().skip(1).map(e -> e.earlier().value), ", ");
       String lack =
           "read key %s as %s; %s, written by a client who had seen %s%s"
               .formatted(
@@ -229,7 +232,7 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
         }
       }
       JsonNode key = cycle.getFirst().earlier().key.name;
-      String reasons = Explainer.join(cycle.stream().map(this::why), "; ");
+      String reasons = PlainText.join(cycle.stream().map(this::why), "; ");
       String words = "one of these reads of key %s is stale: %s".formatted(key, reasons);
       List<JsonNode> values = cycle.stream().map(edge -> edge.earlier().value).toList();
       return new Anomaly(StaleReads.TYPE, words, story).about(Subject.ofVersions(key, values));
@@ -244,7 +247,7 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
               .formatted(
                   witness.read.node(),
                   later,
-                  Seconds.of(witness.read.invokedNanos()),
+                  witness.read.began(),
                   witness.side.names(),
                   Seconds.of(witness.side.fromNanos()),
                   acknowledged(edge.earlier()));

@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -217,10 +216,7 @@ public final class TxnChecker implements Checker {
     List<Operation> operations = history.transactions.stream().map(each -> each.operation).toList();
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("transaction-count", operations.size());
-    for (Operation.Outcome outcome : Operation.Outcome.values()) {
-      String name = outcome.name().toLowerCase(Locale.ROOT);
-      figures.put(name + "-count", outcome.count(operations));
-    }
+    figures.putAll(Operation.Outcome.counts(operations));
     figures.put(
         "session-count", (int) operations.stream().mapToInt(Operation::process).distinct().count());
     figures.put("key-count", history.keys.size());
