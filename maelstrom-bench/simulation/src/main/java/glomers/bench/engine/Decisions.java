@@ -12,38 +12,45 @@ public interface Decisions {
 
   enum Kind {
     /** Whether a message between nodes is lost: 1 or 0. */
-    LOSS,
+    LOSS("isLost"),
     /** Whether a message comes twice: 1 or 0. */
-    COPY,
+    COPY("comesTwice"),
     /** For how many nanoseconds a message, or a copy of it, is held back before it travels. */
-    HOLD,
+    HOLD("heldBackMillis"),
     /** For how many nanoseconds a message travels. */
-    LATENCY,
+    LATENCY("travelMillis"),
     /** For how many nanoseconds its receiver's queue is busy with it. */
-    HANDLING,
+    HANDLING("handlingMillis"),
     /** After how many nanoseconds a node does something about a message. */
-    REACTION,
+    REACTION("reactionMillis"),
     /** By how many nanoseconds a node's timer is late. */
-    LATENESS,
+    LATENESS("lateMillis"),
     /** After how many nanoseconds a node is sent its {@code init}. */
-    START,
+    START("startMillis"),
     /** How many states a service's answer lags behind. */
-    LAG,
+    LAG("lagStates"),
     /** Which of its replicas a service merges and asks, as one number. */
-    REPLICAS,
+    REPLICAS("replicas"),
     /** For how many nanoseconds a client waits between two of its last polls. */
-    PAUSE,
+    PAUSE("pauseMillis"),
     /**
      * Whether a node that starts again is told all that it was told the first time, or, as on
      * Maelstrom, {@code init} alone: 1 or 0.
      */
-    SETUP,
+    SETUP("isSetUpAgain"),
     /** How many nanoseconds a sync of a node's disk takes. */
-    SYNC,
+    SYNC("syncMillis"),
     /** How many of the last records that were not synced are lost with a killed node. */
-    UNSYNCED,
+    UNSYNCED("lostRecords"),
     /** How many bytes are left of each of them. */
-    TORN
+    TORN("tornBytes");
+
+    /** What a plan's file calls it. Times are milliseconds there. */
+    public final String key;
+
+    Kind(String key) {
+      this.key = key;
+    }
   }
 
   /** How a decision is left to chance. */

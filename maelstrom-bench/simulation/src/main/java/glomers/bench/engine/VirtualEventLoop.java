@@ -44,13 +44,10 @@ public final class VirtualEventLoop extends EventLoop {
         throw new CancellationException(
             format("stopped at %.3f s of virtual time", nowNanos / 1e9));
       }
-      long nextNanos = agenda.nextTimeNanos();
-      if (nextNanos == Long.MAX_VALUE) {
+      if (!step(Long.MAX_VALUE - 1)) {
         throw new IllegalStateException(
             "the simulation has nothing left to do, yet was not stopped");
       }
-      nowNanos = nextNanos;
-      agenda.take().run();
     }
   }
 

@@ -1,8 +1,5 @@
 package glomers.bench.hint;
 
-import static java.util.stream.Collectors.toSet;
-
-import glomers.bench.history.Operation;
 import glomers.bench.json.JsonWords;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
@@ -11,8 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,7 +21,7 @@ record Access(Said request, Optional<Access> before) {
   static List<Access> all(FailedRun run) {
     Map<String, Access> changes = new HashMap<>();
     List<Access> all = new ArrayList<>();
-    run.talk().stream()
+    run.talk()
         .filter(said -> said.isToService() && said.hasArrived())
         .sorted(Comparator.comparingLong(Said::endNanos))
         .forEach(said -> {
@@ -35,19 +30,6 @@ record Access(Said request, Optional<Access> before) {
           all.add(access);
         });
     return all;
-  }
-
-  /** Those of an operation's node while it was under way. */
-  static Stream<Access> during(Operation operation, FailedRun run) {
-    return all(run).stream()
-        .filter(access -> access.node().equals(operation.node()))
-        .filter(access -> access.nanos() >= operation.invokedNanos())
-        .filter(access -> access.nanos() <= operation.completedNanos());
-  }
-
-  /** The keys that somebody reads, each with its store. What nobody reads matters to no answer. */
-  static Set<String> placesRead(List<Access> all) {
-    return all.stream().filter(Access::isRead).map(Access::place).collect(toSet());
   }
 
   String place() {

@@ -3,65 +3,84 @@ package glomers.bench.hint;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.network.TracedMessage;
 import glomers.bench.run.RunResult;
-import glomers.bench.run.RunResult.Failure;
+import glomers.bench.service.Services;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What hints look at: what a run left, and what is wrong with it.
- *
- * @param anomalies what the checkers found, the decisive one first; none if they found nothing
- * @param messages those that were kept, in the order of sending
- * @param talk the first of them, parsed. Parsing takes time, and nodes make their mistakes early
- * @param serverMessages how many messages there were among nodes and services
- * @param failure why the run was broken off, if it was
- */
-public record FailedRun(
-    List<Operation> history,
-    List<FaultEvent> faults,
-    List<Anomaly> anomalies,
-    List<TracedMessage> messages,
-    List<Said> talk,
-    long serverMessages,
-    Optional<Failure> failure) {
+/** What hints look at: what a run left, and what is wrong with it. */
+public final class FailedRun {
 
+  /** Parsing takes time, and nodes make their mistakes early. */
   private static final int MAX_READ = 100_000;
 
-  public static FailedRun of(RunResult run, List<Anomaly> anomalies) {
-    List<TracedMessage> messages = run.messages();
-    // A run that was read from files has no statistics, only its messages.
-    long kept = messages.stream().filter(message -> !message.involvesClient()).count();
-    return new FailedRun(
-        run.history(),
-        run.faults(),
-        anomalies,
-        messages,
-        Said.all(messages.subList(0, Math.min(messages.size(), MAX_READ))),
-        Math.max(kept, run.network().servers().sendCount()),
-        run.failure());
+  final RunResult result;
+
+  /** What the checkers found, the decisive one first; none if they found nothing. */
+  final List<Anomaly> anomalies;
+
+  /** Null until a hint asks for it. */
+  private List<Said> talk;
+
+  public FailedRun(RunResult result, List<Anomaly> anomalies) {
+    this.result = result;
+    this.anomalies = anomalies;
   }
 
   /** The same run, if only this were wrong with it. */
   FailedRun with(Anomaly only) {
-    return new FailedRun(history, faults, List.of(only), messages, talk, serverMessages, failure);
+    FailedRun other = new FailedRun(result, List.of(only));
+    other.talk = talk;
+    return other;
+  }
+
+  Stream<Operation> operations() {
+    return result.history().stream();
+  }
+
+  /** The operations of one function that succeeded. */
+  Stream<Operation> done(String function) {
+    return operations().filter(one -> one.function().equals(function) && one.isOk());
+  }
+
+  boolean wasAsked(String function) {
+    return operations().anyMatch(one -> one.function().equals(function));
+  }
+
+  /** The nodes that clients asked. */
+  List<String> nodes() {
+    return operations().map(Operation::node).distinct().toList();
+  }
+
+  /** The first messages, parsed, in the order of sending. */
+  Stream<Said> talk() {
+    if (talk == null) {
+      talk = Said.all(result.messages().stream().limit(MAX_READ).toList());
+    }
+    return talk.stream();
   }
 
   /** Whether all was read: only then may one say that something never followed. */
   boolean isReadToTheEnd() {
-    return talk.size() == messages.size();
+    return result.messages().size() <= MAX_READ;
   }
 
   /** Messages among nodes and services. */
   Stream<Said> amongServers() {
-    return talk.stream().filter(said -> !said.message().involvesClient());
+    return talk().filter(said -> !said.message().involvesClient());
+  }
+
+  /** How many there were. A run that was read from files has no statistics, only its messages. */
+  long serverMessages() {
+    long kept = result.messages().stream().filter(message -> !message.involvesClient()).count();
+    return Math.max(kept, result.network().servers().sendCount());
   }
 
   /** Messages from one node to another. */
   Stream<Said> amongNodes() {
-    return amongServers().filter(said -> !said.isFromService() && !said.isToService());
+    return amongServers()
+        .filter(said -> !Services.NAMES.contains(said.src()) && !said.isToService());
   }
 
   /** The first anomaly of one of some types. */
@@ -69,11 +88,15 @@ public record FailedRun(
     return anomalies.stream().filter(one -> List.of(types).contains(one.type())).findFirst();
   }
 
+  /** When nodes were killed, and when they were started again. */
+  Stream<FaultEvent> kills() {
+    return result.faults().stream().filter(event -> event.fault().equals("kill"));
+  }
+
   /** When a node was first killed between two moments, if it was. */
   Optional<Long> killed(String node, long fromNanos, long toNanos) {
-    return faults.stream()
-        .filter(event -> event.fault().equals("kill") && event.isStart())
-        .filter(event -> event.nodes().contains(node))
+    return kills()
+        .filter(event -> event.isStart() && event.nodes().contains(node))
         .map(FaultEvent::timeNanos)
         .filter(nanos -> nanos >= fromNanos && nanos <= toNanos)
         .findFirst();
@@ -81,7 +104,7 @@ public record FailedRun(
 
   /** Whether a node was killed or paused at some time between two moments. */
   boolean isStopped(String node, long fromNanos, long toNanos) {
-    return faults.stream()
+    return result.faults().stream()
         .filter(event -> event.nodes().contains(node) && event.timeNanos() <= toNanos)
         .reduce((_, last) -> last)
         .filter(event -> event.isStart() || event.timeNanos() >= fromNanos)

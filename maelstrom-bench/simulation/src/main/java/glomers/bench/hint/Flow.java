@@ -4,6 +4,7 @@ import static glomers.bench.json.JsonWords.brief;
 
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,45 +26,43 @@ final class Flow {
 
   /** {@code c0 → n0 broadcast 7; c0 → n0 read → []} */
   static Optional<String> nothingShown(FailedRun run) {
-    List<Operation> answered = run.history().stream().filter(Operation::isOk).toList();
+    List<Operation> answered = run.operations().filter(Operation::isOk).toList();
     if (answered.stream().flatMap(Flow::shown).anyMatch(Flow::isSomething)) {
       return Optional.empty();
     }
     List<Operation> some = answered.stream().limit(MAX_COMPARED).toList();
-    List<String> empty =
-        some.stream()
-            .flatMap(answer ->
-                some.stream()
-                    .filter(one -> one.node().equals(answer.node()) && isDue(one, answer))
-                    .filter(one -> one.completedNanos() < answer.invokedNanos())
-                    .filter(one ->
-                        !run.isStopped(one.node(), one.invokedNanos(), answer.invokedNanos()))
-                    .limit(1)
-                    .map(one ->
-                        "No answer ever shows what clients gave. The first is %s to %s, after %s. "
-                            .formatted(brief(answer.output()), answer.legend(), one.legend())))
-            .toList();
-    return empty.stream().skip(MIN_ANSWERS - 1L).findFirst().map(_ -> empty.getFirst() + end(run));
+    List<String> empty = new ArrayList<>();
+    for (Operation answer : some) {
+      some.stream()
+          .filter(one -> one.node().equals(answer.node()) && isDue(one, answer))
+          .filter(one -> one.completedNanos() < answer.invokedNanos())
+          .filter(one -> !run.isStopped(one.node(), one.invokedNanos(), answer.invokedNanos()))
+          .findFirst()
+          .ifPresent(one ->
+              empty.add(
+                  "No answer ever shows what clients gave. The first is %s to %s, after %s. "
+                      .formatted(brief(answer.output()), answer.legend(), one.legend())));
+    }
+    return empty.size() < MIN_ANSWERS ? Optional.empty() : Optional.of(empty.getFirst() + end(run));
   }
 
   /** Whether an answer has to show something if an operation was carried out. */
   private static boolean isDue(Operation given, Operation answer) {
+
     JsonNode asked = answer.input();
     return switch (given.function() + " " + answer.function()) {
       case "broadcast read" -> true;
       case "add read" -> answer.output().isArray() || !given.input().equals(Json.number(0));
       case "send poll" -> asked.path("offsets").has(given.input().path("key").asString(""));
       case "txn txn" ->
-          given
-              .input()
-              .valueStream()
-              .filter(one -> !isRead(one))
-              .anyMatch(one ->
-                  asked
-                      .valueStream()
-                      .anyMatch(other -> isRead(other) && other.path(1).equals(one.path(1))));
+          keys(given, false).anyMatch(key -> keys(answer, true).anyMatch(key::equals));
       default -> false;
     };
+  }
+
+  /** The keys that a transaction reads, or those that it writes. */
+  private static Stream<JsonNode> keys(Operation txn, boolean areRead) {
+    return txn.input().valueStream().filter(one -> isRead(one) == areRead).map(one -> one.path(1));
   }
 
   private static boolean isRead(JsonNode access) {

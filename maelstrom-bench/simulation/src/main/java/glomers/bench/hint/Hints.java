@@ -27,30 +27,28 @@ public final class Hints {
           Talking::refusal,
           Talking::sameNumber,
           Counters::lostUpdate,
-          Counters::staleRead,
+          Counters.ofWrongSum(Counters::staleRead),
           Counters::unbalanced,
           Logs::sameOffset,
           Values::noTalk,
           Values::lacked,
-          Counters::diedWithIt,
-          Counters::toldSums,
-          Counters::heardNoMore,
+          Counters.ofWrongSum(Counters::diedWithIt),
+          Counters.ofWrongSum(Counters::toldSums),
+          Counters.ofWrongSum(Counters::heardNoMore),
           Logs::unasked);
 
   private Hints() {}
 
   /** Adds to a judgement the known mistake that the run shows, if it shows one. */
   public static Judgement explained(Judgement judgement, RunResult result) {
-    FailedRun run = FailedRun.of(result, judgement.anomalies());
+    FailedRun run = new FailedRun(result, judgement.anomalies());
     if (judgement.validity() == Validity.VALID) {
-      return ofWaste(run).map(judgement::because).orElse(judgement);
+      return ofWaste(run)
+          .map(waste -> judgement.because(waste, Optional.empty()))
+          .orElse(judgement);
     }
     return shownBy(run)
-        .map(hint ->
-            anomalyOf(hint, run)
-                .map(judgement::beginningWith)
-                .orElse(judgement)
-                .because(hint.in(run).orElseThrow()))
+        .map(hint -> judgement.because(hint.in(run).orElseThrow(), anomalyOf(hint, run)))
         .orElse(judgement);
   }
 
@@ -62,7 +60,7 @@ public final class Hints {
   /** The anomaly that a hint speaks of: the first that makes it say the same by itself. */
   static Optional<Anomaly> anomalyOf(Hint hint, FailedRun run) {
     Optional<String> said = hint.in(run);
-    return run.anomalies().stream()
+    return run.anomalies.stream()
         .filter(anomaly -> hint.in(run.with(anomaly)).equals(said))
         .findFirst();
   }

@@ -8,17 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Slips of logs like Kafka's. */
 final class Logs {
 
   private Logs() {}
-
-  private static Stream<Operation> sends(FailedRun run) {
-    return run.history().stream().filter(one -> one.function().equals("send") && one.isOk());
-  }
 
   private static String key(Operation send) {
     return send.input().path("key").asString("");
@@ -30,7 +25,7 @@ final class Logs {
 
   /** The first send to each offset of a key. */
   private static Map<String, Operation> firstSends(FailedRun run) {
-    return sends(run)
+    return run.done("send")
         .collect(toMap(send -> key(send) + " " + offset(send), send -> send, (first, _) -> first));
   }
 
@@ -38,10 +33,7 @@ final class Logs {
   static Optional<String> beginsElsewhere(FailedRun run) {
     Map<String, Operation> sends = firstSends(run);
     Optional<String> elsewhere = Optional.empty();
-    for (Operation poll : run.history()) {
-      if (!poll.function().equals("poll") || !poll.isOk()) {
-        continue;
-      }
+    for (Operation poll : run.done("poll").toList()) {
       for (Map.Entry<String, JsonNode> log : poll.output().path("msgs").properties()) {
         String key = log.getKey();
         JsonNode asked = poll.input().path("offsets").path(key);
@@ -75,37 +67,31 @@ final class Logs {
 
   /** {@code poll {"a":0} → {"a":[],"b":[]}} */
   static Optional<String> unasked(FailedRun run) {
-    List<String> all =
-        run.history().stream()
-            .filter(one -> one.function().equals("poll") && one.isOk())
-            .flatMap(poll ->
-                poll.output()
-                    .path("msgs")
-                    .propertyStream()
-                    .filter(log -> !log.getValue().isEmpty())
-                    .filter(log -> !poll.input().path("offsets").has(log.getKey()))
-                    .limit(1)
-                    .map(log ->
-                        "%s answered a poll at %s with messages of key %s, which the client had not asked for"
-                            .formatted(poll.node(), poll.began(), log.getKey())))
-            .toList();
+    List<Operation> all = run.done("poll").filter(poll -> unaskedKey(poll).isPresent()).toList();
     return all.stream()
         .findFirst()
         .filter(_ -> all.size() > 2)
-        .map(first ->
-            first + ". So did %d answers: return the polled keys only".formatted(all.size()));
+        .map(poll ->
+            "%s answered a poll at %s with messages of key %s, which the client had not asked for. So did %d answers: return the polled keys only"
+                .formatted(poll.node(), poll.began(), unaskedKey(poll).get(), all.size()));
+  }
+
+  private static Optional<String> unaskedKey(Operation poll) {
+    JsonNode logs = poll.output().path("msgs");
+    return logs.propertyNames().stream()
+        .filter(key -> !logs.get(key).isEmpty() && !poll.input().path("offsets").has(key))
+        .findFirst();
   }
 
   /** {@code n0: send 7 → offset 0; n1: send 8 → offset 0} */
   static Optional<String> sameOffset(FailedRun run) {
     Map<String, Operation> firsts = firstSends(run);
     Set<Operation> shown =
-        run.anomalies().stream()
-            .filter(
-                anomaly -> Set.of("inconsistent-offsets", "lost-write").contains(anomaly.type()))
+        run.anomalies.stream()
+            .filter(one -> Set.of("inconsistent-offsets", "lost-write").contains(one.type()))
             .flatMap(anomaly -> anomaly.operations().stream())
             .collect(toSet());
-    for (Operation second : sends(run).toList()) {
+    for (Operation second : run.done("send").toList()) {
       Operation first = firsts.get(key(second) + " " + offset(second));
       if (first != second && (shown.contains(first) || shown.contains(second))) {
         boolean isOneNode = first.node().equals(second.node());
@@ -119,23 +105,23 @@ final class Logs {
                     second.input().path("msg"),
                     first.ended(),
                     second.ended(),
-                    killedBetween(run, first, second)
-                        .orElse(
-                            !isOneNode && run.amongServers().noneMatch(Said::isToService)
-                                ? ": each counts for itself. One of them, or a store, has to give out the offsets"
-                                : ". Perhaps two requests at once read one counter, or one clock")));
+                    why(run, first, second)));
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<String> killedBetween(FailedRun run, Operation first, Operation second) {
+  private static String why(FailedRun run, Operation first, Operation second) {
     long fromNanos = Math.min(first.invokedNanos(), second.invokedNanos());
     long toNanos = Math.max(first.completedNanos(), second.completedNanos());
-    return run.faults().stream()
+    return run.result.faults().stream()
         .flatMap(event -> event.nodes().stream())
         .filter(node -> run.killed(node, fromNanos, toNanos).isPresent())
         .findFirst()
-        .map(". In between %s had been killed: what was not stored is forgotten"::formatted);
+        .map(". In between %s had been killed: what was not stored is forgotten"::formatted)
+        .orElse(
+            !first.node().equals(second.node()) && run.amongServers().noneMatch(Said::isToService)
+                ? ": each counts for itself. One of them, or a store, has to give out the offsets"
+                : ". Perhaps two requests at once read one counter, or one clock");
   }
 }

@@ -1,6 +1,5 @@
 package glomers.bench.hint;
 
-import static glomers.bench.text.PlainText.format;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -36,7 +35,8 @@ final class Repeats {
 
   /** {@code n0 → n1 gossip 7; n0 → n1 gossip 7; n0 → n1 gossip 7; …} */
   static Optional<String> storm(FailedRun run) {
-    if (run.serverMessages() < MIN_PER_OPERATION * run.history().size()) {
+    long operations = run.operations().count();
+    if (run.serverMessages() < MIN_PER_OPERATION * operations) {
       return Optional.empty();
     }
     boolean goRound = goRound(run);
@@ -51,12 +51,9 @@ final class Repeats {
                   : first.isRequest()
                       ? "Repeat a request only until it is answered, and give the answer time to arrive"
                       : "{dest} already had it. Pass on only what is new to you";
-          return format(
-                  "%,d messages among the nodes for %,d operations. ",
-                  run.serverMessages(), run.history().size())
-              + first.tell("{src} sent {dest} the same one ")
-              + format("%,d times, every %.1f ms: ", same.size(), gapNanos(same) / 1e6)
-              + first.tell("{text}. " + mend);
+          return first.tell(
+              "%,d messages among the nodes for %,d operations. {src} sent {dest} the same one %,d times, every %.1f ms: {text}. %s",
+              run.serverMessages(), operations, same.size(), gapNanos(same) / 1e6, mend);
         });
   }
 

@@ -1,11 +1,11 @@
 package glomers.bench.hint;
 
+import static glomers.bench.text.PlainText.format;
+
 import glomers.bench.json.JsonWords;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.service.Services;
 import glomers.bench.text.Seconds;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,25 +28,8 @@ record Said(TracedMessage message, JsonNode body, Optional<Said> answer) {
     return new Said(message, JsonWords.body(message.json()), Optional.empty());
   }
 
-  /** Messages, each with its answer. They are read when somebody first looks at one. */
+  /** Messages, each with its answer. */
   static List<Said> all(List<TracedMessage> messages) {
-    return new AbstractList<>() {
-      private List<Said> read = List.of();
-
-      @Override
-      public Said get(int place) {
-        read = read.isEmpty() ? read(messages) : read;
-        return read.get(place);
-      }
-
-      @Override
-      public int size() {
-        return messages.size();
-      }
-    };
-  }
-
-  private static List<Said> read(List<TracedMessage> messages) {
     Map<String, Said> answers = new HashMap<>();
     List<Said> all = new ArrayList<>(messages.size());
     for (TracedMessage message : messages.reversed()) { // answers first
@@ -77,15 +60,11 @@ record Said(TracedMessage message, JsonNode body, Optional<Said> answer) {
   }
 
   boolean hasArrived() {
-    return message.fate() == Fate.DELIVERED;
+    return message.hasArrived();
   }
 
   String type() {
     return body.path("type").asString("");
-  }
-
-  boolean isFromService() {
-    return Services.NAMES.contains(src());
   }
 
   boolean isToService() {
@@ -131,9 +110,11 @@ record Said(TracedMessage message, JsonNode body, Optional<Said> answer) {
     return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "…";
   }
 
-  /** A sentence in which {src}, {dest}, {sent}, {arrived} and {text} stand for what is its own. */
-  String tell(String sentence) {
-    return sentence
+  /**
+   * A formatted sentence in which {src}, {dest}, {sent}, {arrived} and {text} stand for its own.
+   */
+  String tell(String sentence, Object... values) {
+    return format(sentence, values)
         .replace("{src}", src())
         .replace("{dest}", dest())
         .replace("{sent}", Seconds.of(sentNanos()))

@@ -4,6 +4,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Why a node answers no more. */
 final class Silence {
@@ -13,7 +14,7 @@ final class Silence {
   /** {@code c0 → n0 add; n0 → seq-kv read; seq-kv → n0 read_ok; (nothing more from n0)} */
   static Optional<String> hanging(FailedRun run) {
     List<Operation> open =
-        run.history().stream()
+        run.operations()
             .filter(one -> one.errorKind() == ErrorKind.NO_ANSWER && run.isReadToTheEnd())
             .filter(one -> !run.isStopped(one.node(), one.invokedNanos(), one.completedNanos()))
             .toList();
@@ -22,24 +23,21 @@ final class Silence {
         .filter(said -> said.hasArrived() && said.answer().isEmpty())
         .findFirst()
         .flatMap(first -> {
-          List<Operation> alike =
-              run.history().stream()
-                  .filter(one -> one.node().equals(first.dest()))
-                  .filter(one -> one.function().equals(first.type()))
-                  .toList();
-          long others = alike.stream().filter(open::contains).count() - 1;
-          // A single one may have been lost in some other way.
-          return others == 0 && alike.stream().anyMatch(Operation::isOk)
-              ? Optional.empty()
-              : Optional.of(
-                  first.tell("{dest} never answered {text} at {sent}")
-                      + (others == 0 ? ". " : ", the first of " + (others + 1) + " such requests. ")
-                      + whatItWaitsFor(run, first));
+          Predicate<Operation> isAlike =
+              one -> one.node().equals(first.dest()) && one.function().equals(first.type());
+          long count = open.stream().filter(isAlike).count();
+          if (count == 1 && run.done(first.type()).anyMatch(isAlike)) {
+            return Optional.empty(); // a single one may have been lost in some other way
+          }
+          String more = count == 1 ? "" : ", the first of " + count + " such requests";
+          return Optional.of(
+              first.tell("{dest} never answered {text} at {sent}%s. ", more)
+                  + whatItWaitsFor(run, first));
         });
   }
 
   private static Optional<Said> requestOf(FailedRun run, Operation operation) {
-    return run.talk().stream()
+    return run.talk()
         .filter(said -> said.src().equals("c" + operation.process()))
         .filter(said -> said.sentNanos() >= operation.invokedNanos())
         .findFirst()
@@ -48,7 +46,7 @@ final class Silence {
 
   private static String whatItWaitsFor(FailedRun run, Said silent) {
     List<Said> since =
-        run.talk().stream()
+        run.talk()
             .filter(said -> said.src().equals(silent.dest()))
             .filter(said -> said.sentNanos() >= silent.sentNanos())
             .toList();
@@ -73,8 +71,7 @@ final class Silence {
             "{dest} answered its {text}, and it has said nothing since. Perhaps the thread that reads STDIN waits for that answer, and so can't read it");
       }
     }
-    return run.history().stream()
-            .noneMatch(one -> one.isOk() && one.function().equals(silent.type()))
+    return run.done(silent.type()).findAny().isEmpty()
         ? "No node ever answered a %s. Does the program handle a type of exactly that name?"
             .formatted(silent.type())
         : "Perhaps it is still at an earlier message: it loops or sleeps there, or waits for a lock that is never released";

@@ -1,17 +1,15 @@
 package glomers.bench.hint;
 
-import static java.util.stream.Collectors.toMap;
-
 import glomers.bench.network.Packet;
-import glomers.bench.text.PlainText;
+import glomers.bench.run.RunResult.Failure;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** Slips in how nodes talk, whatever about. */
 final class Talking {
@@ -47,40 +45,28 @@ final class Talking {
 
   /** {@code c0 → n0 read; c1 → n0 add 3; (n0 ends)} */
   static Optional<String> lastBeforeItsEnd(FailedRun run) {
+    Optional<String> ended = run.result.failure().map(Failure::ended);
     List<Said> got =
-        run.talk().stream()
-            .filter(
-                said -> run.failure().filter(end -> end.ended().equals(said.dest())).isPresent())
-            .filter(Said::hasArrived)
+        run.talk()
+            .filter(said -> said.hasArrived() && ended.equals(Optional.of(said.dest())))
             .sorted(Comparator.comparingLong(Said::endNanos))
             .toList();
     // What came before the last that it answered is done, and what came later may be unread.
-    int done =
-        IntStream.range(0, got.size())
-            .filter(i -> got.get(i).answer().isPresent())
-            .max()
-            .orElse(-1);
-    List<Said> open = got.subList(done + 1, got.size());
-    Optional<Said> tooLong =
-        open.stream().filter(said -> said.message().json().length() > LONG_LINE).findFirst();
-    return tooLong
-        .map(said ->
-            said.tell("{dest} broke down with a line of ")
-                + PlainText.format("%,d characters", said.message().json().length())
-                + said.tell(
-                    " before it, {text} from {src}. Some programs read no more than 65,536"))
-        .or(() ->
-            open.stream()
-                .collect(
-                    toMap(
-                        Said::type,
-                        said -> said.tell("{text} from {src}"),
-                        (one, _) -> one,
-                        TreeMap::new))
-                .values()
-                .stream()
-                .reduce("%s, or at %s"::formatted)
-                .map(text -> open.getFirst().tell("{dest} broke down at ") + text));
+    long open = got.reversed().stream().takeWhile(said -> said.answer().isEmpty()).count();
+    Map<String, String> byType = new TreeMap<>();
+    for (Said said : got.subList(got.size() - (int) open, got.size())) {
+      int length = said.message().json().length();
+      if (length > LONG_LINE) {
+        return Optional.of(
+            said.tell(
+                "{dest} broke down with a line of %,d characters before it, {text} from {src}. Some programs read no more than 65,536",
+                length));
+      }
+      byType.putIfAbsent(said.type(), said.tell("{text} from {src}"));
+    }
+    return byType.values().stream()
+        .reduce("%s, or at %s"::formatted)
+        .map(text -> ended.get() + " broke down at " + text);
   }
 
   /** {@code n0 → n1 gossip 7; n1 → n0 error 10} */
@@ -119,14 +105,13 @@ final class Talking {
 
   /** {@code c0 → n0 add 3; c0 → n0 add 3 again; n0 reads 6} */
   static Optional<String> doneTwice(FailedRun run) {
-    Map<String, Said> requests = new HashMap<>();
-    return run.first("overcount", "duplicate")
-        .flatMap(_ ->
-            run.talk().stream()
-                .filter(said -> Packet.isClient(said.src()) && said.hasArrived())
-                .filter(said -> Set.of("add", "send").contains(said.type()))
-                .filter(said -> requests.putIfAbsent(said.exchange(), said) != null)
-                .findFirst())
+    Set<String> requests = new HashSet<>();
+    return run.first("overcount", "duplicate").stream()
+        .flatMap(_ -> run.talk())
+        .filter(said -> Packet.isClient(said.src()) && said.hasArrived())
+        .filter(
+            said -> Set.of("add", "send").contains(said.type()) && !requests.add(said.exchange()))
+        .findFirst()
         .map(said ->
             said.tell(
                 "{src} sent its request {text} again, as clients do that get no answer in time, and it was carried out twice. A node knows a repeated request by its src and msg_id"));

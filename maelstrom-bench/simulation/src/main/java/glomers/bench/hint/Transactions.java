@@ -16,21 +16,19 @@ final class Transactions {
 
   /** {@code n0 locks a; n1 locks b; lin-kv refuses b to n0, and a to n1, again and again} */
   static Optional<String> locked(FailedRun run) {
-    boolean isOne = run.history().stream().anyMatch(one -> one.function().equals("txn"));
+
     Map<String, Access> waiting = new LinkedHashMap<>();
     Map<String, String> stuck = new LinkedHashMap<>();
-    for (Access access : isOne ? Access.all(run) : List.<Access>of()) {
+    for (Access access : run.wasAsked("txn") ? Access.all(run) : List.<Access>of()) {
       Optional<JsonNode> wanted = Optional.of(access.request().body().path("to"));
       if (access.isRefused() && access.held().equals(wanted)) {
         Access first = waiting.computeIfAbsent(access.who(), _ -> access);
         if (access.nanos() - first.nanos() >= MIN_WAIT_NANOS) {
-          boolean isOwn = access.tell("{other}").equals(access.node());
+          String owner =
+              access.tell("{other}").equals(access.node()) ? "it locked itself" : "{other} locked";
           stuck.put(
               access.who(),
-              access.tell(
-                  "{node} waits for {key} in {store}, which "
-                      + (isOwn ? "it locked itself" : "{other} locked")
-                      + " at {since}"));
+              access.tell("{node} waits for {key} in {store}, which " + owner + " at {since}"));
         }
       } else if (access.written().isPresent()) {
         waiting.remove(access.who());

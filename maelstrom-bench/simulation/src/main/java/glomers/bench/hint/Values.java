@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Why a node lacks a value that it should have, or has one that it should not. */
 final class Values {
@@ -26,16 +27,15 @@ final class Values {
 
   /** {@code c0 → n0 broadcast 7; c1 → n1 read → []; (no node sends anything)} */
   static Optional<String> noTalk(FailedRun run) {
-    boolean areMany = run.history().stream().map(Operation::node).distinct().count() > 1;
+    boolean isSilent = !run.result.messages().isEmpty() && run.serverMessages() == 0;
+    String mend =
+        run.wasAsked("broadcast")
+            ? ""
+            : ". Who the others are stands in init's node_ids: a topology comes with broadcast alone";
     return run.first(NEED_TALK)
-        .filter(_ -> areMany && !run.messages().isEmpty() && run.serverMessages() == 0)
         // One that was killed may have had something to say.
-        .filter(_ -> run.faults().stream().noneMatch(event -> event.fault().equals("kill")))
-        .map(_ ->
-            "The nodes sent each other nothing, so none knows what others were told"
-                + (run.history().stream().anyMatch(one -> one.function().equals("broadcast"))
-                    ? ""
-                    : ". Who the others are stands in init's node_ids: a topology comes with broadcast alone"));
+        .filter(_ -> isSilent && run.nodes().size() > 1 && run.kills().findAny().isEmpty())
+        .map(_ -> "The nodes sent each other nothing, so none knows what others were told" + mend);
   }
 
   /** {@code c0 → n0 broadcast 7; …; n1 reads []} */
@@ -44,9 +44,9 @@ final class Values {
         .filter(anomaly -> anomaly.subject().hasItems())
         // What breaks a stricter rule alone does not decide.
         .filter(one ->
-            run.anomalies().stream().noneMatch(other -> other.rule().compareTo(one.rule()) < 0))
+            run.anomalies.stream().noneMatch(other -> other.rule().compareTo(one.rule()) < 0))
         .flatMap(anomaly -> {
-          Trail trail = new Trail(anomaly.subject(), run.history(), run.messages());
+          Trail trail = new Trail(anomaly.subject(), run.result);
           return anomaly.operations().stream()
               .filter(one -> one.output().isContainer() && !trail.writes().isEmpty())
               .min(
@@ -64,12 +64,9 @@ final class Values {
 
   /** {@code c0 → n0 broadcast 7; n0 is killed; (nobody had heard of it)} */
   private static Optional<String> diedWithIt(FailedRun run, Trail trail) {
-    return trail.writes().stream()
-        .flatMap(write -> diedWith(run, write, trail.carriers()).stream())
-        .findFirst()
+    return diedWith(run, trail.writes().stream(), trail.carriers())
         // Somebody may have it from a disk.
-        .filter(_ ->
-            run.history().stream().noneMatch(one -> one.isFinal() && trail.isIn(one.output())));
+        .filter(_ -> run.operations().noneMatch(one -> one.isFinal() && trail.isIn(one.output())));
   }
 
   /**
@@ -77,29 +74,33 @@ final class Values {
    *
    * @param news the messages that may have told of it
    */
-  static Optional<String> diedWith(FailedRun run, Operation write, List<TracedMessage> news) {
-    return run.killed(write.node(), write.completedNanos(), Long.MAX_VALUE)
-        .filter(killedNanos ->
-            write.isOk()
-                && news.stream()
-                    .filter(one -> one.src().equals(write.node()) && one.fate() == Fate.DELIVERED)
-                    .noneMatch(one ->
-                        one.sentNanos() >= write.invokedNanos() && one.sentNanos() <= killedNanos))
-        .map(killedNanos ->
+  static Optional<String> diedWith(
+      FailedRun run, Stream<Operation> writes, List<TracedMessage> news) {
+    for (Operation write : writes.filter(Operation::isOk).toList()) {
+      if (run.killed(write.node(), write.completedNanos(), Long.MAX_VALUE).orElse(null)
+              instanceof Long killed
+          && news.stream()
+              .filter(one -> one.src().equals(write.node()) && one.hasArrived())
+              .noneMatch(
+                  one -> one.sentNanos() >= write.invokedNanos() && one.sentNanos() <= killed)) {
+        return Optional.of(
             "%s acknowledged %s %s at %s, and forgot it when it was killed at %s: nobody else had heard of it. Acknowledge only what another node, or a disk, has"
                 .formatted(
                     write.node(),
                     write.function(),
                     JsonWords.brief(write.input()),
-                    Seconds.of(write.completedNanos()),
-                    Seconds.of(killedNanos)));
+                    write.ended(),
+                    Seconds.of(killed)));
+      }
+    }
+    return Optional.empty();
   }
 
   /** {@code n0 → n1 gossip 7, lost; (nobody tells n1 again)} */
   private static Optional<String> notRepeated(FailedRun run, Trail trail, String node) {
     Set<String> reached =
         trail.carriers().stream()
-            .filter(one -> one.fate() == Fate.DELIVERED)
+            .filter(TracedMessage::hasArrived)
             .map(TracedMessage::dest)
             .collect(toSet());
     return trail.carriers().stream()
@@ -109,17 +110,14 @@ final class Values {
         .map(missed ->
             Said.of(missed)
                 .tell(
-                    "{src} told {dest} of "
-                        + trail.names(missed)
-                        + " at {sent}, but "
-                        + (missed.fate() == Fate.CUT
-                            ? "a partition dropped the message"
-                            : "the message was lost")
-                        + ", and nobody told {dest} again. "
-                        + run.killed(missed.src(), missed.sentNanos(), Long.MAX_VALUE)
-                            .map(_ ->
-                                "{src} was killed, and forgot it. Let nodes compare what they know, or write it down")
-                            .orElse("Repeat a message until it is answered")));
+                    "{src} told {dest} of %s at {sent}, but %s, and nobody told {dest} again. %s",
+                    trail.names(missed),
+                    missed.fate() == Fate.CUT
+                        ? "a partition dropped the message"
+                        : "the message was lost",
+                    run.killed(missed.src(), missed.sentNanos(), Long.MAX_VALUE).isPresent()
+                        ? "{src} was killed, and forgot it. Let nodes compare what they know, or write it down"
+                        : "Repeat a message until it is answered"));
   }
 
   /** {@code n0 → n1 gossip 7; n1 is killed; n1 reads []} */
@@ -134,7 +132,7 @@ final class Values {
 
   /** {@code c0 → n0 broadcast 7; (n0 tells nobody)} */
   private static Optional<String> notToldAtAll(FailedRun run, Trail trail, String node) {
-    if (trail.isKnownTo(node) || run.messages().isEmpty()) {
+    if (trail.isKnownTo(node) || run.result.messages().isEmpty()) {
       return Optional.empty();
     }
     if (run.amongNodes().noneMatch(said -> said.dest().equals(node))) {
@@ -156,10 +154,9 @@ final class Values {
         run.amongNodes()
             .filter(said -> !said.isAnswer())
             .collect(toMap(Said::src, Said::sentNanos, Math::max));
-    return run.faults().stream()
-        .filter(event -> event.fault().equals("kill") && !event.isStart())
-        .filter(_ ->
-            trail.writes().getFirst().function().equals("broadcast") && !trail.isKnownTo(lacking))
+    boolean isBroadcast = trail.writes().getFirst().function().equals("broadcast");
+    return run.kills()
+        .filter(event -> !event.isStart() && isBroadcast && !trail.isKnownTo(lacking))
         .flatMap(event ->
             event.nodes().stream()
                 .filter(node -> lasts.getOrDefault(node, Long.MAX_VALUE) < event.timeNanos())
@@ -178,8 +175,7 @@ final class Values {
         .map(news ->
             Said.of(news)
                 .tell(
-                    "{dest} got {text} at {arrived}, but did not keep "
-                        + trail.names()
-                        + ". Does it handle that type, and does it know an answer by in_reply_to alone?"));
+                    "{dest} got {text} at {arrived}, but did not keep %s. Does it handle that type, and does it know an answer by in_reply_to alone?",
+                    trail.names()));
   }
 }

@@ -16,6 +16,7 @@ import glomers.bench.program.LoadedProgram;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.shrink.Shrinker;
+import glomers.bench.shrink.Shrunk;
 import glomers.bench.sweep.Repetition;
 import glomers.bench.sweep.SeedPool;
 import glomers.bench.sweep.SeedRun;
@@ -30,7 +31,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,6 @@ import java.util.OptionalInt;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -83,7 +82,8 @@ public final class Seeds {
   private static final int DEFAULT_SHRINK_SECONDS = 20;
 
   private final TestOptions options;
-  private final long[] seeds;
+  private final long firstSeed;
+  private final long count;
   private final List<String> arguments;
 
   /** The test that tries them: its class, a {@code #}, its method. */
@@ -92,18 +92,16 @@ public final class Seeds {
   /** How the run goes; by chance, from the seeds, if empty. */
   private final Optional<Plan> plan;
 
-  private Seeds(TestOptions options, long[] seeds, List<String> arguments, Optional<String> test) {
-    this(options, seeds, arguments, test, Optional.empty());
-  }
-
   private Seeds(
       TestOptions options,
-      long[] seeds,
+      long firstSeed,
+      long count,
       List<String> arguments,
       Optional<String> test,
       Optional<Plan> plan) {
     this.options = options;
-    this.seeds = seeds;
+    this.firstSeed = firstSeed;
+    this.count = count;
     this.arguments = arguments;
     this.test = test;
     this.plan = plan;
@@ -117,25 +115,22 @@ public final class Seeds {
     Long only = Long.getLong(SEED_PROPERTY);
     long first = only != null ? only : options.seed();
     long count = only != null ? 1 : times(Integer.parseInt(runs));
-    return new Seeds(
-        options,
-        LongStream.range(first, first + count).toArray(),
-        List.of(conditions.arguments()),
-        Optional.of(test));
+    List<String> arguments = List.of(conditions.arguments());
+    return new Seeds(options, first, count, arguments, Optional.of(test), Optional.empty());
   }
 
   /** Seeds from 1 on, under conditions that several tests share. */
   public static Seeds of(TestOptions options, int seeds) {
-    return new Seeds(
-        options, LongStream.rangeClosed(1, seeds).toArray(), List.of(), Optional.empty());
+    return new Seeds(options, 1, seeds, List.of(), Optional.empty(), Optional.empty());
   }
 
   /** The one run of a plan, as in a failed run's {@code plan.json}, with its command line. */
   public static Seeds of(Path plan) {
     try {
       Plan read = PlanFile.read(Files.readString(plan));
-      long[] seed = {read.options().seed()};
-      return new Seeds(read.options(), seed, read.arguments(), Optional.empty(), Optional.of(read));
+      TestOptions options = read.options();
+      return new Seeds(
+          options, options.seed(), 1, read.arguments(), Optional.empty(), Optional.of(read));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the plan " + plan, e);
     }
@@ -154,12 +149,7 @@ public final class Seeds {
    * with one of them takes more.
    */
   public Seeds first(int few) {
-    return new Seeds(
-        options,
-        plan.isPresent() ? seeds : LongStream.range(seeds[0], seeds[0] + times(few)).toArray(),
-        arguments,
-        test,
-        plan);
+    return new Seeds(options, firstSeed, plan.isPresent() ? 1 : times(few), arguments, test, plan);
   }
 
   /** A latency that varies, so that messages overtake each other. */
@@ -168,7 +158,8 @@ public final class Seeds {
   }
 
   private Seeds with(TestOptions other) {
-    return new Seeds(other, seeds, arguments, test, plan.map(one -> one.withOptions(other)));
+    return new Seeds(
+        other, firstSeed, count, arguments, test, plan.map(one -> one.withOptions(other)));
   }
 
   /** The same on another network, with other faults. */
@@ -272,47 +263,36 @@ public final class Seeds {
   }
 
   private void expectAnomaly(String anomaly, ProgramSource program) {
-    Set<String> found = new ConcurrentSkipListSet<>();
-    Optional<SeedRun> shown =
-        first(
-            program,
-            run -> {
-              found.addAll(types(run));
-              return types(run).contains(anomaly);
-            });
-    if (shown.isEmpty()) {
-      fail("no seed of " + range() + " shows " + anomaly + ", they show " + found);
+    Set<String> found = new TreeSet<>();
+    try (Stream<Set<String>> types = runs(program, Seeds::types)) {
+      if (types.peek(found::addAll).noneMatch(each -> each.contains(anomaly))) {
+        fail("no seed of " + range() + " shows " + anomaly + ", they show " + found);
+      }
     }
   }
 
   /** Every seed shows an anomaly of the given type, and perhaps of others besides. */
   public void allShow(String anomaly, Main<?> main) {
-    expectInAll(anomaly, sourceOf(main));
+    expectInAll(anomaly, false, sourceOf(main));
   }
 
   public void allShow(String anomaly, NodeProgram<?, ?> program) {
-    expectInAll(anomaly, ProgramSource.of(program));
-  }
-
-  private void expectInAll(String anomaly, ProgramSource program) {
-    first(program, run -> !types(run).contains(anomaly))
-        .ifPresent(
-            run -> fail("seed " + seed(run) + " does not show " + anomaly + ", but " + types(run)));
+    expectInAll(anomaly, false, ProgramSource.of(program));
   }
 
   /** Every seed shows anomalies of the given type, and of no other. */
   public void allShowOnly(String anomaly, Main<?> main) {
-    expectOnlyInAll(anomaly, sourceOf(main));
+    expectInAll(anomaly, true, sourceOf(main));
   }
 
   public void allShowOnly(String anomaly, NodeProgram<?, ?> program) {
-    expectOnlyInAll(anomaly, ProgramSource.of(program));
+    expectInAll(anomaly, true, ProgramSource.of(program));
   }
 
-  private void expectOnlyInAll(String anomaly, ProgramSource program) {
-    first(program, run -> !types(run).equals(Set.of(anomaly)))
-        .ifPresent(run ->
-            fail("seed " + seed(run) + " shows not only " + anomaly + ", but " + types(run)));
+  private void expectInAll(String anomaly, boolean isAlone, ProgramSource program) {
+    String flaw = isAlone ? " shows not only " : " does not show ";
+    first(program, run -> !types(run).contains(anomaly) || isAlone && types(run).size() > 1)
+        .ifPresent(run -> fail("seed " + seed(run) + flaw + anomaly + ", but " + types(run)));
   }
 
   /** The types of all anomalies that the seeds show together. */
@@ -353,7 +333,7 @@ public final class Seeds {
   /** What is made of each seed's run, on all cores, in the seeds' order. To be closed. */
   private <T> Stream<T> runs(ProgramSource program, Function<SeedRun, T> outcome) {
     return SeedPool.inOrder(
-        Arrays.stream(seeds)
+        LongStream.range(firstSeed, firstSeed + count)
             .<Supplier<T>>mapToObj(
                 seed -> () -> outcome.apply(SeedRun.of(test(program, seed), Repetition.NEVER)))
             .iterator());
@@ -379,7 +359,7 @@ public final class Seeds {
   }
 
   private String range() {
-    return seeds.length == 1 ? "" + seeds[0] : seeds[0] + " to " + seeds[seeds.length - 1];
+    return firstSeed + (count == 1 ? "" : " to " + (firstSeed + count - 1));
   }
 
   /** What runs one test again, with the build tool that runs it now. */
@@ -410,21 +390,13 @@ public final class Seeds {
       SeedRun again = SeedRun.of(failed, Repetition.NEVER, RunObserver.NONE);
       lines.add(page(archive.get(), folder, command, again, failed.toPlan(), List.of()));
     }
-    Shrinker.shrink(
-            failed, Integer.getInteger(SHRINK_PROPERTY, DEFAULT_SHRINK_SECONDS), tried -> {})
-        .ifPresent(shrunk -> {
-          lines.addAll(shrunk.text());
-          archive
-              .map(kept ->
-                  page(
-                      kept,
-                      folder.resolve("shrunk"),
-                      command,
-                      shrunk.run(),
-                      shrunk.plan(),
-                      shrunk.takenAway()))
-              .ifPresent(lines::add);
-        });
+    int maxSeconds = Integer.getInteger(SHRINK_PROPERTY, DEFAULT_SHRINK_SECONDS);
+    if (Shrinker.shrink(failed, maxSeconds, _ -> {}).orElse(null) instanceof Shrunk small) {
+      lines.addAll(small.text());
+      Path inner = folder.resolve("shrunk");
+      archive.ifPresent(kept ->
+          lines.add(page(kept, inner, command, small.run(), small.plan(), small.takenAway())));
+    }
     fail(String.join("\n", lines));
   }
 

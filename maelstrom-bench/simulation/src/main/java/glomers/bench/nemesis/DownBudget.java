@@ -75,8 +75,9 @@ final class DownBudget {
   }
 
   private boolean take(String node) {
+    long count = nodes.stream().filter(other -> !isSound(other)).count();
     // One that is recovering counts already: to take it down again costs nothing.
-    boolean isAllowed = recovering.contains(node) || downCount() < maxDown;
+    boolean isAllowed = recovering.contains(node) || count < maxDown;
     return isAllowed && down.add(node);
   }
 
@@ -88,12 +89,6 @@ final class DownBudget {
   /** Whether a node is up, and has had a chance to learn what it knew if it was killed. */
   boolean isSound(String node) {
     return isUp(node) && !recovering.contains(node);
-  }
-
-  private int downCount() {
-    Set<String> all = new LinkedHashSet<>(down);
-    all.addAll(recovering);
-    return all.size();
   }
 
   /** Says that a node is up again. */

@@ -83,12 +83,9 @@ enum PartitionKind {
 
   /** What is cut, of a description that begins with a kind's name. */
   static String withoutLabel(String description) {
-    return Stream.of(values())
-        .map(kind -> kind.label() + " ")
-        .filter(description::startsWith)
-        .findFirst()
-        .map(label -> description.substring(label.length()))
-        .orElse(description);
+    String[] words = description.split(" ", 2);
+    boolean isNamed = Stream.of(values()).anyMatch(kind -> kind.label().equals(words[0]));
+    return isNamed ? words[words.length - 1] : description;
   }
 
   static <T> List<T> shuffled(List<T> items, RandomGenerator random) {

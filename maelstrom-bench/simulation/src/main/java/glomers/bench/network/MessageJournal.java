@@ -4,6 +4,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.zip.CRC32;
 
@@ -99,8 +100,8 @@ public final class MessageJournal implements Network.Observer {
   }
 
   /** What happened to the messages that it has kept. */
-  public Event[] events() {
-    return events.toArray(Event[]::new);
+  public List<Event> events() {
+    return Collections.unmodifiableList(events);
   }
 
   /** How many messages there were for which there was no room. */

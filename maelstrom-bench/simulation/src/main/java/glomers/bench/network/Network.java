@@ -1,5 +1,7 @@
 package glomers.bench.network;
 
+import static glomers.bench.network.LinkFaults.MAX_HOLD_NANOS;
+
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.engine.EventLoop;
@@ -127,7 +129,7 @@ public final class Network {
    * @throws IllegalStateException if the name is taken
    */
   public void attach(String name, Receiver receiver) {
-    if (inboxes.putIfAbsent(name, new Inbox(name, receiver)) != null) {
+    if (inboxes.putIfAbsent(name, new Inbox(receiver)) != null) {
       throw new IllegalStateException("there is already a '" + name + "' on the network");
     }
   }
@@ -226,9 +228,8 @@ public final class Network {
       enqueue(packet, latencyNanos(packet));
       if (link.canBeRetried && packet.happens(Kind.COPY, linkFaults.retryProbability())) {
         Packet copy = packet.copied();
-        loop.after(
-            copy.decide(Kind.HOLD, 0, random -> random.nextLong(LinkFaults.MAX_HOLD_NANOS)),
-            () -> enqueue(copy, 0));
+        long holdNanos = copy.decide(Kind.HOLD, 0, random -> random.nextLong(MAX_HOLD_NANOS));
+        loop.after(holdNanos, () -> enqueue(copy, 0));
       }
     }
   }
@@ -249,16 +250,9 @@ public final class Network {
   private void routeBetweenNodes(Packet packet) {
     long latencyNanos = latencyNanos(packet);
     double probability = linkFaults.reorderProbability();
-    long holdNanos =
-        probability == 0
-            ? 0
-            : packet.decide(
-                Kind.HOLD,
-                0,
-                random ->
-                    random.nextDouble() < probability
-                        ? 1 + random.nextLong(LinkFaults.MAX_HOLD_NANOS)
-                        : 0);
+    Decisions.Draw hold =
+        random -> random.nextDouble() < probability ? 1 + random.nextLong(MAX_HOLD_NANOS) : 0;
+    long holdNanos = probability == 0 ? 0 : packet.decide(Kind.HOLD, 0, hold);
     if (holdNanos > 0) {
       // Held back before it reaches the receiver's queue, where it would hold up everything else.
       loop.after(holdNanos, () -> enqueue(packet, latencyNanos));
@@ -273,10 +267,8 @@ public final class Network {
       if (nodes.contains(packet.src()) && Packet.isClient(packet.dest())) {
         // Who sets nodes up leaves with the answer.
         boolean isSecond = setupClients.containsKey(packet.dest());
-        statistics.countError(
-            isSecond ? ProtocolError.Kind.TWICE : ProtocolError.Kind.LATE,
-            packet.src(),
-            packet.dest());
+        var kind = isSecond ? ProtocolError.Kind.TWICE : ProtocolError.Kind.LATE;
+        statistics.countError(kind, packet.src(), packet.dest());
       }
       tell(packet, Fate.GONE);
     } else {
@@ -300,14 +292,12 @@ public final class Network {
   }
 
   private final class Inbox {
-    private final String name;
     private final Receiver receiver;
     private final PriorityQueue<Due> waiting = new PriorityQueue<>(Due.ORDER);
     private Packet taken;
     private Context.Timer delivery = () -> {};
 
-    Inbox(String name, Receiver receiver) {
-      this.name = name;
+    Inbox(Receiver receiver) {
       this.receiver = receiver;
     }
 
@@ -315,7 +305,7 @@ public final class Network {
       while (taken == null && !waiting.isEmpty()) {
         Due first = waiting.remove();
         Packet packet = first.packet;
-        if (partition.cuts(packet.src(), name)) {
+        if (partition.cuts(packet.src(), packet.dest())) {
           tell(packet, Fate.CUT);
         } else {
           taken = packet;
@@ -351,7 +341,7 @@ public final class Network {
     private void deliver() {
       Packet packet = taken;
       taken = null;
-      if (inboxes.get(name) != this) {
+      if (inboxes.get(packet.dest()) != this) {
         tell(packet, Fate.GONE);
         return;
       }

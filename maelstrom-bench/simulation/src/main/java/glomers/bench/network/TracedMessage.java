@@ -56,6 +56,10 @@ public record TracedMessage(
         new String(packet.json(), StandardCharsets.UTF_8));
   }
 
+  public boolean hasArrived() {
+    return fate == Fate.DELIVERED;
+  }
+
   public boolean involvesClient() {
     return Packet.isClient(src) || Packet.isClient(dest);
   }

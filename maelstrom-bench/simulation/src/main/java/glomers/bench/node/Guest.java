@@ -4,6 +4,7 @@ import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Packet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -64,13 +65,16 @@ public interface Guest {
    * @param clockOriginNanos what its clock shows at the loop's 0: another time after every start
    * @param disk the file of its journal, which outlives it
    * @param output takes all that it says
+   * @param whenSafe runs an action when all changes to its journal are safe, unless it is killed
+   *     before
    */
   record World(
       EventLoop loop,
       long clockOriginNanos,
       RandomGenerator random,
       SimulatedDisk disk,
-      NodeOutput output) {
+      NodeOutput output,
+      Consumer<Runnable> whenSafe) {
 
     /** The time of day at which every simulation begins: 2026-01-01T00:00:00Z. */
     private static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
@@ -83,11 +87,6 @@ public interface Guest {
     /** The time of day, in nanoseconds since 1970. */
     public long wallClockNanos() {
       return EPOCH_NANOS + loop.nowNanos();
-    }
-
-    /** Sends a message when all changes to its journal are safe; see {@link NodeOutput#send}. */
-    void send(String src, String dest, byte[] json) {
-      disk.whenSafe(() -> output.send(src, dest, json));
     }
 
     /** Takes a line for people. */

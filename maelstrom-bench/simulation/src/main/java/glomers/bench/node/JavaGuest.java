@@ -82,7 +82,8 @@ public final class JavaGuest implements Guest, Platform {
     encoded.reset();
     encoder.write(message);
     encoder.flush();
-    world.send(message.src(), message.dest(), encoded.toByteArray());
+    byte[] json = encoded.toByteArray();
+    world.whenSafe().accept(() -> world.output().send(message.src(), message.dest(), json));
   }
 
   @Override

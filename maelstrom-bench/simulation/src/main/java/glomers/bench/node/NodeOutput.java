@@ -1,5 +1,6 @@
 package glomers.bench.node;
 
+import static glomers.bench.node.OutputLines.MAX_LINE_BYTES;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.engine.EventLoop;
@@ -20,7 +21,7 @@ public final class NodeOutput {
   private static final int MAX_SHOWN_CHARS = 500;
 
   private final String name;
-  private final EventLoop loop;
+  final EventLoop loop;
   private final Network network;
   private final LogSink log;
   private final ExceptionFinder exceptions = new ExceptionFinder();
@@ -53,10 +54,6 @@ public final class NodeOutput {
     return name;
   }
 
-  EventLoop loop() {
-    return loop;
-  }
-
   /**
    * Takes a line for people. Thread-safe if the log is.
    *
@@ -85,12 +82,10 @@ public final class NodeOutput {
   void send(String src, String dest, byte[] json) {
     if (!network.knows(dest)) {
       misbehaved("sent a message to '" + dest + "', but there is no such node", json, () -> "");
-    } else if (json.length > OutputLines.MAX_LINE_BYTES) {
-      String size = "%,d bytes, the limit is %,d";
-      misbehaved(
-          "sent " + dest + " " + format(size, json.length, OutputLines.MAX_LINE_BYTES),
-          json,
-          () -> "");
+    } else if (json.length > MAX_LINE_BYTES) {
+      String what =
+          format("sent %s %,d bytes, the limit is %,d", dest, json.length, MAX_LINE_BYTES);
+      misbehaved(what, json, () -> "");
     } else {
       network.send(src, dest, json);
     }
@@ -111,19 +106,15 @@ public final class NodeOutput {
       return;
     }
     // As on Maelstrom it may pass on a client's request in the client's name.
-    String stranger =
-        !network.knows(envelope.src())
-            ? "as '" + envelope.src()
-            : !network.knows(envelope.dest()) ? "to '" + envelope.dest() : "";
-    if (!stranger.isEmpty()) {
+    boolean isSenderKnown = network.knows(envelope.src());
+    if (!isSenderKnown || !network.knows(envelope.dest())) {
+      String stranger = isSenderKnown ? "to '" + envelope.dest() : "as '" + envelope.src();
       misbehaved("sent a message " + stranger + "', but there is no such node", line, lastWords);
       return;
     }
     if (!envelope.rest().isEmpty()) {
-      network
-          .statistics()
-          .countError(
-              ProtocolError.Kind.UNREAD, name, OutputLines.shown(envelope.rest(), MAX_SHOWN_CHARS));
+      String rest = OutputLines.shown(envelope.rest(), MAX_SHOWN_CHARS);
+      network.statistics().countError(ProtocolError.Kind.UNREAD, name, rest);
     }
     network.sendFromProgram(
         envelope.src(), envelope.dest(), envelope.isPlain() ? line : Envelope.plain(line));
@@ -138,15 +129,11 @@ public final class NodeOutput {
   }
 
   private void misbehaved(String what, byte[] line, Supplier<String> lastWords) {
-    listener.failed(
-        false,
-        "%s %s.\n  The line, at %s: %s\n  Maelstrom would silently stop reading this node.%s"
-            .formatted(
-                name,
-                what,
-                Seconds.of(loop.nowNanos()),
-                OutputLines.shown(new String(line, StandardCharsets.UTF_8), MAX_SHOWN_CHARS),
-                lastWords.get()));
+    String shown = OutputLines.shown(new String(line, StandardCharsets.UTF_8), MAX_SHOWN_CHARS);
+    String sentence =
+        "%s %s.\n  The line, at %s: %s\n  Maelstrom would silently stop reading this node."
+            .formatted(name, what, Seconds.of(loop.nowNanos()), shown);
+    listener.failed(false, sentence + lastWords.get());
   }
 
   /** Whether a line whose end has not come yet holds a message, or several. Thread-safe. */

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * A node that is a process of the operating system: any program that speaks lines of JSON on its
@@ -25,6 +26,7 @@ public final class ProcessNode extends ServerNode {
   /** How long the newline behind a message may be on its way. */
   private static final long MAX_OPEN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  private static final long MAX_KILL_MILLIS = 5_000;
   private static final long MAX_DRAIN_MILLIS = 500;
   private static final byte[] END = {};
 
@@ -57,10 +59,8 @@ public final class ProcessNode extends ServerNode {
 
   @Override
   public String kill() {
-    if (incarnation != null) {
-      deeds.execute(incarnation::kill);
-      incarnation = null;
-    }
+    later(Incarnation::kill);
+    incarnation = null;
     isPaused = false;
     return "";
   }
@@ -73,20 +73,23 @@ public final class ProcessNode extends ServerNode {
   @Override
   public void pause() {
     isPaused = true;
-    signal("STOP");
+    later(receiver -> receiver.signal("STOP"));
   }
 
   @Override
   public void resume() {
     isPaused = false;
-    signal("CONT");
+    later(receiver -> receiver.signal("CONT"));
   }
 
-  private void signal(String signal) {
-    if (incarnation != null) {
-      Incarnation receiver = incarnation;
-      deeds.execute(() -> receiver.signal(signal));
-    }
+  /** Does something to the present process, if there is one, when it has been started. */
+  private void later(Consumer<Incarnation> deed) {
+    Incarnation receiver = incarnation;
+    deeds.execute(() -> {
+      if (receiver != null && receiver.process != null) {
+        deed.accept(receiver);
+      }
+    });
   }
 
   @Override
@@ -104,27 +107,28 @@ public final class ProcessNode extends ServerNode {
 
   @Override
   public void checkIsUp() {
-    if (incarnation != null && incarnation.hasEnded()) {
+    if (incarnation != null && incarnation.process != null && !incarnation.process.isAlive()) {
       ended();
     }
   }
 
   private void ended() {
-    Incarnation dead = incarnation;
+    String how =
+        " exited with status "
+            + incarnation.process.exitValue()
+            + " at "
+            + Seconds.of(loop.nowNanos());
+    String sentence =
+        output.name() + how + exception().map(": "::concat).orElse("") + "." + lastWords();
     incarnation = null;
-    output.crashed(
-        "%s exited with status %d at %s%s."
-                .formatted(
-                    output.name(),
-                    dead.process.exitValue(),
-                    Seconds.of(loop.nowNanos()),
-                    exception().map(": "::concat).orElse(""))
-            + dead.lastWords());
+    output.crashed(sentence);
   }
 
   @Override
   public String lastWords() {
-    return incarnation == null ? "" : incarnation.lastWords();
+    return incarnation == null
+        ? ""
+        : OutputLines.lastWords(incarnation.errors, incarnation.messages);
   }
 
   /** One process and the three threads that serve its streams. */
@@ -157,28 +161,15 @@ public final class ProcessNode extends ServerNode {
       thread("stdout", this::readMessages);
     }
 
-    boolean hasEnded() {
-      return process != null && !process.isAlive();
-    }
-
     /** To the process and what it has started. */
     void signal(String signal) {
-      if (process == null) {
-        return;
-      }
       StringBuilder pids = new StringBuilder().append(process.pid());
       process.descendants().forEach(child -> pids.append(' ').append(child.pid()));
       try {
         // The shell's own kill: a separate program of that name need not be installed.
-        new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pids)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start()
-            .waitFor(5, TimeUnit.SECONDS);
+        ProgramFile.status("sh", "-c", "kill -" + signal + " " + pids);
       } catch (IOException e) {
         throw new IllegalStateException("cannot send signals: there is no sh", e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
       }
     }
 
@@ -238,51 +229,42 @@ public final class ProcessNode extends ServerNode {
 
     private void readMessages() {
       read(process.getInputStream(), messages, this::expectNewline);
+      awaitEnd(Long.MAX_VALUE);
+      post(ProcessNode.this::ended);
+    }
+
+    /** Waits until the process has ended and all that it told people is logged. */
+    private void awaitEnd(long maxMillis) {
       try {
-        process.waitFor();
+        process.waitFor(maxMillis, TimeUnit.MILLISECONDS);
         errorReader.join(MAX_DRAIN_MILLIS); // a grandchild may keep the stream open
-        input.add(END);
-        post(ProcessNode.this::ended);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
+      input.add(END);
     }
 
     /** Some write a message and its newline one after the other. */
     private void expectNewline() {
       byte[] open = messages.open();
+      Runnable complain =
+          () -> {
+            if (incarnation == this && !isPaused && Arrays.equals(messages.open(), open)) {
+              output.takeOpen(open, errors::paragraph);
+            }
+          };
       if (NodeOutput.holdsMessage(open)) {
-        post(() ->
-            loop.after(
-                MAX_OPEN_NANOS,
-                () -> {
-                  if (incarnation == this && !isPaused && Arrays.equals(messages.open(), open)) {
-                    output.takeOpen(open, errors::paragraph);
-                  }
-                }));
+        post(() -> loop.after(MAX_OPEN_NANOS, complain));
       }
     }
 
     /** SIGKILL, to the process and what it has started; what it said before is logged. */
     void kill() {
-      if (process == null) {
-        return;
-      }
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       // Not by its own method, which closes its streams with what is still in them.
       process.toHandle().destroyForcibly();
-      input.add(END);
-      try {
-        process.waitFor(5, TimeUnit.SECONDS);
-        errorReader.join(MAX_DRAIN_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
+      awaitEnd(MAX_KILL_MILLIS);
       process.destroyForcibly(); // for the streams, which a grandchild may keep open
-    }
-
-    String lastWords() {
-      return OutputLines.lastWords(errors, messages);
     }
   }
 }

@@ -29,22 +29,6 @@ public final class ProgramFile {
   private static final Map<String, String> INTERPRETERS =
       Map.of("py", "python3", "js", "node", "mjs", "node", "rb", "ruby", "pl", "perl");
 
-  /** ELF's and Mach-O's numbers for processors, and what Go calls them. */
-  private static final Map<Integer, String> PROCESSORS =
-      Map.of(
-          3,
-          "386",
-          40,
-          "arm",
-          62,
-          "amd64",
-          183,
-          "arm64",
-          0x0100_0007,
-          "amd64",
-          0x0100_000c,
-          "arm64");
-
   /** What runs on a processor besides its own programs, as a rule. */
   private static final List<String> COMPATIBLE =
       List.of(
@@ -74,14 +58,12 @@ public final class ProgramFile {
   static Optional<String> obstacle(Path program, byte[] start, String here) {
     if (new String(start, StandardCharsets.ISO_8859_1).startsWith("PK\003\004")) {
       return Optional.of(
-          program
-              + " is a jar, which cannot run by itself. Name a script instead:"
-              + "\n  #!/bin/sh\n  exec java -jar "
-              + program.toAbsolutePath().normalize()
-              + " \"$@\"");
+          "%s is a jar, which cannot run by itself. Name a script instead:\n  #!/bin/sh\n  exec java -jar %s \"$@\""
+              .formatted(program, program.toAbsolutePath().normalize()));
     }
     if (isText(start)) {
-      return obstacleOfScript(program, start);
+      return obstacleOfScript(program, new String(start, StandardCharsets.UTF_8))
+          .map(obstacle -> program + " " + obstacle);
     }
     String target = target(start, here);
     return target.equals(here) || COMPATIBLE.contains(target + " on " + here)
@@ -103,8 +85,15 @@ public final class ProgramFile {
     };
   }
 
+  /** What Go calls a processor, by ELF's or Mach-O's number for it. */
   private static String processor(int number) {
-    return PROCESSORS.getOrDefault(number, "processor " + number);
+    return switch (number) {
+      case 3 -> "386";
+      case 40 -> "arm";
+      case 62, 0x0100_0007 -> "amd64";
+      case 183, 0x0100_000c -> "arm64";
+      default -> "processor " + number;
+    };
   }
 
   /**
@@ -129,44 +118,33 @@ public final class ProgramFile {
 
   // -------------------------------------------------------------------------------------- scripts
 
-  private static Optional<String> obstacleOfScript(Path program, byte[] start) {
-    String text = new String(start, StandardCharsets.UTF_8);
+  private static Optional<String> obstacleOfScript(Path program, String text) {
     String line = text.lines().findFirst().orElse("");
-    String obstacle = "";
     if (line.startsWith("\ufeff#!")) {
-      obstacle = " begins with a byte order mark, which hides its #! line. Save it without one.";
-    } else if (!line.startsWith("#!")) {
-      obstacle =
-          isShellScript(program)
-              ? ""
-              : " has no #! line and is not a shell script. Begin it with: #!/usr/bin/env "
-                  + interpreter(program);
-    } else if (text.startsWith(line + "\r")) {
-      obstacle = " has Windows line ends, which break its #! line. Save it with Unix line ends.";
-    } else {
-      String missing = missing(line.substring(2).strip().split("\\s+"));
-      obstacle = missing.isEmpty() ? "" : " needs " + missing + ", which is not installed: " + line;
+      return Optional.of(
+          "begins with a byte order mark, which hides its #! line. Save it without one.");
     }
-    return obstacle.isEmpty() ? Optional.empty() : Optional.of(program + obstacle);
-  }
-
-  private static String interpreter(Path program) {
-    String name = program.getFileName().toString();
-    return INTERPRETERS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "python3");
+    if (!line.startsWith("#!")) {
+      String ending = program.getFileName().toString().replaceFirst("(?s).*\\.", "");
+      return Optional.of(INTERPRETERS.getOrDefault(ending, "python3"))
+          .filter(_ -> !isShellScript(program))
+          .map("has no #! line and is not a shell script. Begin it with: #!/usr/bin/env "::concat);
+    }
+    if (text.startsWith(line + "\r")) {
+      return Optional.of(
+          "has Windows line ends, which break its #! line. Save it with Unix line ends.");
+    }
+    return missing(line.substring(2).strip().split("\\s+"))
+        .map(name -> "needs " + name + ", which is not installed: " + line);
   }
 
   /** What a first line names and this machine lacks. */
-  private static String missing(String[] words) {
-    Path interpreter = Path.of(words[0]);
-    if (interpreter.isAbsolute() && !Files.isExecutable(interpreter)) {
-      return words[0];
+  private static Optional<String> missing(String[] words) {
+    if (words[0].startsWith("/") && !Files.isExecutable(Path.of(words[0]))) {
+      return Optional.of(words[0]);
     }
-    boolean isNamed =
-        interpreter.isAbsolute()
-            && interpreter.endsWith("env")
-            && words.length == 2
-            && words[1].matches("[\\w.+-]+");
-    return isNamed && !isOnPath(words[1]) ? words[1] : "";
+    boolean isNamed = String.join(" ", words).matches("(/\\S*)?/env [\\w.+-]+");
+    return isNamed && !isOnPath(words[1]) ? Optional.of(words[1]) : Optional.empty();
   }
 
   private static boolean isOnPath(String name) {
@@ -191,7 +169,8 @@ public final class ProgramFile {
         .allMatch(c -> c >= ' ' || Character.isWhitespace(c));
   }
 
-  private static int status(String... command) throws IOException {
+  /** Runs a command without input or output, and returns its status; 0 if it takes too long. */
+  static int status(String... command) throws IOException {
     Process process =
         new ProcessBuilder(command)
             .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))

@@ -20,7 +20,7 @@ public abstract class ServerNode implements Receiver {
 
   ServerNode(NodeOutput output) {
     this.output = output;
-    this.loop = output.loop();
+    this.loop = output.loop;
   }
 
   /** Starts it, or, after {@link #kill}, starts it again with empty memory. */

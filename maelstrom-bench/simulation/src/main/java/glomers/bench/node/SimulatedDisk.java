@@ -9,11 +9,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -43,11 +41,6 @@ public final class SimulatedDisk implements Disk {
   private long syncs;
   private long syncBeginsNanos;
   private long safeAtNanos;
-  private int kills;
-  private boolean isPaused;
-
-  /** What became safe while the node was paused. */
-  private final Queue<Runnable> waitingWhilePaused = new ArrayDeque<>();
 
   /** Whether it takes changes, and if not, what whoever writes is told. */
   public enum State {
@@ -181,38 +174,9 @@ public final class SimulatedDisk implements Disk {
         : (long) (MEAN_SYNC_NANOS * random.nextExponential());
   }
 
-  /**
-   * Runs an action of the node when all changes so far are safe, unless it is killed before. While
-   * the node is paused the disk works on, but the node does nothing about it.
-   */
-  void whenSafe(Runnable action) {
-    int life = kills;
-    if (safeAtNanos <= loop.nowNanos()) {
-      action.run();
-    } else {
-      loop.at(
-          safeAtNanos,
-          () -> {
-            if (life == kills && isPaused) {
-              waitingWhilePaused.add(action);
-            } else if (life == kills) {
-              action.run();
-            }
-          });
-    }
-  }
-
-  /** The node is paused. */
-  void pause() {
-    isPaused = true;
-  }
-
-  /** The node runs on, and begins with what it has waited for. */
-  void resume() {
-    isPaused = false;
-    while (!waitingWhilePaused.isEmpty()) {
-      waitingWhilePaused.remove().run();
-    }
+  /** When all changes so far are safe, on the loop's clock. */
+  long safeAtNanos() {
+    return safeAtNanos;
   }
 
   /** How many of some bytes are left that were written to another file, and not synced. */
@@ -228,9 +192,7 @@ public final class SimulatedDisk implements Disk {
 
   /** The node is killed. Returns what is lost, to stand behind its name; empty if nothing is. */
   String kill() {
-    kills++;
-    isPaused = false;
-    waitingWhilePaused.clear();
+
     int synced = 0;
     while (synced < unsafe.size() && unsafe.get(synced).safeAtNanos <= loop.nowNanos()) {
       store(unsafe.get(synced++), safe);

@@ -2,6 +2,7 @@ package glomers.bench.node;
 
 import glomers.bench.engine.Chance;
 import glomers.bench.engine.Decisions;
+import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.network.Packet;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
@@ -10,6 +11,7 @@ import glomers.core.node.RequestFailed;
 import glomers.core.runtime.NodeFailure;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +30,7 @@ public final class SimulatedNode extends ServerNode {
   private final Chance chance;
   private final Decisions decisions;
   private final SimulatedDisk disk;
-  private final Queue<Packet> waitingWhilePaused = new ArrayDeque<>();
+
   private long latestActionNanos;
   private int starts;
   private Incarnation incarnation;
@@ -74,7 +76,6 @@ public final class SimulatedNode extends ServerNode {
       loss = disk.kill();
     }
     isPaused = false;
-    waitingWhilePaused.clear();
     return loss;
   }
 
@@ -87,19 +88,13 @@ public final class SimulatedNode extends ServerNode {
   @Override
   public void pause() {
     isPaused = true;
-    disk.pause();
   }
 
   @Override
   public void resume() {
     isPaused = false;
-    disk.resume();
-    // A process that wakes up finds its pipe full and its timers overdue.
-    while (incarnation != null && !waitingWhilePaused.isEmpty()) {
-      incarnation.receive(waitingWhilePaused.poll());
-    }
     if (incarnation != null) {
-      incarnation.run(incarnation.guest::runTimers);
+      incarnation.catchUp();
     }
   }
 
@@ -110,32 +105,9 @@ public final class SimulatedNode extends ServerNode {
 
   @Override
   public void receive(Packet packet) {
-    Incarnation receiver = incarnation;
-    loop.at(
-        nextActionNanos(packet),
-        () -> {
-          if (incarnation != receiver) {
-            return; // it was in the pipe of a process that is dead
-          }
-          if (isPaused) {
-            waitingWhilePaused.add(packet);
-          } else if (incarnation != null) {
-            incarnation.receive(packet);
-          }
-        });
-  }
-
-  /** When the node does something about what comes now: after all before it. */
-  private long nextActionNanos(Packet packet) {
-    long nowNanos = loop.nowNanos();
-    long idleNanos = idleNanos(nowNanos);
-    long reactionNanos =
-        packet.decide(
-            Decisions.Kind.REACTION,
-            reactionTime.usualNanos(),
-            random -> reactionTime.drawNanos(random, idleNanos));
-    latestActionNanos = Math.max(latestActionNanos, nowNanos + reactionNanos);
-    return latestActionNanos;
+    if (incarnation != null) {
+      incarnation.receive(packet);
+    }
   }
 
   private long idleNanos(long timeNanos) {
@@ -159,7 +131,9 @@ public final class SimulatedNode extends ServerNode {
       return;
     }
     String when = " at " + Seconds.of(loop.nowNanos());
-    String reason = saysWhere(e) ? e.toString() : RequestFailed.describe(e);
+    // Where a stack is full differs from run to run, and is better not said.
+    boolean isWhole = e instanceof NodeFailure || e instanceof StackOverflowError;
+    String reason = isWhole ? e.toString() : RequestFailed.describe(e);
     String sentence =
         (isTold
                 ? " " + e.getMessage() + when + exception().map(": "::concat).orElse("") + "."
@@ -171,16 +145,16 @@ public final class SimulatedNode extends ServerNode {
     output.crashed(output.name() + sentence);
   }
 
-  /** Where a stack is full differs from run to run, and is better not said. */
-  private static boolean saysWhere(Throwable e) {
-    return e instanceof NodeFailure || e instanceof StackOverflowError;
-  }
-
   /** The node between one start and the next kill. */
   private final class Incarnation {
     private final Decisions.Subject timers;
     private final long clockOriginNanos;
     private final Guest guest;
+
+    /** What came due while it was paused. The disk works on meanwhile, and so does the network. */
+    private final Queue<Runnable> unsent = new ArrayDeque<>();
+
+    private final Queue<Runnable> unread = new ArrayDeque<>();
     private Context.Timer wakeUp = () -> {};
     private long wakeUps;
     private long wakeUpNanos = Long.MAX_VALUE;
@@ -191,11 +165,51 @@ public final class SimulatedNode extends ServerNode {
       disk.start(timers);
       // Spans are all that a monotonic clock is good for: its origin differs with every process.
       clockOriginNanos = random.nextLong(TimeUnit.DAYS.toNanos(1));
-      guest = starter.apply(new Guest.World(loop, clockOriginNanos, random, disk, output));
+      guest =
+          starter.apply(
+              new Guest.World(loop, clockOriginNanos, random, disk, output, this::whenSafe));
     }
 
+    /** Reacts to a message after a while, and after all before it. */
     void receive(Packet packet) {
-      run(() -> guest.receive(packet));
+      long idleNanos = idleNanos(loop.nowNanos());
+      Decisions.Draw draw = random -> reactionTime.drawNanos(random, idleNanos);
+      long reactionNanos = packet.decide(Kind.REACTION, reactionTime.usualNanos(), draw);
+      latestActionNanos = Math.max(latestActionNanos, loop.nowNanos() + reactionNanos);
+      at(latestActionNanos, unread, () -> run(() -> guest.receive(packet)));
+    }
+
+    private void whenSafe(Runnable action) {
+      if (disk.safeAtNanos() <= loop.nowNanos()) {
+        action.run();
+      } else {
+        at(disk.safeAtNanos(), unsent, action);
+      }
+    }
+
+    /** Does something at a time, unless it is dead by then. */
+    private void at(long timeNanos, Queue<Runnable> whilePaused, Runnable action) {
+      loop.at(
+          timeNanos,
+          () -> {
+            if (incarnation == this && isPaused) {
+              whilePaused.add(action);
+            } else if (incarnation == this) {
+              action.run();
+            }
+          });
+    }
+
+    /** A process that wakes up finds its records safe, its pipe full and its timers overdue. */
+    void catchUp() {
+      for (Queue<Runnable> waiting : List.of(unsent, unread)) {
+        while (incarnation == this && !waiting.isEmpty()) {
+          waiting.remove().run();
+        }
+      }
+      if (incarnation == this) {
+        run(guest::runTimers);
+      }
     }
 
     /** Has the guest do something, and sees to it that it is woken up when it wants to be. */
@@ -219,13 +233,9 @@ public final class SimulatedNode extends ServerNode {
         wakeUp.cancel();
         wakeUpNanos = timeNanos;
         long idleNanos = idleNanos(timeNanos);
+        Decisions.Draw draw = random -> reactionTime.drawNanos(random, idleNanos);
         long lateNanos =
-            timers.decide(
-                Decisions.Kind.LATENESS,
-                wakeUps++,
-                0,
-                reactionTime.usualNanos(),
-                random -> reactionTime.drawNanos(random, idleNanos));
+            timers.decide(Kind.LATENESS, wakeUps++, 0, reactionTime.usualNanos(), draw);
         wakeUp = loop.at(timeNanos + lateNanos, this::wakeUp);
       }
     }

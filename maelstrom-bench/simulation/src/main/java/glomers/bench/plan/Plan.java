@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -106,10 +107,15 @@ public record Plan(
     return decisions.keySet().stream().filter(name -> kinds.contains(name.kind())).toList();
   }
 
+  /** The same after a change to a copy of its decisions. */
+  public Plan deciding(Consumer<SortedMap<DecisionName, Long>> change) {
+    var changed = new TreeMap<>(decisions);
+    change.accept(changed);
+    return withDecisions(changed);
+  }
+
   public Plan without(Collection<DecisionName> some) {
-    var rest = new TreeMap<>(decisions);
-    some.forEach(rest::remove);
-    return withDecisions(rest);
+    return deciding(all -> some.forEach(all::remove));
   }
 
   public Plan withClients(Predicate<Integer> isKept) {
@@ -123,13 +129,11 @@ public record Plan(
 
   /** The same with some of its nodes only, without the others' clients. */
   public Plan withNodes(List<String> some) {
+    List<FaultSpan> left =
+        faults.stream().map(fault -> fault.among(some)).filter(fault -> !fault.isEmpty()).toList();
     return withClients(client -> some.contains(clients.get(client)))
         .withOptions(optionsAmong(some))
-        .withFaults(
-            faults.stream()
-                .map(fault -> fault.among(some))
-                .filter(fault -> !fault.isEmpty())
-                .toList());
+        .withFaults(left);
   }
 
   /** Where no more than a minority may be down it is a minority of those that are left. */

@@ -1,7 +1,5 @@
 package glomers.bench.plan;
 
-import static java.util.Map.entry;
-
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -24,7 +22,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,6 +35,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -108,26 +106,6 @@ public final class PlanFile {
       return decimal(nanos, 9);
     }
   }
-
-  /** What a decision is called. */
-  private static final Map<Kind, String> KEYS =
-      new EnumMap<>(
-          Map.ofEntries(
-              entry(Kind.LOSS, "isLost"),
-              entry(Kind.COPY, "comesTwice"),
-              entry(Kind.HOLD, "heldBackMillis"),
-              entry(Kind.LATENCY, "travelMillis"),
-              entry(Kind.HANDLING, "handlingMillis"),
-              entry(Kind.REACTION, "reactionMillis"),
-              entry(Kind.LATENESS, "lateMillis"),
-              entry(Kind.START, "startMillis"),
-              entry(Kind.LAG, "lagStates"),
-              entry(Kind.REPLICAS, "replicas"),
-              entry(Kind.PAUSE, "pauseMillis"),
-              entry(Kind.SETUP, "isSetUpAgain"),
-              entry(Kind.SYNC, "syncMillis"),
-              entry(Kind.UNSYNCED, "lostRecords"),
-              entry(Kind.TORN, "tornBytes")));
 
   /** Decisions that are true or false. */
   private static final Set<Kind> TRUTHS = EnumSet.of(Kind.LOSS, Kind.COPY, Kind.SETUP);
@@ -207,28 +185,24 @@ public final class PlanFile {
   private static Collection<Decided> decided(SortedMap<DecisionName, Long> decisions) {
     Map<List<Object>, Decided> lines = new LinkedHashMap<>();
     decisions.forEach((name, value) -> {
-      String key = KEYS.get(name.kind());
+      Kind kind = name.kind();
+      Optional<Boolean> isCopy = name.copy() == 0 ? Optional.empty() : Optional.of(true);
+      Decided line =
+          lines.computeIfAbsent(
+              List.of(name.subject(), name.number(), isCopy),
+              _ -> new Decided(name.subject(), name.number(), isCopy, new LinkedHashMap<>()));
       JsonNode written =
-          TRUTHS.contains(name.kind())
+          TRUTHS.contains(kind)
               ? Json.tree(value != 0)
-              : Json.decimal(decimal(value, isMillis(key) ? 6 : 0));
-      lines
-          .computeIfAbsent(
-              List.of(name.subject(), name.number(), name.copy()),
-              line ->
-                  new Decided(
-                      name.subject(),
-                      name.number(),
-                      name.copy() == 0 ? Optional.empty() : Optional.of(true),
-                      new LinkedHashMap<>()))
-          .values()
-          .put(key, written);
+              : Json.decimal(decimal(value, digits(kind)));
+      line.values().put(kind.key, written);
     });
     return lines.values();
   }
 
-  private static boolean isMillis(String key) {
-    return key.endsWith("Millis");
+  /** How many digits the unit in the file is larger. */
+  private static int digits(Kind kind) {
+    return kind.key.endsWith("Millis") ? 6 : 0;
   }
 
   // --------------------------------------------------------------------------------------- reading
@@ -300,10 +274,8 @@ public final class PlanFile {
       requireWithin("load.recoverySeconds", options.load().recoverySeconds(), 1e6);
       requireWithin("data.valueBytes", options.data().valueBytes(), Integer.MAX_VALUE);
       requireWithin("demands.okFraction", options.demands().okFraction().orElse(0), 1);
-      require(
-          Workloads.names().contains(options.workload()),
-          "unknown workload '%s'",
-          options.workload());
+      String name = options.workload();
+      require(Workloads.names().contains(name), "unknown workload '%s'", name);
       Workload workload = Workloads.create(options);
       workload.setupCalls();
       workload.checker(Deaths.NONE);
@@ -353,11 +325,8 @@ public final class PlanFile {
             place);
       }
       Map<String, Set<String>> unheard = new LinkedHashMap<>();
-      fault
-          .unheard()
-          .ifPresent(cut ->
-              cut.forEach(
-                  (receiver, senders) -> unheard.put(receiver, new LinkedHashSet<>(senders))));
+      Map<String, ? extends Collection<String>> cut = fault.unheard().orElse(Map.of());
+      cut.forEach((receiver, senders) -> unheard.put(receiver, new LinkedHashSet<>(senders)));
       requireNodes(place, options, victims);
       requireNodes(place, options, unheard.keySet());
       unheard.values().forEach(senders -> requireNodes(place, options, senders));
@@ -370,30 +339,24 @@ public final class PlanFile {
 
   private static void read(Decided line, String place, Map<DecisionName, Long> decisions) {
     int copy = line.isCopy().orElse(false) ? 1 : 0;
-    line.values()
-        .forEach((key, value) -> {
-          Optional<Kind> kind =
-              KEYS.keySet().stream().filter(one -> KEYS.get(one).equals(key)).findFirst();
-          require(kind.isPresent(), "%s: unknown key '%s'", place + key, key);
-          require(value.isBoolean() || value.isNumber(), "%s must not be %s", place + key, value);
-          BigDecimal number =
-              value.isNumber()
-                  ? value.decimalValue()
-                  : value.booleanValue() ? BigDecimal.ONE : BigDecimal.ZERO;
-          decisions.put(
-              new DecisionName(kind.get(), line.about(), line.number(), copy),
-              exactly(number, value.isNumber() && isMillis(key) ? 6 : 0));
-        });
+    for (String key : line.values().keySet()) {
+      JsonNode value = line.values().get(key);
+      Optional<Kind> kind = Stream.of(Kind.values()).filter(one -> one.key.equals(key)).findFirst();
+      require(kind.isPresent(), "%s: unknown key '%s'", place + key, key);
+      require(value.isBoolean() || value.isNumber(), "%s must not be %s", place + key, value);
+      long decided =
+          value.isNumber()
+              ? exactly(value.decimalValue(), digits(kind.get()))
+              : value.booleanValue() ? 1 : 0;
+      decisions.put(new DecisionName(kind.get(), line.about(), line.number(), copy), decided);
+    }
   }
 
   private static void requireNodes(String place, TestOptions options, Collection<String> nodes) {
+    String known = String.join(", ", options.nodes());
     for (String node : nodes) {
       require(
-          options.nodes().contains(node),
-          "%s: unknown node '%s'; known: %s",
-          place,
-          node,
-          String.join(", ", options.nodes()));
+          options.nodes().contains(node), "%s: unknown node '%s'; known: %s", place, node, known);
     }
   }
 

@@ -1,6 +1,7 @@
 package glomers.bench.plan;
 
 import glomers.bench.client.Invocation;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a client asks, and when.
@@ -15,7 +16,7 @@ public record PlannedOperation(long atNanos, int client, Invocation invocation) 
     return new PlannedOperation(nanos, client, invocation);
   }
 
-  public PlannedOperation with(Invocation other) {
-    return new PlannedOperation(atNanos, client, other);
+  public PlannedOperation with(JsonNode input) {
+    return new PlannedOperation(atNanos, client, new Invocation(invocation.function(), input));
   }
 }

@@ -1,16 +1,21 @@
 package glomers.bench.run;
 
 import glomers.bench.client.Invocation;
+import glomers.bench.engine.Chance;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The workers of a run, which ask as planned or by chance while it lasts. */
 final class Clients {
+
+  /** A loop that woke up a little late makes up for it; one that fell behind longer does not. */
+  private static final long MAX_CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final TestRun run;
   private final List<Worker> workers = new ArrayList<>();
@@ -19,7 +24,7 @@ final class Clients {
   final List<PlannedOperation> asked = new ArrayList<>();
 
   /** Whether it is time to end: nobody begins anything that is not planned. */
-  boolean isOver;
+  private boolean isOver;
 
   /** How many operations have to end until all are done. */
   private int open;
@@ -37,21 +42,19 @@ final class Clients {
 
   void start() {
     long timeLimitNanos = TimeUnit.SECONDS.toNanos(run.options.load().timeLimitSeconds());
+    Optional<Plan> plan = run.test.plan();
     run.loop.after(
-        run.test.plan().map(Plan::endNanos).orElse(timeLimitNanos),
+        plan.map(Plan::endNanos).orElse(timeLimitNanos),
         () -> {
           isOver = true;
           finishIfDone();
         });
-    run.test
-        .plan()
-        .map(Plan::operations)
-        .ifPresentOrElse(
-            planned -> {
-              open = planned.size();
-              askNext(planned);
-            },
-            () -> new Stagger(run, this).start());
+    if (plan.isPresent()) {
+      open = plan.get().operations().size();
+      askNext(plan.get().operations());
+    } else if (run.options.load().rate() != 0) {
+      run.loop.after(0, new Stagger()::ask);
+    }
   }
 
   /** Has clients ask as planned, or as soon after as they are free. */
@@ -67,15 +70,6 @@ final class Clients {
             askNext(planned.subList(1, planned.size()));
           });
     }
-  }
-
-  /** Has a client ask something that is not planned. */
-  void ask(Worker worker, Invocation invocation, Runnable onEnd) {
-    if (run.isRecorded) {
-      asked.add(new PlannedOperation(run.elapsedNanos(), worker.id, invocation));
-    }
-    open++;
-    invoke(worker, invocation, onEnd);
   }
 
   private void invoke(Worker worker, Invocation invocation, Runnable onEnd) {
@@ -96,12 +90,6 @@ final class Clients {
     }
   }
 
-  List<Worker> free() {
-    List<Worker> free = new ArrayList<>(workers);
-    free.removeIf(worker -> worker.isBusy);
-    return free;
-  }
-
   /** All workers and, where they would leave a node unread, one more; first one for each node. */
   List<Worker> forFinalPhase() {
     Set<Worker> ordered = new LinkedHashSet<>();
@@ -116,5 +104,63 @@ final class Clients {
     }
     ordered.addAll(workers);
     return List.copyOf(ordered);
+  }
+
+  /**
+   * Has clients ask by chance, at the wanted rate, as Jepsen's {@code stagger} does: from one
+   * operation to the next passes an even draw from 0 to twice the mean interval, or more if no
+   * worker is free. Where clients rest now and then, nothing begins in an idle stretch; idle
+   * stretches and busy ones take turns, each as long as an even draw from 0 to twice their mean.
+   */
+  private final class Stagger {
+    private final Chance.Series picks = run.chance.series("who asks");
+    private final Chance.Series gaps = run.chance.series("when to ask");
+    private final Chance.Series asks = run.chance.series("what to ask");
+    private final Chance.Series stretches = run.chance.series("stretches of asking and of rest");
+    private final long maxGapNanos = Math.max(1, (long) (2e9 / run.options.load().rate()));
+    private final long maxStretchNanos = (long) (2e9 * run.options.load().idleSeconds());
+    private long stretchCount;
+    private long busyUntilNanos = maxStretchNanos > 0 ? stretchNanos() : Long.MAX_VALUE;
+    private long dueNanos;
+    private boolean isOverdue;
+
+    private long stretchNanos() {
+      return stretches.at(stretchCount++).nextLong(maxStretchNanos);
+    }
+
+    private void ask() {
+      if (isOver) {
+        return;
+      }
+      long nowNanos = run.elapsedNanos();
+      List<Worker> free = new ArrayList<>(workers);
+      free.removeIf(worker -> worker.isBusy);
+      if (nowNanos >= busyUntilNanos) {
+        dueNanos = nowNanos + stretchNanos();
+        busyUntilNanos = dueNanos + stretchNanos();
+      } else if (free.isEmpty()) {
+        isOverdue = true; // the next worker that is done goes on at once
+        return;
+      } else {
+        if (isOverdue || nowNanos - dueNanos > MAX_CATCH_UP_NANOS) {
+          dueNanos = nowNanos;
+        }
+        int number = asked.size();
+        Worker worker = free.get(picks.at(number).nextInt(free.size()));
+        Invocation invocation = run.workload.next(nowNanos, worker.id, asks.at(number));
+        asked.add(new PlannedOperation(run.elapsedNanos(), worker.id, invocation));
+        open++;
+        invoke(worker, invocation, this::askIfOverdue);
+        dueNanos += gaps.at(number).nextLong(maxGapNanos);
+      }
+      isOverdue = false;
+      run.loop.after(dueNanos - run.elapsedNanos(), this::ask);
+    }
+
+    private void askIfOverdue() {
+      if (isOverdue) {
+        ask();
+      }
+    }
   }
 }

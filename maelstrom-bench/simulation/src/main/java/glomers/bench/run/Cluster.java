@@ -13,7 +13,6 @@ import glomers.bench.node.SimulatedDisk.State;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.RunResult.Failure;
 import glomers.bench.text.Seconds;
-import glomers.bench.workload.Workload.SetupCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,14 +36,11 @@ final class Cluster {
   /** No process of a worker gets there. */
   private static final int FIRST_CLIENT = 1_000_000_000;
 
-  /** Maelstrom looks at nothing but the type here. */
-  private static final ReplyShape INIT_OK = ReplyShape.ofType("init_ok");
-
   /** When nodes were killed, or ended because of their disks. */
   final List<MemoryLoss> memoryLosses = new ArrayList<>();
 
   private final TestRun run;
-  private final List<SetupCall> setupCalls;
+  private final List<ObjectNode> setupCalls;
   private final Map<String, ServerNode> nodes = new LinkedHashMap<>();
   private final Map<String, Integer> incarnationsByNode = new HashMap<>();
   private final Map<String, Integer> clientsByNode = new HashMap<>();
@@ -156,7 +152,7 @@ final class Cluster {
                     .about(name)
                     .decide(Decisions.Kind.SETUP, incarnationsByNode.get(name), 0, 1, random -> 0)
                 != 0;
-    List<SetupCall> calls = new ArrayList<>(List.of(init(name)));
+    List<ObjectNode> calls = new ArrayList<>(List.of(init(name)));
     calls.addAll(isSetUp ? setupCalls : List.of());
     tell(name, calls, onReady);
   }
@@ -189,23 +185,23 @@ final class Cluster {
     nodes.values().forEach(ServerNode::stop);
   }
 
-  private SetupCall init(String name) {
+  private ObjectNode init(String name) {
     ObjectNode request = Json.request("init").put("node_id", name);
     nodes.keySet().forEach(request.putArray("node_ids")::add);
-    return new SetupCall(request, INIT_OK);
+    return request;
   }
 
   /**
    * Makes the calls to a node one after the other, each from a new client. In decisions these
    * clients are numbered per node, so that removing one node changes nothing for the others.
    */
-  private void tell(String name, List<SetupCall> calls, Runnable onDone) {
+  private void tell(String name, List<ObjectNode> calls, Runnable onDone) {
     if (calls.isEmpty()) {
       onDone.run();
       return;
     }
-    SetupCall call = calls.getFirst();
-    long timeoutNanos = call.shape() == INIT_OK ? INIT_TIMEOUT_NANOS : SETUP_TIMEOUT_NANOS;
+    String verb = calls.getFirst().get("type").stringValue();
+    long timeoutNanos = verb.equals("init") ? INIT_TIMEOUT_NANOS : SETUP_TIMEOUT_NANOS;
     int incarnation = incarnationsByNode.get(name);
     nextClient = run.unusedProcess(nextClient, 1);
     run.network.expectSetupClient(
@@ -213,7 +209,7 @@ final class Cluster {
     RpcClient client = new RpcClient(run.loop, run.network, "c" + nextClient);
     client.call(
         List.of(name),
-        call.request(),
+        calls.getFirst(),
         0,
         timeoutNanos,
         result -> {
@@ -221,7 +217,7 @@ final class Cluster {
           if (incarnationsByNode.get(name) != incarnation) {
             return; // killed in the meantime: its restart makes the calls again
           }
-          String failure = failure(result, call, timeoutNanos);
+          String failure = failure(result, verb, timeoutNanos);
           if (failure.isEmpty()) {
             tell(name, calls.subList(1, calls.size()), onDone);
           } else {
@@ -231,11 +227,10 @@ final class Cluster {
   }
 
   /** What went wrong with a call, to stand behind the node's name; empty if nothing did. */
-  private static String failure(RpcClient.Result result, SetupCall call, long timeoutNanos) {
-    String verb = call.request().path("type").asString();
+  private static String failure(RpcClient.Result result, String verb, long timeoutNanos) {
     return switch (result) {
       case RpcClient.Result.Answered(ObjectNode answer, _) ->
-          call.shape()
+          new ReplyShape(verb + "_ok", Map.of())
               .flaw(answer)
               .map(flaw -> " answered " + verb + " with " + answer + ", but " + flaw + ".")
               .orElse("");

@@ -1,12 +1,19 @@
 package glomers.bench.run;
 
+import glomers.bench.engine.Chance;
+import glomers.bench.history.MemoryLoss;
+import glomers.bench.history.Operation;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.FinalPhase.Questions;
+import glomers.bench.workload.FinalPhase.Step;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -15,11 +22,14 @@ import tools.jackson.databind.JsonNode;
  */
 final class FinalPhaseDriver {
 
+  private static final int QUESTIONS_AFTER_RESTART = 10;
+
   private final TestRun run;
   private final FinalPhase phase;
   private final List<Worker> workers;
   private final long pauseNanos;
-  private final Map<JsonNode, Set<JsonNode>> answersByQuestion = new HashMap<>();
+  private final Map<JsonNode, JsonNode> firstAnswers = new HashMap<>();
+  private boolean doNodesDiffer;
   private long startNanos;
   private int round;
   private int atWork;
@@ -37,44 +47,75 @@ final class FinalPhaseDriver {
     this.pauseNanos = pauseNanos;
   }
 
+  /**
+   * A final phase for a workload that has none: a few more operations for nodes that have answered
+   * nobody since their last restart, because their clients were waiting for the dead node. The
+   * first answers show what a node has forgotten.
+   *
+   * @return empty if there is no such node
+   */
+  static Optional<FinalPhase> afterRestarts(TestRun run, List<MemoryLoss> losses) {
+    Map<Integer, Long> unasked = new HashMap<>(); // the last deaths, by the nodes' places
+    losses.forEach(loss -> unasked.put(run.options.nodes().indexOf(loss.node()), loss.nanos()));
+    for (Operation operation : run.history()) {
+      int place = run.options.nodes().indexOf(operation.node());
+      if (operation.isOk()
+          && operation.invokedNanos() > unasked.getOrDefault(place, Long.MAX_VALUE)) {
+        unasked.remove(place);
+      }
+    }
+    Chance.Series asks = run.chance.series("what to ask after a restart");
+    var asked = new AtomicLong();
+    IntFunction<Questions> questions =
+        place ->
+            (ended, elapsedNanos) -> {
+              if (!ended.isEmpty()) {
+                run.workload.completed(ended.getLast());
+              }
+              // A node that does not answer now is not asked again.
+              boolean isDue =
+                  unasked.containsKey(place)
+                      && ended.size() < QUESTIONS_AFTER_RESTART
+                      && ended.stream().allMatch(Operation::isOk);
+              return isDue
+                  ? Optional.of(
+                      new Step(
+                          run.workload.next(elapsedNanos, place, asks.at(asked.getAndIncrement())),
+                          0))
+                  : Optional.empty();
+            };
+    return unasked.isEmpty() ? Optional.empty() : Optional.of(new FinalPhase(questions, false));
+  }
+
   void start() {
     round++;
     startNanos = run.elapsedNanos();
     atWork = workers.size();
     for (int place = 0; place < workers.size(); place++) {
-      step(workers.get(place), phase.questions().apply(place));
+      step(workers.get(place), phase.questions().apply(place), new ArrayList<>());
     }
   }
 
-  private void step(Worker worker, Questions questions) {
-    questions
-        .next(run.elapsedNanos() - startNanos)
-        .ifPresentOrElse(
-            step -> run.loop.after(step.delayNanos(), () -> ask(worker, questions, step)),
-            () -> {
-              if (--atWork == 0) {
-                endRound();
-              }
-            });
-  }
-
-  private void ask(Worker worker, Questions questions, FinalPhase.Step step) {
-    worker.invoke(
-        step.invocation(),
-        round,
+  private void step(Worker worker, Questions questions, List<Operation> ended) {
+    Consumer<Operation> onEnd =
         operation -> {
-          questions.completed(operation);
+          ended.add(operation);
           if (phase.isRepeatedIfNodesDiffer() && operation.isOk()) {
-            answersByQuestion
-                .computeIfAbsent(operation.input(), question -> new HashSet<>())
-                .add(operation.output());
+            JsonNode first =
+                firstAnswers.computeIfAbsent(operation.input(), _ -> operation.output());
+            doNodesDiffer |= !first.equals(operation.output());
           }
-          step(worker, questions);
-        });
+          step(worker, questions, ended);
+        };
+    if (questions.next(ended, run.elapsedNanos() - startNanos).orElse(null) instanceof Step step) {
+      run.loop.after(step.delayNanos(), () -> worker.invoke(step.invocation(), round, onEnd));
+    } else if (--atWork == 0) {
+      endRound();
+    }
   }
 
   private void endRound() {
-    if (round == 1 && answersByQuestion.values().stream().anyMatch(all -> all.size() > 1)) {
+    if (round == 1 && doNodesDiffer) {
       run.network.statistics().endCounting(); // Maelstrom has one round at most
       run.loop.after(pauseNanos, this::start);
     } else {

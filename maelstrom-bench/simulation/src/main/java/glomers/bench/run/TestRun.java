@@ -57,7 +57,7 @@ public final class TestRun {
   final Network network;
   final Workload workload;
   final Nemesis nemesis;
-  final boolean isRecorded;
+  private final boolean isRecorded;
   private final MessageJournal journal;
   private final Map<DecisionName, Long> decided = new HashMap<>();
   private final Cluster cluster;
@@ -202,7 +202,7 @@ public final class TestRun {
         test.plan().map(Plan::hasFinalPhase).orElse(true)
             ? workload
                 .finalPhase(decisions)
-                .or(() -> new QuestionsAfterRestart(this).after(cluster.memoryLosses))
+                .or(() -> FinalPhaseDriver.afterRestarts(this, cluster.memoryLosses))
             : Optional.empty();
     if (finalPhase.isEmpty()) {
       nemesis.end();
@@ -274,9 +274,7 @@ public final class TestRun {
 
   /** All operations that have ended. Only of a run that was broken off some may be missing. */
   List<Operation> history() {
-    return operations.contains(null)
-        ? operations.stream().filter(Objects::nonNull).toList()
-        : List.copyOf(operations);
+    return operations.stream().filter(Objects::nonNull).toList();
   }
 
   public EventLoop loop() {

@@ -1,10 +1,11 @@
 package glomers.bench.run;
 
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
 import glomers.bench.client.RpcClient.Result;
+import glomers.bench.client.ValueShape;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
@@ -13,6 +14,7 @@ import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -34,7 +36,7 @@ final class Worker {
 
   private int process;
   private RpcClient rpc;
-  private Client client;
+
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   boolean isBusy;
 
@@ -54,7 +56,6 @@ final class Worker {
   private void open(int number) {
     process = number;
     rpc = new RpcClient(run.loop, run.network, "c" + process);
-    client = run.workload.newClient();
   }
 
   /**
@@ -63,7 +64,8 @@ final class Worker {
    * @param finalRound of which round of the final phase it is; 0 if of none
    */
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
-    waiting.add(() -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
+    waiting.add(
+        () -> run.workload.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
     invokeNext();
   }
 
@@ -75,7 +77,7 @@ final class Worker {
   }
 
   /** The operation that is open now. */
-  private final class OpenOperation implements Client.Attempt {
+  private final class OpenOperation implements Attempt {
     private final String function;
     private final int finalRound;
     private final Consumer<Operation> onEnd;
@@ -116,7 +118,14 @@ final class Worker {
     }
 
     @Override
-    public void call(ObjectNode request, ReplyShape shape, Consumer<ObjectNode> onReply) {
+    public int process() {
+      return process;
+    }
+
+    @Override
+    public void call(
+        ObjectNode request, Map<String, ValueShape> keys, Consumer<ObjectNode> onReply) {
+      var shape = new ReplyShape(request.get("type").stringValue() + "_ok", keys);
       long timeoutNanos = run.workload.callTimeout().toNanos();
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
       rpc.call(

@@ -9,6 +9,7 @@ import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Partition;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.LogSink;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
@@ -64,13 +65,8 @@ public final class ScriptedCluster {
     network.observe(this::see);
     Services.attachAll(network, decisions);
     for (String name : names) {
-      var output =
-          new NodeOutput(
-              name,
-              loop,
-              network,
-              line -> checkLog(name, line),
-              (isCrash, sentence) -> fail(sentence));
+      LogSink log = line -> checkLog(name, line);
+      var output = new NodeOutput(name, loop, network, log, (_, sentence) -> fail(sentence));
       ServerNode node = factory.create(output, chance, decisions);
       nodes.put(name, node);
       network.attach(name, node);
@@ -112,18 +108,17 @@ public final class ScriptedCluster {
 
   /** Cuts all links between the two groups of nodes, in both directions. */
   public void cut(Collection<String> some, Collection<String> others) {
-    for (String a : some) {
-      for (String b : others) {
-        unheard.computeIfAbsent(a, unused -> new HashSet<>()).add(b);
-        unheard.computeIfAbsent(b, unused -> new HashSet<>()).add(a);
-      }
-    }
-    network.setPartition(new Partition(unheard));
+    some.forEach(node -> deafen(node, others));
+    others.forEach(node -> deafen(node, some));
   }
 
   /** Keeps a node from hearing the others, who go on hearing it. */
   public void deafen(String node) {
-    unheard.computeIfAbsent(node, unused -> new HashSet<>()).addAll(nodes.keySet());
+    deafen(node, nodes.keySet());
+  }
+
+  private void deafen(String node, Collection<String> senders) {
+    unheard.computeIfAbsent(node, unused -> new HashSet<>()).addAll(senders);
     network.setPartition(new Partition(unheard));
   }
 
@@ -177,10 +172,11 @@ public final class ScriptedCluster {
       network.attach(client, packet -> complete(client, packet));
     }
     calls.computeIfAbsent(client, unused -> new HashMap<>()).put(msgId, call);
-    var message =
-        new Message<>(client, node, request, OptionalLong.of(msgId), OptionalLong.empty());
+    var json = new ByteArrayOutputStream();
+    codec.encode(
+        new Message<>(client, node, request, OptionalLong.of(msgId), OptionalLong.empty()), json);
     // Past the network, where it might wait behind a message that is still under way.
-    nodes.get(node).receive(new Packet(PAST_THE_NETWORK, client, node, encode(message)));
+    nodes.get(node).receive(new Packet(PAST_THE_NETWORK, client, node, json.toByteArray()));
     // And so the answer is there, too, if no time has to pass for it.
     while (!call.isDone() && loop.step(loop.nowNanos())) {
       // on to the next
@@ -224,21 +220,12 @@ public final class ScriptedCluster {
 
   private static String line(Packet packet) {
     String text = new String(packet.json(), StandardCharsets.UTF_8);
-    return packet.src()
-        + " -> "
-        + packet.dest()
-        + " "
-        + text.substring(text.indexOf("\"body\":") + 7, text.length() - 1);
+    String body = text.substring(text.indexOf("\"body\":") + 7, text.length() - 1);
+    return packet.src() + " -> " + packet.dest() + " " + body;
   }
 
   public List<String> names() {
     return List.copyOf(nodes.keySet());
-  }
-
-  private byte[] encode(Message<?> message) {
-    var out = new ByteArrayOutputStream();
-    codec.encode(message, out);
-    return out.toByteArray();
   }
 
   /** Keeps what nodes say to others than clients. */

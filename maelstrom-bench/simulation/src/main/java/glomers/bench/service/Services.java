@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -195,7 +196,8 @@ public final class Services {
    */
   static final class LastWriteWinsKv implements Service {
     private final Decisions.Subject picks;
-    private final List<Replica> replicas = List.of(new Replica(), new Replica());
+    private final List<Map<JsonNode, Stamped>> replicas = List.of(new HashMap<>(), new HashMap<>());
+    private final long[] clocks = new long[2];
     private long requests;
 
     private record Stamped(long timestamp, JsonNode value) {}
@@ -207,35 +209,24 @@ public final class Services {
     @Override
     public ObjectNode handle(String client, JsonNode request) {
       // One bit for each of the three.
-      long pick =
-          picks.decide(Decisions.Kind.REPLICAS, requests++, 0, 0, random -> random.nextInt(8));
-      replica(pick >> 1).merge(replica(pick));
-      return replica(pick >> 2).handle(request);
+      int pick =
+          (int)
+              picks.decide(Decisions.Kind.REPLICAS, requests++, 0, 0, random -> random.nextInt(8));
+      merge(pick & 1, pick >> 1 & 1);
+      int asked = pick >> 2 & 1;
+      Map<JsonNode, Stamped> values = replicas.get(asked);
+      JsonNode key = request.path("key");
+      Optional<JsonNode> current = Optional.ofNullable(values.get(key)).map(Stamped::value);
+      return answer(
+          request, current, false, value -> values.put(key, new Stamped(clocks[asked]++, value)));
     }
 
-    private Replica replica(long pick) {
-      return replicas.get((int) (pick & 1));
-    }
-
-    private static final class Replica {
-      private final Map<JsonNode, Stamped> values = new HashMap<>();
-      private long clock;
-
-      void merge(Replica source) {
-        if (source == this) {
-          return;
-        }
-        clock = Math.max(clock, source.clock);
-        source.values.forEach((key, theirs) ->
-            values.merge(
-                key, theirs, (own, other) -> own.timestamp > other.timestamp ? own : other));
-      }
-
-      ObjectNode handle(JsonNode request) {
-        JsonNode key = request.path("key");
-        Optional<JsonNode> current = Optional.ofNullable(values.get(key)).map(Stamped::value);
-        return answer(
-            request, current, false, value -> values.put(key, new Stamped(clock++, value)));
+    private void merge(int from, int to) {
+      if (from != to) {
+        clocks[to] = Math.max(clocks[to], clocks[from]);
+        BinaryOperator<Stamped> later =
+            (own, other) -> own.timestamp > other.timestamp ? own : other;
+        replicas.get(from).forEach((key, other) -> replicas.get(to).merge(key, other, later));
       }
     }
   }

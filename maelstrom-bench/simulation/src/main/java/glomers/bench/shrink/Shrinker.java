@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -129,13 +128,9 @@ public final class Shrinker {
     } while (!plan.equals(before) && !isTimeUp());
     boolean isMinimal = !isTimeUp();
     SeedRun smallest = isSimulated ? run(plan) : shown;
-    return new Shrunk(
-        plan,
-        smallest,
-        first(smallest, wanted).orElseThrow(),
-        attempts.get(),
-        (System.nanoTime() - startNanos) / 1e9,
-        isMinimal);
+    Anomaly anomaly = first(smallest, wanted).orElseThrow();
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    return new Shrunk(plan, smallest, anomaly, attempts.get(), seconds, isMinimal);
   }
 
   private int tries() {
@@ -162,10 +157,6 @@ public final class Shrinker {
         : SeedRun.briefly(test, Repetition.NEVER);
   }
 
-  private boolean isForTheSameCause(SeedRun run) {
-    return cause.map(hint -> hint.in(failed(run)).isPresent()).orElse(true);
-  }
-
   private boolean isShownBy(Plan candidate) {
     // Without operations a run can only fail if a node breaks down by itself.
     boolean isHopeless = candidate.operations().isEmpty() && shown.result().failure().isEmpty();
@@ -176,7 +167,8 @@ public final class Shrinker {
     try {
       for (int i = 0; i < tries() && (isSimulated || !isTimeUp()); i++) {
         SeedRun run = isSimulated ? runBriefly(candidate) : run(candidate);
-        if (first(run, wanted).isPresent() && isForTheSameCause(run)) {
+        if (first(run, wanted).isPresent()
+            && cause.stream().allMatch(hint -> hint.in(failed(run)).isPresent())) {
           shown = isSimulated ? shown : run;
           return true;
         }
@@ -333,11 +325,7 @@ public final class Shrinker {
     }
     keepFewer(
         List.copyOf(plan.decisions().keySet()),
-        (whole, kept) -> {
-          var decisions = new TreeMap<>(whole.decisions());
-          decisions.keySet().retainAll(Set.copyOf(kept));
-          return whole.withDecisions(decisions);
-        });
+        (whole, kept) -> whole.deciding(all -> all.keySet().retainAll(Set.copyOf(kept))));
   }
 
   private void simplify() {
@@ -357,7 +345,7 @@ public final class Shrinker {
   // ------------------------------------------------------------------------------ what a run shows
 
   private static FailedRun failed(SeedRun run) {
-    return FailedRun.of(run.result(), run.checked().anomalies());
+    return new FailedRun(run.result(), run.checked().anomalies());
   }
 
   /** What is wrong with it: what broke it off or, if nothing did, what the checkers found. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -88,13 +89,10 @@ public record Shrunk(
 
   /** How many of the questions that end the run its story tells. */
   private int finalOperations() {
-    Set<Integer> told =
-        story().lines().stream()
-            .flatMap(line -> line.operation().stream().boxed())
-            .collect(Collectors.toSet());
+    List<OptionalInt> told = story().lines().stream().map(Story.Line::operation).toList();
     return (int)
         run.result().history().stream()
-            .filter(one -> one.isFinal() && told.contains(one.index()))
+            .filter(one -> one.isFinal() && told.contains(OptionalInt.of(one.index())))
             .count();
   }
 

@@ -1,6 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.client.Invocation;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultSpan;
@@ -11,26 +10,20 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
+import glomers.bench.workload.Padding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Plans that may show the same as another one, and are shorter or easier to read. */
 final class Simplifications {
@@ -61,8 +54,7 @@ final class Simplifications {
 
   static Plan accessing(Plan plan, int place, List<JsonNode> accesses) {
     List<PlannedOperation> operations = new ArrayList<>(plan.operations());
-    operations.set(
-        place, operations.get(place).with(new Invocation("txn", Json.array().addAll(accesses))));
+    operations.set(place, operations.get(place).with(Json.array().addAll(accesses)));
     return plan.withOperations(operations);
   }
 
@@ -76,12 +68,6 @@ final class Simplifications {
                 .map(other -> asked + ">" + other));
   }
 
-  private static Plan deciding(Plan plan, Consumer<SortedMap<DecisionName, Long>> change) {
-    SortedMap<DecisionName, Long> decisions = new TreeMap<>(plan.decisions());
-    change.accept(decisions);
-    return plan.withDecisions(decisions);
-  }
-
   /**
    * With the same happening to another message: to the first that somebody whom a client asks sends
    * to anybody, or to an earlier one on the same link.
@@ -92,7 +78,7 @@ final class Simplifications {
             LongStream.range(0, Math.min(name.number(), MAX_EARLIER))
                 .mapToObj(number -> name.at(name.subject(), number)))
         .filter(other -> other.number() < name.number() && !plan.decisions().containsKey(other))
-        .map(other -> deciding(plan, decisions -> decisions.put(other, decisions.remove(name))))
+        .map(other -> plan.deciding(decisions -> decisions.put(other, decisions.remove(name))))
         .toList();
   }
 
@@ -102,7 +88,7 @@ final class Simplifications {
     return links(plan)
         .filter(unused -> !whole.equals(plan))
         .map(link -> new DecisionName(Kind.LOSS, link, 0, 0))
-        .map(name -> deciding(whole, decisions -> decisions.put(name, 1L)))
+        .map(name -> whole.deciding(decisions -> decisions.put(name, 1L)))
         .toList();
   }
 
@@ -121,18 +107,17 @@ final class Simplifications {
     Plan whole =
         plan.without(plan.named(Set.of(Kind.LOSS)))
             .withOptions(options.withAdversity(options.adversity().withNemeses(nemeses)));
-    List<Plan> candidates = new ArrayList<>();
-    for (String alone : options.nodes()) {
-      Set<String> others = new LinkedHashSet<>(options.nodes());
-      others.remove(alone);
-      Map<String, Set<String>> unheard = new LinkedHashMap<>(Map.of(alone, others));
-      others.forEach(other -> unheard.put(other, Set.of(alone)));
-      // There is one partition at a time.
-      List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan));
-      faults.addFirst(new FaultSpan(0, plan.endNanos(), new Partition(unheard), ""));
-      candidates.add(whole.withFaults(faults));
-    }
-    return candidates;
+    return options.nodes().stream()
+        .map(alone -> {
+          List<String> nodes = new ArrayList<>(options.nodes());
+          nodes.sort(Comparator.comparing(node -> !node.equals(alone))); // it is named first
+          Partition cut =
+              Partition.of(nodes, (one, other) -> one.equals(alone) || other.equals(alone));
+          List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan)); // there is one at a time
+          faults.addFirst(new FaultSpan(0, plan.endNanos(), cut, ""));
+          return whole.withFaults(faults);
+        })
+        .toList();
   }
 
   // ------------------------------------------------------------------------------- easier to read
@@ -151,30 +136,15 @@ final class Simplifications {
   /** With 1, 2, 3 and so on for keys and values, in the order in which they are asked for first. */
   private static Plan renumbered(Plan plan) {
     Map<JsonNode, JsonNode> numbers = new HashMap<>();
+    UnaryOperator<JsonNode> renumber =
+        value ->
+            value.isNumber()
+                ? numbers.computeIfAbsent(value, _ -> Json.number(numbers.size() + 1))
+                : value;
     return plan.withOperations(
         plan.operations().stream()
-            .map(operation -> {
-              Invocation asked = operation.invocation();
-              return operation.with(
-                  new Invocation(asked.function(), renumbered(asked.input(), numbers)));
-            })
+            .map(one -> one.with(Padding.withValues(one.invocation().input(), renumber)))
             .toList());
-  }
-
-  private static JsonNode renumbered(JsonNode input, Map<JsonNode, JsonNode> numbers) {
-    if (input.isArray()) {
-      ArrayNode array = Json.array();
-      input.forEach(element -> array.add(renumbered(element, numbers)));
-      return array;
-    }
-    if (input.isObject()) {
-      ObjectNode object = Json.object();
-      input.forEachEntry((key, value) -> object.set(key, renumbered(value, numbers)));
-      return object;
-    }
-    return input.isNumber()
-        ? numbers.computeIfAbsent(input, unused -> Json.number(numbers.size() + 1))
-        : input;
   }
 
   /** With a shorter span of time before an event, the shortest first. */
@@ -198,17 +168,13 @@ final class Simplifications {
     return List.copyOf(times);
   }
 
-  private static Plan retimed(Plan plan, LongUnaryOperator time) {
-    return plan.withOperations(
-            plan.operations().stream()
-                .map(operation -> operation.at(time.applyAsLong(operation.atNanos())))
-                .toList())
-        .withFaults(
-            plan.faults().stream()
-                .map(fault ->
-                    fault.at(
-                        time.applyAsLong(fault.startNanos()), time.applyAsLong(fault.stopNanos())))
-                .toList())
-        .withEnd(time.applyAsLong(plan.endNanos()));
+  private static Plan retimed(Plan plan, UnaryOperator<Long> time) {
+    List<PlannedOperation> operations =
+        plan.operations().stream().map(one -> one.at(time.apply(one.atNanos()))).toList();
+    List<FaultSpan> faults =
+        plan.faults().stream()
+            .map(one -> one.at(time.apply(one.startNanos()), time.apply(one.stopNanos())))
+            .toList();
+    return plan.withOperations(operations).withFaults(faults).withEnd(time.apply(plan.endNanos()));
   }
 }

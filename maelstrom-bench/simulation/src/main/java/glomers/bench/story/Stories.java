@@ -43,9 +43,7 @@ public final class Stories {
   private static final int MAX_NEAR_GAP = 5;
 
   private final Anomaly anomaly;
-  private final List<Operation> history;
-  private final List<TracedMessage> messages;
-  private final List<FaultEvent> faults;
+  private final RunResult run;
   private final boolean isTiny;
   private final Trail trail;
   private final OperationWords words;
@@ -53,13 +51,11 @@ public final class Stories {
 
   private Stories(Anomaly anomaly, RunResult run) {
     this.anomaly = anomaly;
-    this.history = run.history();
-    this.messages = run.messages();
-    this.faults = run.faults();
+    this.run = run;
     this.isTiny =
-        history.stream().filter(not(Operation::isFinal)).count() <= MAX_TINY_OPERATIONS
-            && messages.size() <= MAX_TINY_MESSAGES;
-    this.trail = new Trail(anomaly.subject(), history, messages);
+        run.history().stream().filter(not(Operation::isFinal)).count() <= MAX_TINY_OPERATIONS
+            && run.messages().size() <= MAX_TINY_MESSAGES;
+    this.trail = new Trail(anomaly.subject(), run);
     this.words = new OperationWords(anomaly.subject());
   }
 
@@ -84,7 +80,9 @@ public final class Stories {
     operations.forEach(this::tell);
     List<TracedMessage> told = messagesThatBear();
     told.forEach(this::tell);
-    (isTiny ? faults.stream() : faultsThatBear(operations, told)).toList().forEach(this::tell);
+    (isTiny ? run.faults().stream() : faultsThatBear(operations, told))
+        .toList()
+        .forEach(this::tell);
     int more = trail.carriers().size() - told.size();
     return new Story(
         anomaly.description(),
@@ -102,7 +100,7 @@ public final class Stories {
       return nearTheGap(anomaly.noOrder().get());
     }
     Map<String, Operation> lacking = new LinkedHashMap<>();
-    history.stream()
+    run.history().stream()
         .filter(one -> one.isFinal() && trail.isMissingFrom(one))
         .forEach(one -> lacking.put(one.node(), one));
     Stream<Operation> chosen =
@@ -114,7 +112,7 @@ public final class Stories {
             .distinct()
             .limit(MAX_OPERATIONS);
     return isTiny
-        ? Stream.concat(history.stream().filter(not(Operation::isFinal)), chosen)
+        ? Stream.concat(run.history().stream().filter(not(Operation::isFinal)), chosen)
         : chosen;
   }
 
@@ -152,13 +150,14 @@ public final class Stories {
    * Those that carried it; if none did, all of a tiny run, or what the node at issue heard last.
    */
   private List<TracedMessage> messagesThatBear() {
-    Stream<TracedMessage> among = messages.stream().filter(not(TracedMessage::involvesClient));
+    Stream<TracedMessage> among =
+        run.messages().stream().filter(not(TracedMessage::involvesClient));
     if (isTiny) {
       Set<String> asked = new HashSet<>();
       return Stream.concat(
               trail.carriers().isEmpty() ? among : trail.carriers().stream(),
               // No operation of its own tells of a client's request that came again.
-              messages.stream()
+              run.messages().stream()
                   .filter(message -> Packet.isClient(message.src()) && message.sentNanos() >= 0)
                   .filter(message ->
                       !asked.add(message.src() + JsonWords.body(message.json()).path("msg_id"))))
@@ -192,7 +191,7 @@ public final class Stories {
   }
 
   private void tell(TracedMessage message) {
-    boolean isRequest = Packet.isClient(message.src());
+
     long sentNanos = message.isCopy() ? message.endNanos() : message.sentNanos();
     String fate =
         switch (message.fate()) {
@@ -202,20 +201,13 @@ public final class Stories {
           case GONE -> "unread: " + message.dest() + " is gone";
           case PENDING -> "in flight at the end";
         };
+    String what =
+        Packet.isClient(message.src())
+            ? JsonWords.type(JsonWords.body(message.json())) + ", retried"
+            : trail.words(message) + (message.isCopy() ? ", duplicate" : "");
     Line line =
-        new Line(
-            sentNanos,
-            message.src(),
-            Arrow.TO,
-            message.dest(),
-            isRequest
-                ? JsonWords.type(JsonWords.body(message.json())) + ", retried"
-                : trail.words(message) + (message.isCopy() ? ", duplicate" : ""),
-            fate,
-            !fate.isEmpty(),
-            OptionalInt.empty(),
-            List.of(message.id()));
-    timeline.add(line, fate.isEmpty() ? message.endNanos() : sentNanos);
+        new Line(sentNanos, message.src(), Arrow.TO, message.dest(), what, List.of(message.id()));
+    timeline.add(line.with(fate, !fate.isEmpty()), fate.isEmpty() ? message.endNanos() : sentNanos);
   }
 
   /**
@@ -224,7 +216,7 @@ public final class Stories {
    */
   private Stream<FaultEvent> faultsThatBear(List<Operation> operations, List<TracedMessage> told) {
     Set<String> effects = new HashSet<>(); // a repeated fault is told once
-    return faults.stream()
+    return run.faults().stream()
         .filter(event ->
             event.nodes().isEmpty()
                 ? told.stream()
@@ -252,7 +244,7 @@ public final class Stories {
    */
   private boolean isNextTo(FaultEvent event, long nanos) {
     boolean isBefore = event.timeNanos() <= nanos;
-    return faults.stream()
+    return run.faults().stream()
         .filter(other -> other.fault().equals(event.fault()))
         .filter(other -> event.nodes().isEmpty() || !disjoint(event.nodes(), other.nodes()))
         .filter(other -> other.timeNanos() <= nanos == isBefore)

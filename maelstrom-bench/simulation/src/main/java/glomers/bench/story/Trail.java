@@ -6,7 +6,7 @@ import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonWords;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.run.RunResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,19 +35,19 @@ public final class Trail {
   private final Map<String, Long> knownSince = new HashMap<>();
 
   /** Follows what an anomaly is about through a run. */
-  public Trail(Subject subject, List<Operation> history, List<TracedMessage> messages) {
+  public Trail(Subject subject, RunResult run) {
     patterns = ValuePattern.of(subject);
-    writes = history.stream().filter(this::isWrite).toList();
+    writes = run.history().stream().filter(this::isWrite).toList();
     writes.forEach(write -> knownSince.merge(write.node(), write.invokedNanos(), Math::min));
     int read = 0;
-    for (TracedMessage message : messages) {
+    for (TracedMessage message : run.messages()) {
       if (!message.involvesClient()
           && knownNanos(message.src()) <= message.sentNanos()
           && patterns.stream().anyMatch(one -> one.mayBeIn(message.json()))
           && read++ < MAX_READ
           && isIn(JsonWords.body(message.json()))) {
         carriers.add(message);
-        if (message.fate() == Fate.DELIVERED && message.endNanos() < knownNanos(message.dest())) {
+        if (message.hasArrived() && message.endNanos() < knownNanos(message.dest())) {
           knownSince.put(message.dest(), message.endNanos());
           newsTo.putIfAbsent(message.dest(), message);
         }

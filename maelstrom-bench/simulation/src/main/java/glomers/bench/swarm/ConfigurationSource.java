@@ -316,15 +316,16 @@ public record ConfigurationSource(
           };
       boolean isKilled = mostDown > 0 && isDeadHeardLate;
       boolean isHarmed = mostDown > 0 && (isKilled || happens("harm to nodes", 0.7));
-      List<String> nemeses = new ArrayList<>();
-      addIf(nodes > 1 && isIn(Hardship.PARTITION, 0.5), "partition", nemeses);
-      addIf(nodes > 1 && isIn(Hardship.ONE_WAY, 0.3), "one-way", nemeses);
-      addIf(isKilled || isHarmed && isIn(Hardship.KILL, 0.5), "kill", nemeses);
-      addIf(isHarmed && isIn(Hardship.PAUSE, 0.4), "pause", nemeses);
       boolean hasDisk = arguments.contains(Journal.OPTION) && promises.survives(Hardship.KILL);
-      addIf(isHarmed && hasDisk && happens("disk", 0.4), "disk", nemeses);
-      if (!nemeses.isEmpty()) {
-        set("--nemesis", String.join(",", nemeses));
+      Map<String, Boolean> isDrawn = new LinkedHashMap<>();
+      isDrawn.put("partition", nodes > 1 && isIn(Hardship.PARTITION, 0.5));
+      isDrawn.put("one-way", nodes > 1 && isIn(Hardship.ONE_WAY, 0.3));
+      isDrawn.put("kill", isKilled || isHarmed && isIn(Hardship.KILL, 0.5));
+      isDrawn.put("pause", isHarmed && isIn(Hardship.PAUSE, 0.4));
+      isDrawn.put("disk", isHarmed && hasDisk && happens("disk", 0.4));
+      isDrawn.values().removeIf(isIn -> !isIn);
+      if (!isDrawn.isEmpty()) {
+        set("--nemesis", String.join(",", isDrawn.keySet()));
       }
       if (!nemeses().isEmpty()) {
         schedule(seconds);
@@ -340,12 +341,6 @@ public record ConfigurationSource(
         if (nodes > 1 && isIn(Hardship.REPETITION_ELSEWHERE, 0.3)) {
           set("--patience", magnitude("patience", 0.01, 4));
         }
-      }
-    }
-
-    private static void addIf(boolean isIn, String nemesis, List<String> nemeses) {
-      if (isIn) {
-        nemeses.add(nemesis);
       }
     }
 
@@ -429,10 +424,7 @@ public record ConfigurationSource(
     /** The words that stand on the command line, the node's own behind {@code --}. */
     public List<String> words() {
       List<String> words = new ArrayList<>();
-      options.forEach((name, value) -> {
-        words.add(name);
-        words.add(value);
-      });
+      options.forEach((name, value) -> Collections.addAll(words, name, value));
       words.add("--simulate");
       if (!nodeArguments.isEmpty()) {
         words.add("--");

@@ -12,6 +12,7 @@ import glomers.bench.run.RunResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Where two runs of one seed part: the first thing that was not the same.
@@ -37,47 +38,33 @@ public record Difference(String first, String second) {
       RunResult second,
       MessageJournal secondMessages) {
     if (!firstMessages.isSame(secondMessages)) {
-      return Optional.of(ofMessages(first, firstMessages, second, secondMessages));
+      List<Event> one = firstMessages.events();
+      List<Event> other = secondMessages.events();
+      int both = Math.min(one.size(), other.size());
+      int place =
+          (int) IntStream.range(0, both).takeWhile(i -> one.get(i).isSame(other.get(i))).count();
+      if (place == one.size() && place == other.size()) {
+        String after = format("something after %,d equal message events", place);
+        return Optional.of(new Difference(after, "something else"));
+      }
+      int parting = place < both ? parting(one.get(place).json(), other.get(place).json()) : 0;
+      return Optional.of(
+          new Difference(
+              words(first, firstMessages, place, parting),
+              words(second, secondMessages, place, parting)));
     }
     if (!first.history().equals(second.history())) {
       return Optional.of(ofOperations(first.history(), second.history()));
     }
-    if (!first.failure().equals(second.failure())) {
-      return Optional.of(new Difference(end(first), end(second)));
-    }
-    return Optional.empty();
+    return Optional.of(new Difference(end(first), end(second)))
+        .filter(_ -> !first.failure().equals(second.failure()));
   }
 
-  private static Difference ofMessages(
-      RunResult first,
-      MessageJournal firstMessages,
-      RunResult second,
-      MessageJournal secondMessages) {
-    Event[] one = firstMessages.events();
-    Event[] other = secondMessages.events();
-    int place = 0;
-    while (place < Math.min(one.length, other.length) && one[place].isSame(other[place])) {
-      place++;
-    }
-    if (place == one.length && place == other.length) {
-      return new Difference(
-          format("something after %,d equal message events", one.length), "something else");
-    }
-    int parting =
-        place < Math.min(one.length, other.length)
-            ? parting(one[place].json(), other[place].json())
-            : 0;
-    return new Difference(
-        words(one, place, firstMessages, first.beganNanos(), parting),
-        words(other, place, secondMessages, second.beganNanos(), parting));
-  }
-
-  private static String words(
-      Event[] events, int place, MessageJournal messages, long beganNanos, int parting) {
-    if (place == events.length) {
+  private static String words(RunResult run, MessageJournal messages, int place, int parting) {
+    if (place == messages.events().size()) {
       return messages.omittedCount() == 0 ? NOTHING : "something that was not kept";
     }
-    Event event = events[place];
+    Event event = messages.events().get(place);
     String src = event.packet().src();
     String dest = event.packet().dest();
     String text = excerpt(event.json(), parting);
@@ -90,7 +77,7 @@ public record Difference(String first, String second) {
           case GONE -> text + " came after " + dest + " had gone";
         };
     // To the nanosecond: a node that reads a clock may be off by very little.
-    return format("%s at %.9f s", what, (event.timeNanos() - beganNanos) / 1e9);
+    return format("%s at %.9f s", what, (event.timeNanos() - run.beganNanos()) / 1e9);
   }
 
   private static Difference ofOperations(List<Operation> first, List<Operation> second) {

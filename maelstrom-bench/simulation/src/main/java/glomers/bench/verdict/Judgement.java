@@ -137,19 +137,13 @@ public record Judgement(
     return sentences(Remark.Kind.HINT).stream().findFirst();
   }
 
-  /** The same, and what caused the failure. */
-  public Judgement because(String cause) {
+  /** The same with what caused the failure, and with the anomaly first that this speaks of. */
+  public Judgement because(String cause, Optional<Anomaly> first) {
     List<Remark> allRemarks = new ArrayList<>(remarks);
     allRemarks.addFirst(new Remark(Remark.Kind.HINT, cause));
-    return new Judgement(
-        rules, validities, List.copyOf(allRemarks), anomalies, anomalyCounts, results);
-  }
-
-  /** The same with one of its anomalies before the others. */
-  public Judgement beginningWith(Anomaly first) {
-    List<Anomaly> sorted =
-        anomalies.stream().sorted(Comparator.comparing(one -> !one.equals(first))).toList();
-    return new Judgement(rules, validities, remarks, sorted, anomalyCounts, results);
+    List<Anomaly> sorted = new ArrayList<>(anomalies);
+    sorted.sort(Comparator.comparing(one -> !first.equals(Optional.of(one))));
+    return new Judgement(rules, validities, allRemarks, sorted, anomalyCounts, results);
   }
 
   /** The anomaly that is the first reason for the verdict, if one is. */

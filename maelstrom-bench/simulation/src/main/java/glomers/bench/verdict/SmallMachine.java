@@ -5,8 +5,8 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.run.RunResult;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Tells a machine that was too small for a test from nodes that are slow: by what was measured. */
 final class SmallMachine {
@@ -30,13 +30,15 @@ final class SmallMachine {
     double startSeconds = run.beganNanos() / 1e9;
     boolean hasEnded = run.failure().filter(failure -> !failure.ended().isEmpty()).isPresent();
     long unanswered =
-        run.history().stream()
-            .filter(operation -> operation.errorKind() == ErrorKind.NO_ANSWER)
-            .count();
+        run.history().stream().filter(one -> one.errorKind() == ErrorKind.NO_ANSWER).count();
     // Faults keep nodes from answering, too.
     double unansweredPart =
         run.faults().isEmpty() ? (double) unanswered / Math.max(1, run.history().size()) : 0;
-    boolean isLate = unansweredPart >= MANY_UNANSWERED && meanNanos(run.history()) >= LATE_NANOS;
+    double meanNanos =
+        run.history().stream()
+            .filter(Operation::isOk)
+            .collect(Collectors.averagingLong(one -> one.completedNanos() - one.invokedNanos()));
+    boolean isLate = unansweredPart >= MANY_UNANSWERED && meanNanos >= LATE_NANOS;
     if (hasEnded || busyPart < BUSY || startSeconds < LONG_START_SECONDS && !isLate) {
       return Optional.empty();
     }
@@ -54,13 +56,5 @@ final class SmallMachine {
                 isLate
                     ? format(", %.0f %% of the operations timed out", 100 * unansweredPart)
                     : "")));
-  }
-
-  private static double meanNanos(List<Operation> history) {
-    return history.stream()
-        .filter(Operation::isOk)
-        .mapToLong(operation -> operation.completedNanos() - operation.invokedNanos())
-        .average()
-        .orElse(0);
   }
 }

@@ -1,7 +1,8 @@
 package glomers.bench.verdict;
 
+import static glomers.bench.text.PlainText.format;
+
 import glomers.bench.checker.Anomaly;
-import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,24 +27,22 @@ public final class Summary {
     List<String> lines = new ArrayList<>();
     lines.add(judgement.validity().paint(judgement.words(), color) + "  " + title);
 
-    judgement
-        .reasons()
-        .forEach(reason -> {
-          ("  - " + reason).lines().forEach(lines::add);
-          if (judgement.decisiveAnomaly().map(Anomaly::reason).equals(Optional.of(reason))) {
-            story.forEach(line -> lines.add("    " + line));
-          }
-        });
+    for (String reason : judgement.reasons()) {
+      ("  - " + reason).lines().forEach(lines::add);
+      if (judgement.decisiveAnomaly().map(Anomaly::reason).equals(Optional.of(reason))) {
+        story.forEach(line -> lines.add("    " + line));
+      }
+    }
     Map<String, Long> untold = judgement.untoldCounts();
     long more = untold.values().stream().mapToLong(Long::longValue).sum();
     if (more > 0) {
-      lines.add(PlainText.format("  - %,d more: %s", more, counts(untold)));
+      lines.add(format("  - %,d more: %s", more, counts(untold)));
     }
     Map<String, Map<String, Object>> results = judgement.results();
     messages(results.get("net")).ifPresent(lines::add);
     if (results.get("performance").get("latency-millis") instanceof Map<?, ?> quantiles) {
       lines.add(
-          PlainText.format(
+          format(
               "  latency       median %.1f ms, 95 %% within %.1f, 99 %% within %.1f, maximum %.1f",
               quantiles.get("0.5"),
               quantiles.get("0.95"),
@@ -60,7 +59,7 @@ public final class Summary {
 
   private static String counts(Map<String, Long> byType) {
     return byType.entrySet().stream()
-        .map(type -> PlainText.format("%,d × %s", type.getValue(), type.getKey()))
+        .map(type -> format("%,d × %s", type.getValue(), type.getKey()))
         .collect(Collectors.joining(", "));
   }
 
@@ -72,18 +71,18 @@ public final class Summary {
     Map<?, ?> servers = (Map<?, ?>) net.get("servers");
     Object perOperation = servers.get("msgs-per-op");
     return Optional.of(
-        PlainText.format(
+        format(
             "  messages      %s per operation (%,d between servers), %s bytes",
-            perOperation == null ? "-" : format(perOperation),
+            perOperation == null ? "-" : words(perOperation),
             ((Number) servers.get("msg-count")).longValue(),
             servers.get("bytes-per-op") instanceof Number bytes
-                ? PlainText.format("%,.0f", bytes.doubleValue())
+                ? format("%,.0f", bytes.doubleValue())
                 : "-"));
   }
 
   private static String availability(Map<String, Map<String, Object>> results) {
     Map<String, Object> stats = results.get("stats");
-    return PlainText.format(
+    return format(
         "  availability  %.3f %% (%,d operations: %,d ok, %,d failed, %,d unknown)",
         100 * ((Number) results.get("availability").get("ok-fraction")).doubleValue(),
         (Integer) stats.get("count"),
@@ -95,17 +94,17 @@ public final class Summary {
   private static String figures(Map<String, Object> figures) {
     return figures.entrySet().stream()
         .filter(figure -> !figure.getKey().equals("valid"))
-        .map(figure -> figure.getKey() + " " + format(figure.getValue()))
+        .map(figure -> figure.getKey() + " " + words(figure.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  private static String format(Object value) {
+  private static String words(Object value) {
     return switch (value) {
-      case Double number -> PlainText.format("%.3f", number);
+      case Double number -> format("%.3f", number);
       case Map<?, ?> map when map.size() > MAX_ITEMS -> "{" + map.size() + " entries}";
       case Map<?, ?> map ->
           map.entrySet().stream()
-              .map(entry -> entry.getKey() + ": " + format(entry.getValue()))
+              .map(entry -> entry.getKey() + ": " + words(entry.getValue()))
               .collect(Collectors.joining(", ", "{", "}"));
       case Collection<?> list when list.size() > MAX_ITEMS -> "[" + list.size() + " items]";
       default -> String.valueOf(value);

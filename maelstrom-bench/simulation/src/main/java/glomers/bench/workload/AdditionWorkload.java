@@ -1,5 +1,9 @@
 package glomers.bench.workload;
 
+import static glomers.bench.client.ValueShape.ANY;
+import static glomers.bench.client.ValueShape.INTEGER;
+import static glomers.bench.client.ValueShape.listOf;
+
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.CounterChecker;
 import glomers.bench.checker.SetChecker;
@@ -7,17 +11,18 @@ import glomers.bench.checker.SetChecker.Addition;
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.checker.stale.StaleSumChecker;
 import glomers.bench.checker.stale.StaleValueChecker;
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ReplyShape;
 import glomers.bench.client.ValueShape;
 import glomers.bench.engine.Decisions;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What all nodes add to, and answer with all that was added: a set that only grows, under either of
@@ -25,67 +30,59 @@ import java.util.random.RandomGenerator;
  */
 final class AdditionWorkload implements Workload {
 
-  enum Dialect {
-    /** Challenge 3: what one node is told, all nodes know. They are offered neighbours first. */
-    BROADCAST("broadcast", "message", "messages", ValueShape.listOf(ValueShape.ANY)),
-    G_SET("add", "element", "value", ValueShape.listOf(ValueShape.ANY)),
-    /** Challenge 4: a counter that only grows. */
-    G_COUNTER("add", "delta", "value", ValueShape.INTEGER),
-    PN_COUNTER("add", "delta", "value", ValueShape.INTEGER);
+  /**
+   * The words of such a workload.
+   *
+   * @param add the verb that adds
+   * @param added the key of what is added
+   * @param all the key of what a read is answered with
+   */
+  record Dialect(String add, String added, String all, ValueShape shape) {}
 
-    private final String add;
-    private final String added;
-    private final String all;
-    private final ReplyShape addOk;
-    private final ReplyShape readOk;
+  /** Challenge 3: what one node is told, all nodes know. They are offered neighbours first. */
+  static final Dialect BROADCAST = new Dialect("broadcast", "message", "messages", listOf(ANY));
 
-    Dialect(String add, String added, String all, ValueShape shape) {
-      this.add = add;
-      this.added = added;
-      this.all = all;
-      this.addOk = ReplyShape.of(add + "_ok");
-      this.readOk = ReplyShape.of("read_ok").with(all, shape);
-    }
+  static final Dialect SET = new Dialect("add", "element", "value", listOf(ANY));
 
-    private boolean isCounter() {
-      return this == G_COUNTER || this == PN_COUNTER;
-    }
-  }
+  /** Challenge 4: a counter, which only grows unless it is a {@code pn-counter}. */
+  static final Dialect COUNTER = new Dialect("add", "delta", "value", INTEGER);
 
   private static final int MIN_DELTA = -5;
   private static final int DELTAS = 10;
-  private static final ReplyShape TOPOLOGY_OK = ReplyShape.of("topology_ok");
+
   private static final Invocation READ = new Invocation("read", Json.nothing());
 
   private final Dialect dialect;
   private final TestOptions options;
   private final Padding padding;
+  private final boolean hasDecrements;
   private long nextElement;
 
   AdditionWorkload(Dialect dialect, TestOptions options) {
     this.dialect = dialect;
     this.options = options;
-    this.padding = new Padding(dialect.isCounter() ? 0 : options.data().valueBytes());
+    this.hasDecrements = options.workload().equals("pn-counter");
+    this.padding = new Padding(dialect == COUNTER ? 0 : options.data().valueBytes());
   }
 
   @Override
-  public List<SetupCall> setupCalls() {
-    if (dialect != Dialect.BROADCAST) {
+  public List<ObjectNode> setupCalls() {
+    if (dialect != BROADCAST) {
       return List.of();
     }
     var topology = Json.tree(Topologies.neighbours(options.data().topology(), options.nodes()));
-    return List.of(new SetupCall(Json.request("topology").set("topology", topology), TOPOLOGY_OK));
+    return List.of(Json.request("topology").set("topology", topology));
   }
 
   @Override
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
-    if (!dialect.isCounter()) {
+    if (dialect != COUNTER) {
       return random.nextBoolean() ? add(nextElement++) : READ;
     }
     while (!random.nextBoolean()) {
       int delta = MIN_DELTA + random.nextInt(DELTAS);
       // As on Maelstrom a grow-only counter's decrements are left out: a third of it are additions.
-      if (dialect == Dialect.PN_COUNTER || delta >= 0) {
+      if (hasDecrements || delta >= 0) {
         return add(delta);
       }
     }
@@ -97,44 +94,41 @@ final class AdditionWorkload implements Workload {
   }
 
   @Override
-  public Client newClient() {
-    return (invocation, attempt) -> {
-      if (invocation.function().equals(dialect.add)) {
-        attempt.call(
-            Json.request(dialect.add).set(dialect.added, padding.padded(invocation.input())),
-            dialect.addOk,
-            reply -> attempt.ok(invocation.input()));
-      } else {
-        attempt.call(
-            Json.request("read"),
-            dialect.readOk,
-            reply -> attempt.ok(padding.plain(reply.get(dialect.all))));
-      }
-    };
+  public void invoke(Invocation invocation, Attempt attempt) {
+    if (invocation.function().equals(dialect.add)) {
+      ObjectNode add =
+          Json.request(dialect.add).set(dialect.added, padding.padded(invocation.input()));
+      attempt.call(add, Map.of(), _ -> attempt.ok(invocation.input()));
+    } else {
+      attempt.call(
+          Json.request("read"),
+          Map.of(dialect.all, dialect.shape),
+          reply -> attempt.ok(padding.plain(reply.get(dialect.all))));
+    }
   }
 
   @Override
   public boolean isIdempotent(String function) {
-    return dialect == Dialect.BROADCAST && function.equals("read");
+    return dialect == BROADCAST && function.equals("read");
   }
 
   /** Maelstrom's clients of {@code add} catch no error. */
   @Override
   public boolean trustsDefiniteErrors() {
-    return dialect == Dialect.BROADCAST;
+    return dialect == BROADCAST;
   }
 
   @Override
   public Optional<FinalPhase> finalPhase(Decisions decisions) {
-    return Optional.of(FinalPhase.ofReads(List.of(READ), Integer.MAX_VALUE, dialect.isCounter()));
+    return Optional.of(FinalPhase.ofReads(List.of(READ), Integer.MAX_VALUE, dialect == COUNTER));
   }
 
   @Override
   public Checker checker(Deaths excuses) {
-    if (dialect.isCounter()) {
-      return new CounterChecker(options.nodes(), dialect == Dialect.PN_COUNTER, excuses);
+    if (dialect == COUNTER) {
+      return new CounterChecker(options.nodes(), hasDecrements, excuses);
     }
-    Addition addition = dialect == Dialect.BROADCAST ? Addition.BROADCAST : Addition.ADD;
+    Addition addition = dialect == BROADCAST ? Addition.BROADCAST : Addition.ADD;
     boolean nodesKeepTheirMemory = !options.adversity().hasDeaths();
     return new SetChecker(addition, options.nodes(), nodesKeepTheirMemory, excuses);
   }
@@ -142,6 +136,6 @@ final class AdditionWorkload implements Workload {
   @Override
   public Optional<Checker> staleChecker(Freshness freshness) {
     return Optional.of(
-        dialect.isCounter() ? new StaleSumChecker(freshness) : new StaleValueChecker(freshness));
+        dialect == COUNTER ? new StaleSumChecker(freshness) : new StaleValueChecker(freshness));
   }
 }

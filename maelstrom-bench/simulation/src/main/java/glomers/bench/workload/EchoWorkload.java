@@ -2,19 +2,17 @@ package glomers.bench.workload;
 
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.EchoChecker;
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ReplyShape;
 import glomers.bench.client.ValueShape;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /** Challenge 1: what is sent comes back. */
 final class EchoWorkload implements Workload {
-
-  private static final ReplyShape ECHO_OK = ReplyShape.of("echo_ok").with("echo", ValueShape.ANY);
 
   private final Padding padding;
 
@@ -28,12 +26,11 @@ final class EchoWorkload implements Workload {
   }
 
   @Override
-  public Client newClient() {
-    return (invocation, attempt) ->
-        attempt.call(
-            Json.request("echo").set("echo", padding.padded(invocation.input())),
-            ECHO_OK,
-            reply -> attempt.ok(padding.plain(reply.get("echo"))));
+  public void invoke(Invocation invocation, Attempt attempt) {
+    attempt.call(
+        Json.request("echo").set("echo", padding.padded(invocation.input())),
+        Map.of("echo", ValueShape.ANY),
+        reply -> attempt.ok(padding.plain(reply.get("echo"))));
   }
 
   @Override

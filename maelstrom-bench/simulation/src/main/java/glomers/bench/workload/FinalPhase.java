@@ -2,8 +2,6 @@ package glomers.bench.workload;
 
 import glomers.bench.client.Invocation;
 import glomers.bench.history.Operation;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -29,23 +27,17 @@ public record FinalPhase(IntFunction<Questions> questions, boolean isRepeatedIfN
     /**
      * What it does next; empty if it has done its part.
      *
+     * @param ended its operations of this round so far
      * @param elapsedNanos the time since the round began
      */
-    Optional<Step> next(long elapsedNanos);
-
-    /** Tells how an operation ended. */
-    default void completed(Operation operation) {}
+    Optional<Step> next(List<Operation> ended, long elapsedNanos);
   }
 
   /** The first workers all ask the same. */
   static FinalPhase ofReads(List<Invocation> reads, int workers, boolean isRepeatedIfNodesDiffer) {
+    Questions all =
+        (ended, _) -> reads.stream().skip(ended.size()).findFirst().map(read -> new Step(read, 0));
     return new FinalPhase(
-        place -> {
-          Iterator<Invocation> left =
-              place < workers ? reads.iterator() : Collections.emptyIterator();
-          return elapsedNanos ->
-              left.hasNext() ? Optional.of(new Step(left.next(), 0)) : Optional.empty();
-        },
-        isRepeatedIfNodesDiffer);
+        place -> place < workers ? all : (_, _) -> Optional.empty(), isRepeatedIfNodesDiffer);
   }
 }

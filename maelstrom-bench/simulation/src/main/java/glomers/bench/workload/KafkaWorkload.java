@@ -1,20 +1,26 @@
 package glomers.bench.workload;
 
+import static glomers.bench.client.ValueShape.ANY;
+import static glomers.bench.client.ValueShape.INTEGER;
+import static glomers.bench.client.ValueShape.listOf;
+import static glomers.bench.client.ValueShape.mapTo;
+import static glomers.bench.client.ValueShape.tuple;
+
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.kafka.KafkaChecker;
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.checker.stale.StaleLogChecker;
-import glomers.bench.client.Client;
-import glomers.bench.client.Client.Attempt;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ReplyShape;
 import glomers.bench.client.ValueShape;
 import glomers.bench.engine.Decisions;
+import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
+import glomers.bench.workload.FinalPhase.Step;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +31,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,8 +50,13 @@ final class KafkaWorkload implements Workload {
   private static final double ASSIGN_UNSEEN_PROBABILITY = 1 / 3.0;
   private static final long CRASH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  static final Invocation CRASH = new Invocation("crash", Json.nothing());
-  static final Invocation POLL = new Invocation("poll", Json.nothing());
+  private static final long MAX_LAST_POLLS_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  private static final ValueShape OFFSETS = mapTo(INTEGER);
+  private static final ValueShape MESSAGES = mapTo(listOf(tuple(INTEGER, ANY)));
+  private static final Invocation CRASH = new Invocation("crash", Json.nothing());
+  private static final Invocation POLL = new Invocation("poll", Json.nothing());
 
   private final Padding padding;
   private final TransactionSource source;
@@ -50,6 +64,10 @@ final class KafkaWorkload implements Workload {
   private final SortedMap<String, Long> highestOffsets = new TreeMap<>();
   private final Map<String, Long> unseenSent = new TreeMap<>();
   private final Map<String, Long> polled = new TreeMap<>();
+
+  /** For each client process the keys that it is assigned, and from which offset it polls each. */
+  private final Map<Integer, Map<String, Long>> assignments = new HashMap<>();
+
   private Optional<TransactionSource.Access> pending = Optional.empty();
   private long nextCrashNanos;
 
@@ -74,7 +92,7 @@ final class KafkaWorkload implements Workload {
         keys.addAll(unseenSent.keySet());
       }
       keys.add(key);
-      return assign(keys, false);
+      return assignment(keys, false);
     }
     pending = Optional.empty();
     if (!access.isWrite()) {
@@ -84,7 +102,7 @@ final class KafkaWorkload implements Workload {
     return new Invocation("send", message.set("msg", Json.number(access.value())));
   }
 
-  static Invocation assign(Collection<String> keys, boolean seekToBeginning) {
+  private static Invocation assignment(Collection<String> keys, boolean seekToBeginning) {
     ObjectNode input = Json.object();
     keys.forEach(input.putArray("keys")::add);
     input.put("seekToBeginning", seekToBeginning);
@@ -97,26 +115,20 @@ final class KafkaWorkload implements Workload {
 
   @Override
   public void completed(Operation operation) {
-    if (!operation.isOk()) {
-      return;
-    }
-    if (operation.function().equals("send")) {
+    if (operation.isOk() && operation.function().equals("send")) {
       String key = operation.input().get("key").asString();
-      long offset = operation.output().get("offset").asLong();
-      highestOffsets.merge(key, offset, Math::max);
-      unseenSent.merge(key, offset, Math::max);
-      forgetIfSeen(key);
-    } else if (operation.function().equals("poll")) {
-      highest(operation.output().get("msgs"))
-          .forEach((key, offset) -> {
-            highestOffsets.merge(key, offset, Math::max);
-            polled.merge(key, offset, Math::max);
-            forgetIfSeen(key);
-          });
+      note(unseenSent, key, operation.output().get("offset").asLong());
+    } else if (operation.isOk() && operation.function().equals("poll")) {
+      highest(operation.output().get("msgs")).forEach((key, offset) -> note(polled, key, offset));
     }
   }
 
-  private void forgetIfSeen(String key) {
+  /**
+   * Notes an offset among those sent or polled, and forgets a key that has been polled to its end.
+   */
+  private void note(Map<String, Long> offsets, String key, long offset) {
+    highestOffsets.merge(key, offset, Math::max);
+    offsets.merge(key, offset, Math::max);
     if (polled.getOrDefault(key, -1L) >= unseenSent.getOrDefault(key, -1L)) {
       unseenSent.remove(key);
       polled.remove(key);
@@ -124,7 +136,7 @@ final class KafkaWorkload implements Workload {
   }
 
   /** The highest offset of each key of which a poll brought messages. */
-  static Map<String, Long> highest(JsonNode messages) {
+  private static Map<String, Long> highest(JsonNode messages) {
     Map<String, Long> highest = new LinkedHashMap<>();
     messages.forEachEntry((key, entries) ->
         entries.forEach(entry -> highest.merge(key, entry.get(0).asLong(), Math::max)));
@@ -132,8 +144,89 @@ final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public Client newClient() {
-    return new KafkaClient(padding);
+  public void invoke(Invocation invocation, Attempt attempt) {
+    switch (invocation.function()) {
+      case "send" -> send(invocation.input(), attempt);
+      case "poll" -> poll(attempt);
+      case "assign" -> assign(invocation.input(), attempt);
+      case "crash" -> attempt.unknown(ErrorKind.CLIENT_CRASHED, "this client crashed on purpose");
+      default -> throw new IllegalArgumentException("no function " + invocation.function());
+    }
+  }
+
+  private void send(JsonNode input, Attempt attempt) {
+    attempt.call(
+        Json.request("send")
+            .set("key", input.get("key"))
+            .set("msg", padding.padded(input.get("msg"))),
+        Map.of("offset", INTEGER),
+        reply -> attempt.ok(Json.object().set("offset", reply.get("offset"))));
+  }
+
+  private Map<String, Long> nextOffsets(Attempt attempt) {
+    return assignments.computeIfAbsent(attempt.process(), _ -> new LinkedHashMap<>());
+  }
+
+  /**
+   * After a poll that brought messages it commits their highest offsets, as Maelstrom's client
+   * does.
+   */
+  private void poll(Attempt attempt) {
+    Map<String, Long> next = nextOffsets(attempt);
+    attempt.asked(offsets(Json.object(), next));
+    attempt.call(
+        offsets(Json.request("poll"), next),
+        Map.of("msgs", MESSAGES),
+        reply -> {
+          ObjectNode output = Json.object().set("msgs", padding.plain(reply.get("msgs")));
+          Map<String, Long> highest = highest(output.get("msgs"));
+          if (highest.isEmpty()) {
+            attempt.ok(output);
+            return;
+          }
+          attempt.call(
+              offsets(Json.request("commit_offsets"), highest),
+              Map.of(),
+              _ -> {
+                // Only now: of a poll that failed the history does not tell which messages it
+                // brought.
+                highest.forEach((key, offset) -> next.merge(key, offset + 1, Math::max));
+                attempt.ok(output);
+              });
+        });
+  }
+
+  private void assign(JsonNode input, Attempt attempt) {
+    JsonNode keys = input.get("keys");
+    if (input.get("seekToBeginning").asBoolean()) {
+      attempt.ok(seek(attempt, keys, _ -> 0L));
+      return;
+    }
+    attempt.call(
+        Json.request("list_committed_offsets").set("keys", keys),
+        Map.of("offsets", OFFSETS),
+        reply -> {
+          JsonNode committed = reply.get("offsets");
+          boolean startsAtZero = input.path("startsAtZero").booleanValue(false);
+          Function<String, Long> start = key -> startsAtZero ? 0 : committed.path(key).asLong(0);
+          ObjectNode output =
+              seek(attempt, keys, key -> nextOffsets(attempt).computeIfAbsent(key, start));
+          attempt.ok(startsAtZero ? output.set("committed", committed) : output);
+        });
+  }
+
+  /** Gives a client these keys and no others, and returns where it begins to poll each. */
+  private ObjectNode seek(Attempt attempt, JsonNode keys, Function<String, Long> start) {
+    Map<String, Long> next = new LinkedHashMap<>();
+    keys.forEach(key -> next.computeIfAbsent(key.asString(), start));
+    assignments.put(attempt.process(), next);
+    return offsets(Json.object(), next);
+  }
+
+  private static ObjectNode offsets(ObjectNode json, Map<String, Long> offsets) {
+    ObjectNode numbers = json.putObject("offsets");
+    offsets.forEach((key, offset) -> numbers.set(key, Json.number(offset)));
+    return json;
   }
 
   @Override
@@ -150,9 +243,45 @@ final class KafkaWorkload implements Workload {
   public Optional<FinalPhase> finalPhase(Decisions decisions) {
     return Optional.of(
         new FinalPhase(
-            worker ->
-                new LastPolls(highestOffsets, decisions.about("last polls of worker " + worker)),
-            false));
+            worker -> lastPolls(decisions.about("last polls of worker " + worker)), false));
+  }
+
+  /**
+   * Every worker crashes, so that it goes on as a fresh client, assigns itself all keys from their
+   * beginnings, and polls until it has seen every key up to the highest offset that anybody had to
+   * do with; for at most ten seconds.
+   */
+  private FinalPhase.Questions lastPolls(Decisions.Subject pauses) {
+    Map<String, Long> unseen = new HashMap<>(highestOffsets);
+    var count = new AtomicLong();
+    Decisions.Draw draw = random -> random.nextLong(MAX_PAUSE_NANOS);
+    LongSupplier pause =
+        () -> pauses.decide(Kind.PAUSE, count.getAndIncrement(), 0, MAX_PAUSE_NANOS / 2, draw);
+    return (ended, elapsedNanos) -> {
+      String last =
+          ended.isEmpty()
+              ? "none"
+              : ended.getLast().isOk() ? ended.getLast().function() : "failure";
+      if (last.equals("poll")) {
+        highest(ended.getLast().output().get("msgs"))
+            .forEach((key, offset) ->
+                unseen.computeIfPresent(key, (_, end) -> offset >= end ? null : end));
+      }
+      if (unseen.isEmpty() || elapsedNanos >= MAX_LAST_POLLS_NANOS) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          switch (last) {
+            case "none" -> new Step(CRASH, 0);
+            case "assign" -> new Step(POLL, 0);
+            case "poll" -> new Step(POLL, pause.getAsLong());
+            // A fresh client, and one whose assignment was refused, has no keys to poll.
+            default ->
+                new Step(
+                    assignment(highestOffsets.keySet(), true),
+                    ended.size() == 1 ? 0 : pause.getAsLong());
+          });
+    };
   }
 
   @Override
@@ -164,163 +293,5 @@ final class KafkaWorkload implements Workload {
   @Override
   public Optional<Checker> staleChecker(Freshness freshness) {
     return Optional.of(new StaleLogChecker(freshness.whereMajoritiesRemember()));
-  }
-
-  /**
-   * One client of the logs: knows which keys it is assigned and from which offset it polls each.
-   * After a poll that brought messages it commits the highest offsets it has got, as Maelstrom's
-   * does.
-   */
-  private static final class KafkaClient implements Client {
-
-    private static final ReplyShape SEND_OK =
-        ReplyShape.of("send_ok").with("offset", ValueShape.INTEGER);
-    private static final ValueShape MESSAGES =
-        ValueShape.listOf(ValueShape.tuple(ValueShape.INTEGER, ValueShape.ANY));
-    private static final ReplyShape POLL_OK =
-        ReplyShape.of("poll_ok").with("msgs", ValueShape.mapTo(MESSAGES));
-    private static final ReplyShape COMMIT_OFFSETS_OK = ReplyShape.of("commit_offsets_ok");
-    private static final ReplyShape LIST_COMMITTED_OFFSETS_OK =
-        ReplyShape.of("list_committed_offsets_ok")
-            .with("offsets", ValueShape.mapTo(ValueShape.INTEGER));
-
-    private final Padding padding;
-    private Map<String, Long> nextOffsetByKey = new LinkedHashMap<>();
-
-    KafkaClient(Padding padding) {
-      this.padding = padding;
-    }
-
-    @Override
-    public void invoke(Invocation invocation, Attempt attempt) {
-      JsonNode input = invocation.input();
-      switch (invocation.function()) {
-        case "send" ->
-            attempt.call(
-                Json.request("send")
-                    .set("key", input.get("key"))
-                    .set("msg", padding.padded(input.get("msg"))),
-                SEND_OK,
-                reply -> attempt.ok(Json.object().set("offset", reply.get("offset"))));
-        case "poll" -> {
-          attempt.asked(offsets(Json.object(), nextOffsetByKey));
-          attempt.call(
-              offsets(Json.request("poll"), nextOffsetByKey),
-              POLL_OK,
-              reply -> polled(padding.plain(reply.get("msgs")), attempt));
-        }
-        case "assign" -> assign(input, attempt);
-        case "crash" -> attempt.unknown(ErrorKind.CLIENT_CRASHED, "this client crashed on purpose");
-        default -> throw new IllegalArgumentException("no function " + invocation.function());
-      }
-    }
-
-    private void polled(JsonNode messages, Attempt attempt) {
-      Map<String, Long> highest = highest(messages);
-      ObjectNode output = Json.object().set("msgs", messages);
-      if (highest.isEmpty()) {
-        attempt.ok(output);
-        return;
-      }
-      attempt.call(
-          offsets(Json.request("commit_offsets"), highest),
-          COMMIT_OFFSETS_OK,
-          reply -> {
-            // Only now: of a poll that failed the history does not tell which messages it brought.
-            highest.forEach((key, offset) -> nextOffsetByKey.merge(key, offset + 1, Math::max));
-            attempt.ok(output);
-          });
-    }
-
-    private void assign(JsonNode input, Attempt attempt) {
-      Map<String, Long> offsets = new LinkedHashMap<>();
-      if (input.get("seekToBeginning").asBoolean()) {
-        input.get("keys").forEach(key -> offsets.put(key.asString(), 0L));
-        nextOffsetByKey = offsets;
-        attempt.ok(offsets(Json.object(), offsets));
-        return;
-      }
-      attempt.call(
-          Json.request("list_committed_offsets").set("keys", input.get("keys")),
-          LIST_COMMITTED_OFFSETS_OK,
-          reply -> {
-            JsonNode committed = reply.get("offsets");
-            boolean startsAtZero = input.path("startsAtZero").booleanValue(false);
-            for (JsonNode key : input.get("keys")) {
-              String name = key.asString();
-              long start = startsAtZero ? 0 : committed.path(name).asLong(0);
-              offsets.put(name, nextOffsetByKey.getOrDefault(name, start));
-            }
-            nextOffsetByKey = offsets;
-            ObjectNode output = offsets(Json.object(), offsets);
-            attempt.ok(startsAtZero ? output.set("committed", committed) : output);
-          });
-    }
-
-    private static ObjectNode offsets(ObjectNode json, Map<String, Long> offsets) {
-      ObjectNode numbers = json.putObject("offsets");
-      offsets.forEach((key, offset) -> numbers.set(key, Json.number(offset)));
-      return json;
-    }
-  }
-
-  /**
-   * The end of a test of logs: every worker crashes, so that it goes on as a fresh client, assigns
-   * itself all keys from their beginnings, and polls until it has seen every key up to the highest
-   * offset that anybody had to do with; for at most ten seconds.
-   */
-  private static final class LastPolls implements FinalPhase.Questions {
-
-    private static final long TIME_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long MAX_POLL_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
-
-    private final Decisions.Subject pauses;
-    private final Set<String> keys;
-    private final Map<String, Long> unseen;
-    private long pauseCount;
-    private int steps;
-    private boolean isRetry;
-
-    /** From the highest offset of each key. */
-    LastPolls(SortedMap<String, Long> targets, Decisions.Subject pauses) {
-      this.pauses = pauses;
-      this.keys = targets.keySet();
-      this.unseen = new HashMap<>(targets);
-    }
-
-    @Override
-    public Optional<FinalPhase.Step> next(long elapsedNanos) {
-      return unseen.isEmpty() || elapsedNanos >= TIME_LIMIT_NANOS
-          ? Optional.empty()
-          : Optional.of(
-              switch (steps++) {
-                case 0 -> new FinalPhase.Step(CRASH, 0);
-                case 1 -> new FinalPhase.Step(assign(keys, true), isRetry ? pauseNanos() : 0);
-                case 2 -> new FinalPhase.Step(POLL, 0);
-                default -> new FinalPhase.Step(POLL, pauseNanos());
-              });
-    }
-
-    private long pauseNanos() {
-      return pauses.decide(
-          Decisions.Kind.PAUSE,
-          pauseCount++,
-          0,
-          MAX_POLL_GAP_NANOS / 2,
-          random -> random.nextLong(MAX_POLL_GAP_NANOS));
-    }
-
-    @Override
-    public void completed(Operation operation) {
-      if (operation.function().equals("poll") && operation.isOk()) {
-        highest(operation.output().get("msgs"))
-            .forEach((key, offset) ->
-                unseen.computeIfPresent(key, (_, target) -> offset >= target ? null : target));
-      } else if (!operation.isOk() && !operation.function().equals("crash")) {
-        // A fresh client, and one whose assignment was refused, has no keys to poll.
-        steps = 1;
-        isRetry = true;
-      }
-    }
   }
 }

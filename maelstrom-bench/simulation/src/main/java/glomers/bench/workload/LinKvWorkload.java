@@ -2,9 +2,8 @@ package glomers.bench.workload;
 
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.linear.LinKvChecker;
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ReplyShape;
 import glomers.bench.client.ValueShape;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
@@ -12,9 +11,11 @@ import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import java.time.Duration;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A key-value store that answers as if there were one copy of it. Inputs are {@code [key, null]}
@@ -23,9 +24,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class LinKvWorkload implements Workload {
 
-  private static final ReplyShape WRITE_OK = ReplyShape.of("write_ok");
-  private static final ReplyShape CAS_OK = ReplyShape.of("cas_ok");
-  private static final ReplyShape READ_OK = ReplyShape.of("read_ok").with("value", ValueShape.ANY);
   private static final long SHORTEST_TIMEOUT_MILLIS = 1_000;
 
   /** A client waits as many mean latencies of the network for an answer. */
@@ -107,32 +105,24 @@ final class LinKvWorkload implements Workload {
   }
 
   @Override
-  public Client newClient() {
-    return (invocation, attempt) -> {
-      JsonNode input = invocation.input();
-      JsonNode key = input.get(0);
-      JsonNode asked = input.get(1);
-      switch (invocation.function()) {
-        case "read" ->
-            attempt.call(
-                Json.request("read").set("key", key),
-                READ_OK,
-                reply -> attempt.ok(Json.array().add(key).add(padding.plain(reply.get("value")))));
-        case "write" ->
-            attempt.call(
-                Json.request("write").set("key", key).set("value", padding.padded(asked)),
-                WRITE_OK,
-                reply -> attempt.ok(input));
-        default ->
-            attempt.call(
-                Json.request("cas")
-                    .set("key", key)
-                    .set("from", padding.padded(asked.get(0)))
-                    .set("to", padding.padded(asked.get(1))),
-                CAS_OK,
-                reply -> attempt.ok(input));
-      }
-    };
+  public void invoke(Invocation invocation, Attempt attempt) {
+    JsonNode key = invocation.input().get(0);
+    JsonNode asked = invocation.input().get(1);
+    if (invocation.function().equals("read")) {
+      attempt.call(
+          Json.request("read").set("key", key),
+          Map.of("value", ValueShape.ANY),
+          reply -> attempt.ok(Json.array().add(key).add(padding.plain(reply.get("value")))));
+      return;
+    }
+    ObjectNode change =
+        invocation.function().equals("write")
+            ? Json.request("write").set("key", key).set("value", padding.padded(asked))
+            : Json.request("cas")
+                .set("key", key)
+                .set("from", padding.padded(asked.get(0)))
+                .set("to", padding.padded(asked.get(1)));
+    attempt.call(change, Map.of(), _ -> attempt.ok(invocation.input()));
   }
 
   @Override

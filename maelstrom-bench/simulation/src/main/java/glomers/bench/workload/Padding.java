@@ -1,9 +1,9 @@
 package glomers.bench.workload;
 
 import glomers.bench.json.Json;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,25 +30,29 @@ public record Padding(int bytes) {
 
   /** An answer with all its values short again, however deep they stand. */
   JsonNode plain(JsonNode answer) {
-    if (bytes == 0) {
-      return answer;
-    }
-    if (answer.isArray()) {
-      ArrayNode plain = Json.array();
-      answer.forEach(element -> plain.add(plain(element)));
-      return plain;
-    }
-    if (answer.isObject()) {
-      ObjectNode plain = Json.object();
-      answer.forEachEntry((key, value) -> plain.set(key, plain(value)));
-      return plain;
-    }
-    String text = answer.asString("");
+    return bytes == 0 ? answer : withValues(answer, this::shortened);
+  }
+
+  private JsonNode shortened(JsonNode padded) {
+    String text = padded.asString("");
     String value = text.substring(0, Math.max(0, text.lastIndexOf(':')));
     try {
-      return answer.isString() && text.equals(filled(value)) ? Json.parse(value) : answer;
+      return padded.isString() && text.equals(filled(value)) ? Json.parse(value) : padded;
     } catch (JacksonException e) {
-      return answer;
+      return padded;
     }
+  }
+
+  /** A copy of a tree with other values in its lists and objects, however deep they stand. */
+  public static JsonNode withValues(JsonNode json, UnaryOperator<JsonNode> change) {
+    if (json.isArray()) {
+      return Json.array().addAll(json.valueStream().map(one -> withValues(one, change)).toList());
+    }
+    if (json.isObject()) {
+      ObjectNode copy = Json.object();
+      json.forEachEntry((key, value) -> copy.set(key, withValues(value, change)));
+      return copy;
+    }
+    return change.apply(json);
   }
 }

@@ -4,9 +4,8 @@ import glomers.bench.checker.Checker;
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.checker.txn.StaleRegisterChecker;
 import glomers.bench.checker.txn.TxnChecker;
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ReplyShape;
 import glomers.bench.client.ValueShape;
 import glomers.bench.engine.Decisions;
 import glomers.bench.history.Deaths;
@@ -16,11 +15,13 @@ import glomers.bench.options.TestOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Transactions: challenge 6's of reads and writes of registers, and those of reads of lists and
@@ -29,38 +30,26 @@ import tools.jackson.databind.node.ArrayNode;
  */
 final class TxnWorkload implements Workload {
 
-  enum Data {
-    /** Registers, each of which has one value. */
-    REGISTERS("w"),
-    /** Lists, which only ever grow. */
-    LISTS("append");
-
-    private final String change;
-
-    Data(String change) {
-      this.change = change;
-    }
-  }
-
   private static final int MAX_FINAL_READS_PER_TXN = 100;
 
   /** Half of what one line may hold. */
   private static final int MAX_FINAL_BYTES_PER_TXN = 8 << 20;
 
-  private static final ReplyShape TXN_OK =
-      ReplyShape.of("txn_ok")
-          .with(
-              "txn",
-              ValueShape.listOf(ValueShape.tuple(ValueShape.ANY, ValueShape.ANY, ValueShape.ANY)));
+  private static final ValueShape ACCESSES =
+      ValueShape.listOf(ValueShape.tuple(ValueShape.ANY, ValueShape.ANY, ValueShape.ANY));
 
-  private final Data data;
+  /** The verb that changes a key: {@code w} for registers, {@code append} for lists. */
+  private final String change;
+
+  private final boolean hasLists;
   private final TestOptions options;
   private final TransactionSource source;
   private final Padding padding;
   private final Set<JsonNode> keysAsked = new LinkedHashSet<>();
 
-  TxnWorkload(TestOptions options, Data data) {
-    this.data = data;
+  TxnWorkload(TestOptions options, String change) {
+    this.change = change;
+    this.hasLists = change.equals("append");
     this.options = options;
     this.padding = new Padding(options.data().valueBytes());
     this.source = new TransactionSource(options.data(), options.data().maxTxnLength());
@@ -76,7 +65,7 @@ final class TxnWorkload implements Workload {
     ArrayNode txn = Json.array();
     for (TransactionSource.Access access : source.next(random)) {
       txn.addArray()
-          .add(access.isWrite() ? data.change : "r")
+          .add(access.isWrite() ? change : "r")
           .add(Json.number(access.key()))
           .add(access.isWrite() ? Json.number(access.value()) : Json.nothing());
     }
@@ -84,33 +73,28 @@ final class TxnWorkload implements Workload {
   }
 
   @Override
-  public Client newClient() {
-    return (invocation, attempt) -> {
-      ArrayNode txn = Json.array();
-      for (JsonNode access : invocation.input()) {
-        keysAsked.add(access.get(1));
-        JsonNode value = padding.padded(access.get(2));
-        txn.addArray().add(access.get(0)).add(access.get(1)).add(value);
-      }
-      attempt.call(
-          Json.request("txn").set("txn", txn),
-          TXN_OK,
-          reply -> {
-            JsonNode executed = padding.plain(reply.get("txn"));
-            if (executed.isNull()) {
-              attempt.unknown(
-                  ErrorKind.MALFORMED_REPLY,
-                  "\"txn\" is null instead of a list. In Go, write txn := [][]any{}, not a nil"
-                      + " slice");
-            } else if (isExecutionOf(invocation.input(), executed)) {
-              attempt.ok(executed);
-            } else {
-              attempt.unknown(
-                  ErrorKind.MALFORMED_REPLY,
-                  "asked for " + invocation.input() + ", but was answered " + executed);
-            }
-          });
-    };
+  public void invoke(Invocation invocation, Attempt attempt) {
+    ObjectNode request = Json.request("txn");
+    ArrayNode txn = request.putArray("txn");
+    for (JsonNode access : invocation.input()) {
+      keysAsked.add(access.get(1));
+      txn.addArray().add(access.get(0)).add(access.get(1)).add(padding.padded(access.get(2)));
+    }
+    attempt.call(
+        request,
+        Map.of("txn", ACCESSES),
+        reply -> {
+          JsonNode executed = padding.plain(reply.get("txn"));
+          if (!executed.isNull() && isExecutionOf(invocation.input(), executed)) {
+            attempt.ok(executed);
+          } else {
+            attempt.unknown(
+                ErrorKind.MALFORMED_REPLY,
+                executed.isNull()
+                    ? "\"txn\" is null instead of a list. In Go, write txn := [][]any{}, not a nil slice"
+                    : "asked for " + invocation.input() + ", but was answered " + executed);
+          }
+        });
   }
 
   /** Whether a transaction is the one asked for, but for the values that it read. */
@@ -121,11 +105,11 @@ final class TxnWorkload implements Workload {
     for (int i = 0; i < asked.size(); i++) {
       JsonNode before = asked.get(i);
       JsonNode after = executed.get(i);
-      boolean isWrite = before.get(0).asString().equals(data.change);
+      boolean isWrite = before.get(0).asString().equals(change);
       if (!before.get(0).equals(after.get(0))
           || !before.get(1).equals(after.get(1))
           || isWrite && !before.get(2).equals(after.get(2))
-          || data == Data.LISTS && !isWrite && !after.get(2).isArray() && !after.get(2).isNull()) {
+          || hasLists && !isWrite && !after.get(2).isArray() && !after.get(2).isNull()) {
         return false;
       }
     }
@@ -158,30 +142,24 @@ final class TxnWorkload implements Workload {
   }
 
   private int mostBytesPerKey() {
-    long values = data == Data.LISTS ? options.data().maxWritesPerKey() : 1;
+    long values = hasLists ? options.data().maxWritesPerKey() : 1;
     return Math.clamp(values * options.data().valueBytes(), 1, MAX_FINAL_BYTES_PER_TXN);
   }
 
   @Override
   public Checker briefChecker(Deaths excuses) {
-    return txnChecker(excuses).decidingOnDemand();
+    return checker(excuses).decidingOnDemand();
   }
 
   @Override
-  public Checker checker(Deaths excuses) {
-    return txnChecker(excuses);
-  }
-
-  private TxnChecker txnChecker(Deaths excuses) {
+  public TxnChecker checker(Deaths excuses) {
     TxnChecker checker =
         TxnChecker.ofModels(options.demands().consistencyModels()).excusing(excuses);
-    return data == Data.LISTS ? checker.ofLists() : checker;
+    return hasLists ? checker.ofLists() : checker;
   }
 
   @Override
   public Optional<Checker> staleChecker(Freshness freshness) {
-    return data == Data.REGISTERS
-        ? Optional.of(new StaleRegisterChecker(freshness))
-        : Optional.empty();
+    return hasLists ? Optional.empty() : Optional.of(new StaleRegisterChecker(freshness));
   }
 }

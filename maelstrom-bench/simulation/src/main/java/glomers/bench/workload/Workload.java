@@ -2,9 +2,8 @@ package glomers.bench.workload;
 
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.stale.Freshness;
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ReplyShape;
 import glomers.bench.engine.Decisions;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
@@ -21,11 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public interface Workload {
 
-  /** A request that a node has to answer before it serves clients. */
-  record SetupCall(ObjectNode request, ReplyShape shape) {}
-
-  /** What to ask of each node after {@code init}, in this order. */
-  default List<SetupCall> setupCalls() {
+  /** What each node has to acknowledge after {@code init}, in this order, before clients come. */
+  default List<ObjectNode> setupCalls() {
     return List.of();
   }
 
@@ -41,8 +37,11 @@ public interface Workload {
   /** Tells how an operation ended, for those that build on what they learn. */
   default void completed(Operation operation) {}
 
-  /** How a new client process asks it. */
-  Client newClient();
+  /**
+   * Carries out an operation, by one call or several. Has to end it, by {@link Attempt#ok} or its
+   * like, sooner or later.
+   */
+  void invoke(Invocation invocation, Attempt attempt);
 
   /** How long a client waits for an answer. */
   default Duration callTimeout() {

@@ -19,14 +19,14 @@ public final class Workloads {
   static {
     add("echo", EchoWorkload::new, "echo");
     add("unique-ids", options -> new UniqueIdsWorkload(), "generate");
-    add("broadcast", addition(Dialect.BROADCAST), "broadcast", "read");
-    add("g-counter", addition(Dialect.G_COUNTER), "add", "read");
-    add("pn-counter", addition(Dialect.PN_COUNTER), "add", "read");
-    add("g-set", addition(Dialect.G_SET), "add", "read");
+    add("broadcast", addition(AdditionWorkload.BROADCAST), "broadcast", "read");
+    add("g-counter", addition(AdditionWorkload.COUNTER), "add", "read");
+    add("pn-counter", addition(AdditionWorkload.COUNTER), "add", "read");
+    add("g-set", addition(AdditionWorkload.SET), "add", "read");
     add("lin-kv", LinKvWorkload::new, "read", "write", "cas");
     add("kafka", KafkaWorkload::new, "send", "poll", "assign", "crash");
-    add("txn-rw-register", options -> new TxnWorkload(options, TxnWorkload.Data.REGISTERS), "txn");
-    add("txn-list-append", options -> new TxnWorkload(options, TxnWorkload.Data.LISTS), "txn");
+    add("txn-rw-register", options -> new TxnWorkload(options, "w"), "txn");
+    add("txn-list-append", options -> new TxnWorkload(options, "append"), "txn");
   }
 
   private Workloads() {}

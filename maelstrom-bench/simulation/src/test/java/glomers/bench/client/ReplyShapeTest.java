@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.json.Json;
 import glomers.bench.network.Packet;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -14,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ReplyShapeTest {
 
   private static final ReplyShape SHAPE =
-      ReplyShape.of("read_ok").with("value", ValueShape.INTEGER);
+      new ReplyShape("read_ok", Map.of("value", ValueShape.INTEGER));
 
   private static ObjectNode received(String message) {
     return new Packet(0, "n1", "c1", message.getBytes(StandardCharsets.UTF_8)).body();
