@@ -17,20 +17,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes records of options and their values, and says in a sentence what is wrong with one. */
 public final class Flags {
-
-  private static final Map<Class<?>, Function<BigDecimal, Object>> NUMBERS =
-      Map.of(
-          int.class, BigDecimal::intValueExact,
-          long.class, BigDecimal::longValueExact,
-          double.class, BigDecimal::doubleValue,
-          OptionalInt.class, number -> OptionalInt.of(number.intValueExact()),
-          OptionalDouble.class, number -> OptionalDouble.of(number.doubleValue()));
 
   private Flags() {}
 
@@ -169,28 +160,36 @@ public final class Flags {
       return former.get();
     }
     String text = given.orElse(flag.preset());
-    if (type == String.class) {
-      return text;
+    try {
+      return parse(component, flag, text);
+    } catch (ArithmeticException | NumberFormatException e) {
+      String kind =
+          type == double.class || type == OptionalDouble.class ? "number" : "whole number";
+      throw new IllegalArgumentException(
+          "%s must be a %s, not '%s'".formatted(name(flag), kind, text), e);
     }
-    if (type.isEnum()) {
-      return constant(flag, type, text);
-    }
-    if (type == List.class) {
-      return items(text).toList();
-    }
-    if (type == Set.class) {
-      var item = ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
-      return items(text)
-          .map(name -> constant(flag, (Class<?>) item, name))
-          .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-    if (text.isEmpty() && type == OptionalInt.class) {
-      return OptionalInt.empty();
-    }
-    if (text.isEmpty() && type == OptionalDouble.class) {
-      return OptionalDouble.empty();
-    }
-    return number(flag, type, text);
+  }
+
+  private static Object parse(Field component, Flag flag, String text) {
+    return switch (component.getType().getSimpleName()) {
+      case "String" -> text;
+      case "int" -> number(flag, text).intValueExact();
+      case "long" -> number(flag, text).longValueExact();
+      case "double" -> number(flag, text).doubleValue();
+      case "OptionalInt" ->
+          text.isEmpty() ? OptionalInt.empty() : OptionalInt.of(number(flag, text).intValueExact());
+      case "OptionalDouble" ->
+          text.isEmpty()
+              ? OptionalDouble.empty()
+              : OptionalDouble.of(number(flag, text).doubleValue());
+      case "List" -> items(text).toList();
+      case "Set" -> {
+        var item = ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
+        yield new LinkedHashSet<>(
+            items(text).map(name -> constant(flag, (Class<?>) item, name)).toList());
+      }
+      default -> constant(flag, component.getType(), text);
+    };
   }
 
   private static Stream<String> items(String list) {
@@ -203,29 +202,18 @@ public final class Flags {
     for (Object constant : type.getEnumConstants()) {
       known.put(label((Enum<?>) constant), constant);
     }
-    require(
-        known.containsKey(name),
-        "%s must be one of %s, not '%s'",
-        name(flag),
-        String.join(", ", known.keySet()),
-        name);
+    String all = String.join(", ", known.keySet());
+    require(known.containsKey(name), "%s must be one of %s, not '%s'", name(flag), all, name);
     return known.get(name);
   }
 
-  private static Object number(Flag flag, Class<?> type, String text) {
-    try {
-      BigDecimal number = new BigDecimal(text);
-      require(number.signum() >= 0, "%s must not be negative", name(flag));
-      require(number.signum() > 0 || !flag.isPositive(), "%s must be positive", name(flag));
-      require(
-          number.doubleValue() <= flag.max(), "%s must be from 0 to %.0f", name(flag), flag.max());
-      return NUMBERS.get(type).apply(number);
-    } catch (ArithmeticException | NumberFormatException e) {
-      boolean isWhole = type != double.class && type != OptionalDouble.class;
-      throw new IllegalArgumentException(
-          "%s must be a %snumber, not '%s'".formatted(name(flag), isWhole ? "whole " : "", text),
-          e);
-    }
+  private static BigDecimal number(Flag flag, String text) {
+    BigDecimal number = new BigDecimal(text);
+    require(number.signum() >= 0, "%s must not be negative", name(flag));
+    require(number.signum() > 0 || !flag.isPositive(), "%s must be positive", name(flag));
+    require(
+        number.doubleValue() <= flag.max(), "%s must be from 0 to %.0f", name(flag), flag.max());
+    return number;
   }
 
   /** Throws an {@link IllegalArgumentException} with the formatted sentence unless it holds. */

@@ -20,7 +20,7 @@ public final class Hints {
           Identifiers::madeTwice,
           Talking::doneTwice,
           Repeats::afterTheAnswer,
-          Transactions::locked,
+          Silence::locked,
           Repeats::storm,
           Silence::hanging,
           Flow::nothingShown,

@@ -60,6 +60,7 @@ public final class Nemesis {
     this.network = network;
     this.nodeFaults = nodeFaults;
     this.observer = observer;
+
     this.budget =
         new DownBudget(
             options.nodes(), options.maxDownOrMinority(), loop, network::isWhole, this::watch);
@@ -95,63 +96,49 @@ public final class Nemesis {
   /** Begins to inject faults by chance. */
   public void start(Chance chance) {
     watch();
-    options.adversity().nemeses().stream()
-        .map(NemesisKind::scheduled)
-        .distinct()
-        .sorted()
-        .forEach(kind -> new Course(kind, chance).begin());
+    long delayNanos = (long) (1e9 * options.adversity().nemesisDelaySeconds());
+    for (NemesisKind kind : NemesisKind.values()) {
+      if (options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind)) {
+        // On Maelstrom all begin at once. But a node that is killed before it has answered anybody
+        // has nothing to forget, and shows nothing.
+        int step = kind == NemesisKind.PARTITION ? 0 : 1;
+        later(
+            delayNanos + (step == 0 ? 0 : gapNanos(kind, chance, 0)),
+            () -> next(kind, chance, step));
+      }
+    }
   }
 
   /**
-   * The faults of one kind. They start and stop in turn, the next step after an even draw from 0 to
-   * twice the interval. A delay moves all of them back, and changes no draw.
+   * Faults of one kind start and stop in turn, the next step after an even draw from 0 to twice the
+   * interval. A delay moves all of them back, and changes no draw.
    */
-  private final class Course {
-    private final NemesisKind kind;
-    private final Chance.Series gaps;
-    private final Chance.Series harms;
-    private long steps;
+  private void next(NemesisKind kind, Chance chance, long step) {
+    long now = elapsedNanos.getAsLong();
+    long stop = now + gapNanos(kind, chance, step);
+    FaultSpan span = draw(kind, now, stop, chance.series("harm of " + kind).at(step + 1));
+    start(span, span.nodes());
+    later(stop - now + gapNanos(kind, chance, step + 1), () -> next(kind, chance, step + 2));
+  }
 
-    Course(NemesisKind kind, Chance chance) {
-      this.kind = kind;
-      this.gaps = chance.series("times of " + kind);
-      this.harms = chance.series("harm of " + kind);
-    }
+  private long gapNanos(NemesisKind kind, Chance chance, long step) {
+    double maxNanos = 2e9 * options.adversity().nemesisIntervalSeconds();
+    return chance.series("times of " + kind).at(step).nextLong(Math.max(1, (long) maxNanos));
+  }
 
-    void begin() {
-      long delayNanos = (long) (1e9 * options.adversity().nemesisDelaySeconds());
-      // On Maelstrom all begin at once. But a node that is killed before it has answered anybody
-      // has nothing to forget, and shows nothing.
-      later(delayNanos + (kind == NemesisKind.PARTITION ? 0 : gapNanos()), this::next);
+  private FaultSpan draw(NemesisKind kind, long now, long stop, RandomGenerator random) {
+    if (kind != NemesisKind.PARTITION) {
+      List<String> nodes = budget.take(random);
+      String how = kind != NemesisKind.DISK ? "" : random.nextBoolean() ? "full" : "failing";
+      return new FaultSpan(kind, now, stop, nodes, Partition.NONE, how);
     }
-
-    private long gapNanos() {
-      double maxNanos = 2e9 * options.adversity().nemesisIntervalSeconds();
-      return gaps.at(steps++).nextLong(Math.max(1, (long) maxNanos));
+    List<String> nodes = options.nodes();
+    List<PartitionKind> ways = PartitionKind.thatCut(nodes, options.adversity().nemeses());
+    if (ways.isEmpty()) {
+      return new FaultSpan(now, stop, Partition.NONE, "");
     }
-
-    private void next() {
-      long now = elapsedNanos.getAsLong();
-      long stop = now + gapNanos();
-      FaultSpan span = draw(now, stop, harms.at(steps));
-      start(span, span.nodes());
-      later(stop - now + gapNanos(), this::next);
-    }
-
-    private FaultSpan draw(long now, long stop, RandomGenerator random) {
-      if (kind != NemesisKind.PARTITION) {
-        List<String> nodes = budget.take(random);
-        String how = kind != NemesisKind.DISK ? "" : random.nextBoolean() ? "full" : "failing";
-        return new FaultSpan(kind, now, stop, nodes, Partition.NONE, how);
-      }
-      List<String> nodes = options.nodes();
-      List<PartitionKind> ways = PartitionKind.thatCut(nodes, options.adversity().nemeses());
-      if (ways.isEmpty()) {
-        return new FaultSpan(now, stop, Partition.NONE, "");
-      }
-      PartitionKind way = ways.get(random.nextInt(ways.size()));
-      return new FaultSpan(now, stop, way.draw(nodes, random), way.label());
-    }
+    PartitionKind way = ways.get(random.nextInt(ways.size()));
+    return new FaultSpan(now, stop, way.draw(nodes, random), way.label());
   }
 
   /** Injects a fault; of the nodes that it is for, those are harmed that may be. */

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A program that runs as a node within the bench, from a start to the next kill: whatever it is
- * written in, {@link SimulatedNode} needs no more of it than this. It does nothing by itself: it is
- * driven by what comes and by time, on the loop's thread, and each call returns when it has nothing
- * left to do but wait. What it throws is the node's end.
+ * A node's program, from a start to the next kill: whatever it is written in, {@link ServerNode}
+ * needs no more of it than this. Unless it is a process it does nothing by itself: it is driven by
+ * what comes and by time, on the loop's thread, and each call returns when it has nothing left to
+ * do but wait. What it throws is the node's end.
  */
 public interface Guest {
 
@@ -43,6 +43,15 @@ public interface Guest {
   default Thread thread() {
     return Thread.currentThread();
   }
+
+  /** Stops what runs by itself, or lets it go on. */
+  default void setPaused(boolean isPaused) {}
+
+  /** See {@link ServerNode#awaitSystem}. */
+  default void awaitSystem() {}
+
+  /** See {@link ServerNode#checkIsUp}. */
+  default void checkIsUp() {}
 
   /** Frees what it holds: it is dead. */
   default void end() {}

@@ -73,6 +73,17 @@ public final class NodeOutput {
     log.close();
   }
 
+  /** A sentence on how the node has ended just now, with its first exception. */
+  String ending(String how) {
+    return name
+        + " "
+        + how
+        + " at "
+        + Seconds.of(loop.nowNanos())
+        + exception().map(": "::concat).orElse("")
+        + ".";
+  }
+
   /** Says that the node is dead, or did not start. */
   void crashed(String sentence) {
     listener.failed(true, sentence);

@@ -7,7 +7,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.Consumer;
 
@@ -91,9 +90,8 @@ public final class OutputLines extends OutputStream {
   }
 
   private static String shown(byte[] line) {
-    // No character takes more than four bytes.
-    byte[] start = Arrays.copyOf(line, Math.min(line.length, 4 * MAX_KEPT_CHARS + 4));
-    return shown(new String(start, StandardCharsets.UTF_8), MAX_KEPT_CHARS);
+    int length = Math.min(line.length, 4 * MAX_KEPT_CHARS + 4); // no character takes more than four
+    return shown(new String(line, 0, length, StandardCharsets.UTF_8), MAX_KEPT_CHARS);
   }
 
   /** A line as people can be shown it, cut. */

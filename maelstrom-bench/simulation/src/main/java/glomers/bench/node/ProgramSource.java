@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Where simulated nodes get their program from. Thread-safe. */
+/** Where nodes get their program from. Thread-safe. */
 public interface ProgramSource {
 
   /**
@@ -46,9 +46,9 @@ public interface ProgramSource {
    * @param count how many share the machine; 0 if each is to react at once
    */
   default ServerNode.Factory nodes(int count, List<String> arguments) {
-    ReactionTime reactionTime = new ReactionTime(count);
+    ReactionTime reactionTime = new ReactionTime(clock() == Clock.VIRTUAL ? count : 0);
     return (output, chance, decisions) ->
-        new SimulatedNode(starter(arguments), reactionTime, output, chance, decisions);
+        new ServerNode(starter(arguments), reactionTime, output, chance, decisions);
   }
 
   /**
@@ -59,19 +59,24 @@ public interface ProgramSource {
     return this;
   }
 
+  /** The program as an object, which can be asked about itself; empty if it is not Java's. */
+  default Optional<NodeProgram<?, ?>> program() {
+    return Optional.empty();
+  }
+
   /** What its clusters promise. */
   default Promises promises(List<String> arguments) {
-    return Promises.DEFAULTS;
+    return program().map(one -> one.promises(Options.parse(arguments))).orElse(Promises.DEFAULTS);
   }
 
   /** The options with which the promises may be put to the test, each with its values. */
   default List<Tunable> tunables() {
-    return List.of();
+    return program().map(NodeProgram::tunables).orElse(List.of());
   }
 
   /** The names of the steps of which it is one, in their order; none if it is alone. */
   default List<String> steps() {
-    return List.of();
+    return program().map(NodeProgram::steps).orElse(List.of());
   }
 
   /** What somebody who simulates it should know first, as a sentence. */
@@ -89,18 +94,8 @@ public interface ProgramSource {
       }
 
       @Override
-      public Promises promises(List<String> arguments) {
-        return program.promises(Options.parse(arguments));
-      }
-
-      @Override
-      public List<Tunable> tunables() {
-        return program.tunables();
-      }
-
-      @Override
-      public List<String> steps() {
-        return program.steps();
+      public Optional<NodeProgram<?, ?>> program() {
+        return Optional.of(program);
       }
     };
   }
@@ -123,15 +118,9 @@ public interface ProgramSource {
       }
 
       @Override
-      public ServerNode.Factory nodes(int count, List<String> arguments) {
-        List<String> command =
-            Stream.concat(program.stream(), withCleanFolder(arguments).stream()).toList();
-        return (output, chance, decisions) -> new ProcessNode(command, output);
-      }
-
-      @Override
       public Function<Guest.World, Guest> starter(List<String> arguments) {
-        throw new IllegalStateException("a process is no guest of the bench");
+        return ProcessGuest.starter(
+            Stream.concat(program.stream(), withCleanFolder(arguments).stream()).toList());
       }
     };
   }

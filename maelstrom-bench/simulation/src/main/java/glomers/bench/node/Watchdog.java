@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -35,7 +36,8 @@ public final class Watchdog {
   private static volatile boolean hasEndedAny;
 
   static {
-    Thread.ofPlatform().daemon().name("watchdog").start(Watchdog::look);
+    Executors.newScheduledThreadPool(1, Thread.ofPlatform().daemon().name("watchdog").factory())
+        .scheduleWithFixedDelay(Watchdog::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private final Thread thread = Thread.currentThread();
@@ -101,20 +103,19 @@ public final class Watchdog {
     exit(status);
   }
 
-  private static Breakdown hung(Thread where) {
-    StackTraceElement[] trace = where.getStackTrace();
-    return new Breakdown("hung" + place(trace).map(" in "::concat).orElse("") + " and was stopped");
-  }
-
-  /** The line of the program's own source from which it did not come back, if there is one. */
-  private static Optional<String> place(StackTraceElement[] trace) {
-    return Arrays.stream(trace)
-        .filter(frame -> !frame.getClassName().equals(Watchdog.class.getName()))
-        .takeWhile(frame -> !frame.getClassName().startsWith("glomers.core.runtime."))
-        .filter(frame -> frame.getModuleName() == null)
-        .filter(frame -> !frame.getClassName().startsWith("glomers.core."))
-        .map(StackTraceElement::toString)
-        .reduce((inner, outer) -> outer);
+  /**
+   * Names the line of the program's own source from which it did not come back, if there is one.
+   */
+  private Breakdown hung() {
+    Optional<String> place =
+        Arrays.stream(thread.getStackTrace())
+            .filter(frame -> !frame.getClassName().equals(Watchdog.class.getName()))
+            .takeWhile(frame -> !frame.getClassName().startsWith("glomers.core.runtime."))
+            .filter(frame -> frame.getModuleName() == null)
+            .filter(frame -> !frame.getClassName().startsWith("glomers.core."))
+            .map(frame -> " in " + frame)
+            .reduce((inner, outer) -> outer);
+    return new Breakdown("hung" + place.orElse("") + " and was stopped");
   }
 
   private synchronized void begin(Thread codeThread) {
@@ -125,7 +126,7 @@ public final class Watchdog {
 
   private synchronized void throwEnd() {
     if (end != null) {
-      throw isOverdue ? hung(thread) : end;
+      throw isOverdue ? hung() : end;
     }
   }
 
@@ -151,15 +152,8 @@ public final class Watchdog {
   }
 
   private static void look() {
-    try {
-      while (true) {
-        Thread.sleep(LOOK_MILLIS);
-        ALL.forEach(Watchdog::check);
-        ALL.removeIf(watchdog -> !watchdog.thread.isAlive());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    ALL.forEach(Watchdog::check);
+    ALL.removeIf(watchdog -> !watchdog.thread.isAlive());
   }
 
   /** To ask for a thread's time takes long: it is asked for when it is still the same run. */
@@ -173,7 +167,7 @@ public final class Watchdog {
     } else if (end != null
         || usedNanos() - firstSeenNanos > (hasEndedAny ? MAX_NANOS_AGAIN : MAX_NANOS)) {
       if (end == null) {
-        end = hung(thread);
+        end = hung();
         isOverdue = true;
       }
       hasEndedAny = true;

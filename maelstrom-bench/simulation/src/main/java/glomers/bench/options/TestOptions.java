@@ -164,18 +164,14 @@ public record TestOptions(
               .distinct()
               .toList(),
           // 0 demands less than none: all operations of a kind may fail then.
-          greatest(okFraction, other.okFraction),
-          least(maxStallSeconds, other.maxStallSeconds),
-          least(maxStaleSeconds, other.maxStaleSeconds),
+          both(okFraction, other.okFraction).filter(each -> each > 0).max(),
+          both(maxStallSeconds, other.maxStallSeconds).min(),
+          both(maxStaleSeconds, other.maxStaleSeconds).min(),
           rules);
     }
 
-    private static OptionalDouble greatest(OptionalDouble one, OptionalDouble other) {
-      return DoubleStream.concat(one.stream(), other.stream()).filter(each -> each > 0).max();
-    }
-
-    private static OptionalDouble least(OptionalDouble one, OptionalDouble other) {
-      return DoubleStream.concat(one.stream(), other.stream()).min();
+    private static DoubleStream both(OptionalDouble one, OptionalDouble other) {
+      return DoubleStream.concat(one.stream(), other.stream());
     }
   }
 

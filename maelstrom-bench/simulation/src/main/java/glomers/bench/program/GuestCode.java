@@ -19,6 +19,7 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -69,15 +70,11 @@ final class GuestCode implements CodeTransform {
     switch (element) {
       case InvokeInstruction call when exit(call.owner().asSymbol(), call.name()) != null ->
           code.invokestatic(WATCHDOG, "exit", exit(call.owner().asSymbol(), call.name()));
-      case InvokeDynamicInstruction call ->
-          code.invokedynamic(
-              DynamicCallSiteDesc.of(
-                  call.bootstrapMethod(),
-                  call.name().stringValue(),
-                  call.typeSymbol(),
-                  call.bootstrapArgs().stream()
-                      .map(GuestCode::changed)
-                      .toArray(ConstantDesc[]::new)));
+      case InvokeDynamicInstruction call -> {
+        DynamicCallSiteDesc site = call.invokedynamic().asSymbol();
+        var constants = Arrays.stream(site.bootstrapArgs()).map(GuestCode::changed);
+        code.invokedynamic(site.withArgs(constants.toArray(ConstantDesc[]::new)));
+      }
       case LabelTarget target -> {
         passed.add(target.label());
         code.with(element);
@@ -99,12 +96,8 @@ final class GuestCode implements CodeTransform {
   /** A reference to a method is a constant. */
   private static ConstantDesc changed(ConstantDesc constant) {
     return constant instanceof DirectMethodHandleDesc method
-            && exit(method.owner(), method.methodName()) != null
-        ? MethodHandleDesc.ofMethod(
-            DirectMethodHandleDesc.Kind.STATIC,
-            WATCHDOG,
-            "exit",
-            exit(method.owner(), method.methodName()))
+            && exit(method.owner(), method.methodName()) instanceof MethodTypeDesc type
+        ? MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC, WATCHDOG, "exit", type)
         : constant;
   }
 }

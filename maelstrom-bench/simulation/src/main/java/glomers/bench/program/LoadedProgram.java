@@ -4,9 +4,6 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.JavaGuest;
 import glomers.bench.node.ProgramSource;
 import glomers.core.node.NodeProgram;
-import glomers.core.node.Options;
-import glomers.core.node.Promises;
-import glomers.core.node.Tunable;
 import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Nodes;
@@ -60,12 +57,9 @@ public final class LoadedProgram implements ProgramSource {
     var own = new OwnClasses(all);
     Classes classes = Classes.load(own, mainClass, method);
     ClassLoader loader = classes.main.getDeclaringClass().getClassLoader();
-    return new LoadedProgram(
-            classes,
-            Classes.load(own, mainClass, method),
-            StaticFields.changing(own.usedBy(mainClass), loader).findFirst(),
-            arguments)
-        .tried();
+    Optional<String> changingField =
+        StaticFields.changing(own.usedBy(mainClass), loader).findFirst();
+    return new LoadedProgram(classes, classes.again(), changingField, arguments).tried();
   }
 
   /** Makes the program once, so that a failure is reported before any run begins. */
@@ -157,18 +151,8 @@ public final class LoadedProgram implements ProgramSource {
   }
 
   @Override
-  public Promises promises(List<String> arguments) {
-    return newProgram(classes).promises(Options.parse(arguments));
-  }
-
-  @Override
-  public List<Tunable> tunables() {
-    return newProgram(classes).tunables();
-  }
-
-  @Override
-  public List<String> steps() {
-    return newProgram(classes).steps();
+  public Optional<NodeProgram<?, ?>> program() {
+    return Optional.of(newProgram(classes));
   }
 
   @Override

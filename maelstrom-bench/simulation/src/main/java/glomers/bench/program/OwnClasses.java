@@ -134,28 +134,22 @@ final class OwnClasses {
 
   /** Loads the classes anew, each when it is first used. */
   ClassLoader newLoader() {
-    return new Loader();
-  }
-
-  private final class Loader extends ClassLoader {
-    static {
-      registerAsParallelCapable();
-    }
-
-    Loader() {
-      super(all);
-    }
-
-    @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      Optional<byte[]> own = file(name);
-      if (own.isEmpty()) {
-        return super.loadClass(name, resolve);
+    return new ClassLoader(all) {
+      static {
+        registerAsParallelCapable();
       }
-      synchronized (getClassLoadingLock(name)) {
-        Class<?> loaded = findLoadedClass(name);
-        return loaded != null ? loaded : defineClass(name, own.get(), 0, own.get().length);
+
+      @Override
+      protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        Optional<byte[]> own = file(name);
+        if (own.isEmpty()) {
+          return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+          Class<?> loaded = findLoadedClass(name);
+          return loaded != null ? loaded : defineClass(name, own.get(), 0, own.get().length);
+        }
       }
-    }
+    };
   }
 }

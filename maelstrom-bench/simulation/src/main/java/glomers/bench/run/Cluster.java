@@ -3,11 +3,13 @@ package glomers.bench.run;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Decisions;
+import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.nemesis.NodeFault;
 import glomers.bench.node.NodeOutput;
+import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.SimulatedDisk.State;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -52,14 +54,10 @@ final class Cluster {
     List<String> names = run.options.nodes();
     ServerNode.Factory factory = run.test.program().nodes(names.size(), run.test.arguments());
     for (String name : names) {
+      FailureListener listener =
+          (isCrash, sentence) -> run.failed(new Failure(isCrash, sentence, isCrash ? name : ""));
       var output =
-          new NodeOutput(
-              name,
-              run.loop,
-              run.network,
-              run.observer.openLog(name),
-              (isCrash, sentence) ->
-                  run.failed(new Failure(isCrash, sentence, isCrash ? name : "")));
+          new NodeOutput(name, run.loop, run.network, run.observer.openLog(name), listener);
       ServerNode node = factory.create(output, run.chance, run.decisions);
       nodes.put(name, node);
       incarnationsByNode.put(name, 0);
@@ -79,14 +77,10 @@ final class Cluster {
             });
     nodes.values().forEach(ServerNode::start);
     nodes.values().forEach(ServerNode::awaitSystem); // the time to answer init begins later
+    // A little apart, as processes are: so peers' messages now and then come before a node's init.
+    Decisions.Draw delay = random -> random.nextLong(MAX_INIT_DELAY_NANOS);
     for (String name : nodes.keySet()) {
-      // A little apart, as processes are: so peers' messages come before a node's own init now and
-      // then.
-      long delayNanos =
-          run.decisions
-              .about(name)
-              .decide(
-                  Decisions.Kind.START, 0, 0, 0, random -> random.nextLong(MAX_INIT_DELAY_NANOS));
+      long delayNanos = run.decisions.about(name).decide(Kind.START, 0, 0, 0, delay);
       run.loop.after(delayNanos, () -> tell(name, List.of(init(name)), onInitialized));
     }
   }
@@ -146,14 +140,12 @@ final class Cluster {
   private void restart(String name, Runnable onReady) {
     run.network.dropRequests(name); // or it would get them before it knows its name
     nodes.get(name).start();
-    boolean isSetUp =
-        !setupCalls.isEmpty()
-            && run.decisions
-                    .about(name)
-                    .decide(Decisions.Kind.SETUP, incarnationsByNode.get(name), 0, 1, random -> 0)
-                != 0;
     List<ObjectNode> calls = new ArrayList<>(List.of(init(name)));
-    calls.addAll(isSetUp ? setupCalls : List.of());
+    int incarnation = incarnationsByNode.get(name);
+    if (!setupCalls.isEmpty()
+        && run.decisions.about(name).decide(Kind.SETUP, incarnation, 0, 1, _ -> 0) != 0) {
+      calls.addAll(setupCalls);
+    }
     tell(name, calls, onReady);
   }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -73,16 +74,12 @@ final class FinalPhaseDriver {
                 run.workload.completed(ended.getLast());
               }
               // A node that does not answer now is not asked again.
-              boolean isDue =
-                  unasked.containsKey(place)
-                      && ended.size() < QUESTIONS_AFTER_RESTART
-                      && ended.stream().allMatch(Operation::isOk);
-              return isDue
-                  ? Optional.of(
-                      new Step(
-                          run.workload.next(elapsedNanos, place, asks.at(asked.getAndIncrement())),
-                          0))
-                  : Optional.empty();
+              int count = unasked.containsKey(place) ? QUESTIONS_AFTER_RESTART : 0;
+              if (ended.size() == count || !ended.stream().allMatch(Operation::isOk)) {
+                return Optional.empty();
+              }
+              RandomGenerator random = asks.at(asked.getAndIncrement());
+              return Optional.of(new Step(run.workload.next(elapsedNanos, place, random), 0));
             };
     return unasked.isEmpty() ? Optional.empty() : Optional.of(new FinalPhase(questions, false));
   }

@@ -83,6 +83,7 @@ final class Worker {
     private final Consumer<Operation> onEnd;
     private final int index = run.beginOperation();
     private final long invokedNanos = run.elapsedNanos();
+    private final long timeoutNanos = run.workload.callTimeout().toNanos();
     private JsonNode input;
     private String answeredBy = node;
     private boolean isOpen = true;
@@ -92,12 +93,9 @@ final class Worker {
       this.input = invocation.input();
       this.finalRound = finalRound;
       this.onEnd = onEnd;
+      String why = "the run was broken off before it ended";
       run.observer.operation(
-          operation(
-              Outcome.INFO,
-              Json.nothing(),
-              ErrorKind.CLIENT_CRASHED,
-              "the run was broken off before it ended"));
+          operation(Outcome.INFO, Json.nothing(), ErrorKind.CLIENT_CRASHED, why));
     }
 
     private Operation operation(
@@ -126,31 +124,27 @@ final class Worker {
     public void call(
         ObjectNode request, Map<String, ValueShape> keys, Consumer<ObjectNode> onReply) {
       var shape = new ReplyShape(request.get("type").stringValue() + "_ok", keys);
-      long timeoutNanos = run.workload.callTimeout().toNanos();
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
-      rpc.call(
-          finalRound == 0 ? asked : asked.subList(0, 1),
-          request,
-          patienceNanos,
-          timeoutNanos,
-          result -> {
-            switch (result) {
-              case Result.Answered(ObjectNode answer, String by) -> {
-                answeredBy = by;
-                shape
-                    .flaw(answer)
-                    .ifPresentOrElse(
-                        flaw -> unknown(ErrorKind.MALFORMED_REPLY, flaw + ": " + answer),
-                        () -> onReply.accept(answer));
-              }
-              case Result.Refused refusal -> refused(refusal);
-              case Result.TimedOut(String stray) ->
-                  fail(
-                      false,
-                      stray.isEmpty() ? ErrorKind.NO_ANSWER : ErrorKind.MALFORMED_REPLY,
-                      "no answer within " + Seconds.of(timeoutNanos) + stray);
-            }
-          });
+      List<String> nodes = finalRound == 0 ? asked : List.of(node);
+      rpc.call(nodes, request, patienceNanos, timeoutNanos, result -> take(result, shape, onReply));
+    }
+
+    private void take(Result result, ReplyShape shape, Consumer<ObjectNode> onReply) {
+      switch (result) {
+        case Result.Answered(ObjectNode answer, String by) -> {
+          answeredBy = by;
+          shape
+              .flaw(answer)
+              .ifPresentOrElse(
+                  flaw -> unknown(ErrorKind.MALFORMED_REPLY, flaw + ": " + answer),
+                  () -> onReply.accept(answer));
+        }
+        case Result.Refused refusal -> refused(refusal);
+        case Result.TimedOut(String stray) -> {
+          ErrorKind kind = stray.isEmpty() ? ErrorKind.NO_ANSWER : ErrorKind.MALFORMED_REPLY;
+          fail(false, kind, "no answer within " + Seconds.of(timeoutNanos) + stray);
+        }
+      }
     }
 
     private void refused(Result.Refused refusal) {
@@ -163,10 +157,8 @@ final class Worker {
             case CRASH -> ErrorKind.CRASHED;
             case null, default -> ErrorKind.REFUSED;
           };
-      fail(
-          refusal.isDefinite() && run.workload.trustsDefiniteErrors(),
-          kind,
-          name + ": " + refusal.text());
+      boolean isDefinite = refusal.isDefinite() && run.workload.trustsDefiniteErrors();
+      fail(isDefinite, kind, name + ": " + refusal.text());
     }
 
     /**

@@ -336,7 +336,9 @@ public final class Shrinker {
         .takeWhile(unused -> !isTimeUp()) // a long run may have thousands
         .filter(name -> plan.decisions().containsKey(name))
         .forEach(name -> accept(Simplifications.earlier(plan, name)));
-    Simplifications.OF_ALL.forEach(simplification -> accept(simplification.apply(plan)));
+    accept(Simplifications.withShortValues(plan));
+    accept(Simplifications.withoutLatency(plan));
+    accept(Simplifications.renumbered(plan));
     for (int place = 0; !isTimeUp() && place < Simplifications.times(plan).size(); place++) {
       accept(Simplifications.withGap(plan, place));
     }

@@ -32,13 +32,6 @@ final class Simplifications {
   private static final List<Long> ROUND_GAPS_MILLIS =
       List.of(1L, 2L, 5L, 10L, 20L, 50L, 100L, 200L, 500L, 1_000L, 2_000L, 5_000L);
 
-  /** Those that make a whole plan easier to read, in the order in which to try them. */
-  static final List<UnaryOperator<Plan>> OF_ALL =
-      List.of(
-          Simplifications::withShortValues,
-          Simplifications::withoutLatency,
-          Simplifications::renumbered);
-
   private static final int MAX_EARLIER = 16;
 
   private Simplifications() {}
@@ -122,19 +115,19 @@ final class Simplifications {
 
   // ------------------------------------------------------------------------------- easier to read
 
-  private static Plan withShortValues(Plan plan) {
+  static Plan withShortValues(Plan plan) {
     TestOptions options = plan.options();
     return plan.withOptions(options.withData(options.data().withValueBytes(0)));
   }
 
-  private static Plan withoutLatency(Plan plan) {
+  static Plan withoutLatency(Plan plan) {
     TestOptions options = plan.options();
     return plan.withOptions(options.withAdversity(options.adversity().withLatency(Latency.NONE)))
         .without(plan.named(Set.of(Kind.LATENCY)));
   }
 
   /** With 1, 2, 3 and so on for keys and values, in the order in which they are asked for first. */
-  private static Plan renumbered(Plan plan) {
+  static Plan renumbered(Plan plan) {
     Map<JsonNode, JsonNode> numbers = new HashMap<>();
     UnaryOperator<JsonNode> renumber =
         value ->

@@ -84,14 +84,10 @@ public final class Stories {
         .toList()
         .forEach(this::tell);
     int more = trail.carriers().size() - told.size();
-    return new Story(
-        anomaly.description(),
-        timeline.inOrder(),
-        more <= 0
-            ? List.of()
-            : List.of(
-                "Not shown: %,d more message%s that carried it."
-                    .formatted(more, more == 1 ? "" : "s")));
+    String rest =
+        "Not shown: %,d more message%s that carried it.".formatted(more, more == 1 ? "" : "s");
+    List<String> remarks = more > 0 ? List.of(rest) : List.of();
+    return new Story(anomaly.description(), timeline.inOrder(), remarks);
   }
 
   /** Who asked for it to be stored, what shows that it went wrong, and who lacks it in the end. */

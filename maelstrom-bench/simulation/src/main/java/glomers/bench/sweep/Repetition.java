@@ -36,10 +36,7 @@ public enum Repetition {
 
   boolean isDue(Judgement judgement, MessageJournal messages) {
     boolean hasFailed = judgement.validity(RuleSet.ALL) != Validity.VALID;
-    return switch (this) {
-      case NEVER -> false;
-      case OF_FAILURES -> hasFailed && messages.eventCount() <= MAX_EVENTS;
-      case ALWAYS -> true;
-    };
+    return this == ALWAYS
+        || this == OF_FAILURES && hasFailed && messages.eventCount() <= MAX_EVENTS;
   }
 }

@@ -203,21 +203,24 @@ public final class Judge {
       case EARLY ->
           "%s sent %s a message before all nodes had answered init. Maelstrom may stop reading %s then. Wait for the first request or message"
               .formatted(node, error.object(), node);
-      case LATE ->
-          "%s answered %s after its timeout%s. "
-                  .formatted(
-                      node,
-                      error.object(),
-                      error.count() == 1 ? "" : " (" + error.count() + " late answers)")
-              + stops
-              + (options.adversity().nemeses().contains(NemesisKind.PAUSE)
-                  ? "Any pause of more than 5 s causes this"
-                  : "Answer within 5 s or not at all");
+      case LATE -> {
+        String count = error.count() == 1 ? "" : " (" + error.count() + " late answers)";
+        String mend =
+            options.adversity().nemeses().contains(NemesisKind.PAUSE)
+                ? "Any pause of more than 5 s causes this"
+                : "Answer within 5 s or not at all";
+        yield node
+            + " answered "
+            + error.object()
+            + " after its timeout"
+            + count
+            + ". "
+            + stops
+            + mend;
+      }
       case TWICE ->
-          node
-              + " answered init, or topology, more than once. "
-              + stops
-              + "Does a library answer it, too?";
+          "%s answered init, or topology, more than once. %sDoes a library answer it, too?"
+              .formatted(node, stops);
       case UNREAD ->
           "%s wrote text after a message on the same line. It is ignored, by Maelstrom too: %s"
               .formatted(node, error.object());

@@ -42,19 +42,14 @@ final class SmallMachine {
     if (hasEnded || busyPart < BUSY || startSeconds < LONG_START_SECONDS && !isLate) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Remark(
-            Remark.Kind.SMALL_MACHINE,
-            format(
-                "this machine is overloaded: its processors were %.0f %% busy, the %d node%s %s %.1f s%s."
-                    + " Use fewer nodes or a lower --rate",
-                100 * busyPart,
-                nodes,
-                nodes == 1 ? "" : "s",
-                run.beganNanos() < run.elapsedNanos() ? "started in" : "had not started after",
-                startSeconds,
-                isLate
-                    ? format(", %.0f %% of the operations timed out", 100 * unansweredPart)
-                    : "")));
+    String start = run.beganNanos() < run.elapsedNanos() ? "started in" : "had not started after";
+    String late =
+        isLate ? format(", %.0f %% of the operations timed out", 100 * unansweredPart) : "";
+    String sentence =
+        format(
+            "this machine is overloaded: its processors were %.0f %% busy, the %d node%s %s %.1f s%s."
+                + " Use fewer nodes or a lower --rate",
+            100 * busyPart, nodes, nodes == 1 ? "" : "s", start, startSeconds, late);
+    return Optional.of(new Remark(Remark.Kind.SMALL_MACHINE, sentence));
   }
 }

@@ -1,14 +1,16 @@
 package glomers.bench.verdict;
 
 import static glomers.bench.text.PlainText.format;
+import static java.util.stream.Collectors.joining;
 
 import glomers.bench.checker.Anomaly;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.BiFunction;
 
 /** The end of a run in a few lines: the verdict first. */
 public final class Summary {
@@ -36,7 +38,8 @@ public final class Summary {
     Map<String, Long> untold = judgement.untoldCounts();
     long more = untold.values().stream().mapToLong(Long::longValue).sum();
     if (more > 0) {
-      lines.add(format("  - %,d more: %s", more, counts(untold)));
+      String types = joined(untold, (type, count) -> format("%,d × %s", count, type));
+      lines.add(format("  - %,d more: %s", more, types));
     }
     Map<String, Map<String, Object>> results = judgement.results();
     messages(results.get("net")).ifPresent(lines::add);
@@ -50,17 +53,12 @@ public final class Summary {
               quantiles.get("1")));
     }
     lines.add(availability(results));
-    String workload = figures(results.get("workload"));
+    Map<String, Object> workload = new LinkedHashMap<>(results.get("workload"));
+    workload.remove("valid");
     if (!workload.isEmpty()) {
-      lines.add("  workload      " + workload);
+      lines.add("  workload      " + joined(workload, (name, value) -> name + " " + words(value)));
     }
     return lines;
-  }
-
-  private static String counts(Map<String, Long> byType) {
-    return byType.entrySet().stream()
-        .map(type -> format("%,d × %s", type.getValue(), type.getKey()))
-        .collect(Collectors.joining(", "));
   }
 
   /** A history that others brought has no messages. */
@@ -91,21 +89,15 @@ public final class Summary {
         (Integer) stats.get("info-count"));
   }
 
-  private static String figures(Map<String, Object> figures) {
-    return figures.entrySet().stream()
-        .filter(figure -> !figure.getKey().equals("valid"))
-        .map(figure -> figure.getKey() + " " + words(figure.getValue()))
-        .collect(Collectors.joining(", "));
+  private static <K, V> String joined(Map<K, V> map, BiFunction<K, V, String> words) {
+    return map.keySet().stream().map(key -> words.apply(key, map.get(key))).collect(joining(", "));
   }
 
   private static String words(Object value) {
     return switch (value) {
       case Double number -> format("%.3f", number);
       case Map<?, ?> map when map.size() > MAX_ITEMS -> "{" + map.size() + " entries}";
-      case Map<?, ?> map ->
-          map.entrySet().stream()
-              .map(entry -> entry.getKey() + ": " + words(entry.getValue()))
-              .collect(Collectors.joining(", ", "{", "}"));
+      case Map<?, ?> map -> "{" + joined(map, (key, each) -> key + ": " + words(each)) + "}";
       case Collection<?> list when list.size() > MAX_ITEMS -> "[" + list.size() + " items]";
       default -> String.valueOf(value);
     };

@@ -46,7 +46,7 @@ final class ProcessNodeTest {
     }
   }
 
-  private static ProcessNode node(List<String> command, RealTimeEventLoop loop, LogSink log) {
+  private static ServerNode node(List<String> command, RealTimeEventLoop loop, LogSink log) {
     var network =
         new Network(
             loop,
@@ -56,14 +56,17 @@ final class ProcessNodeTest {
             false,
             Decisions.drawnFrom(new Chance(1)));
     var output = new NodeOutput("n0", loop, network, log, (isCrash, sentence) -> loop.stop());
-    return new ProcessNode(command, output);
+    Chance chance = new Chance(1);
+    return ProgramSource.ofProcesses(command)
+        .nodes(1, List.of())
+        .create(output, chance, Decisions.drawnFrom(chance));
   }
 
   @Test
   void what_a_process_said_before_it_was_killed_is_in_its_log() {
     var loop = new RealTimeEventLoop();
     SlowLog log = new SlowLog();
-    ProcessNode node = node(TALKATIVE, loop, log);
+    ServerNode node = node(TALKATIVE, loop, log);
     node.start();
     loop.run(); // its word to the network is no message, and ends the run
     log.ready.countDown();
@@ -76,7 +79,7 @@ final class ProcessNodeTest {
   /** The loop serves all nodes. */
   @Test
   void nobody_waits_for_what_is_done_to_a_process() {
-    ProcessNode node = node(TALKATIVE, new RealTimeEventLoop(), LogSink.NONE);
+    ServerNode node = node(TALKATIVE, new RealTimeEventLoop(), LogSink.NONE);
     long waits = waitsOfThisThread();
     for (int i = 0; i < 5; i++) {
       node.start();

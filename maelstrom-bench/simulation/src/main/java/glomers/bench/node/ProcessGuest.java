@@ -1,0 +1,238 @@
+package glomers.bench.node;
+
+import glomers.bench.network.Packet;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * A process of the operating system, and the three threads that serve its streams: any program that
+ * speaks lines of JSON on them.
+ */
+final class ProcessGuest implements Guest {
+
+  /** How long the newline behind a message may be on its way. */
+  private static final long MAX_OPEN_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final long MAX_KILL_MILLIS = 5_000;
+  private static final long MAX_DRAIN_MILLIS = 500;
+  private static final byte[] END = {};
+
+  private final List<String> command;
+  private final NodeOutput output;
+
+  /**
+   * Does things to the node's processes, one after the other. The system takes its time with each,
+   * and the loop has all other nodes to serve meanwhile.
+   */
+  private final Executor deeds;
+
+  private final BlockingQueue<byte[]> input = new LinkedBlockingQueue<>();
+  private final OutputLines errors = new OutputLines("STDERR", this::log);
+  private final OutputLines messages;
+
+  /** Null until it has been started, and for ever if it cannot be. */
+  private volatile Process process;
+
+  private Thread errorReader;
+  private boolean isPaused;
+  private boolean isOver;
+
+  private ProcessGuest(List<String> command, NodeOutput output, Executor deeds) {
+    this.command = command;
+    this.output = output;
+    this.deeds = deeds;
+    this.messages =
+        new OutputLines("STDOUT", line -> post(() -> output.take(line, errors::paragraph)));
+  }
+
+  /** Makes the processes of one node, from words of which the first is an absolute path. */
+  static Function<World, Guest> starter(List<String> command) {
+    Executor deeds =
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("deeds").factory());
+    return world -> new ProcessGuest(command, world.output(), deeds);
+  }
+
+  @Override
+  public void start() {
+    deeds.execute(this::launch);
+  }
+
+  private void launch() {
+    try {
+      File folder = new File(System.getProperty("java.io.tmpdir"));
+      process = new ProcessBuilder(command).directory(folder).start();
+    } catch (IOException e) {
+      post(() -> output.crashed(output.name() + " could not be started: " + e.getMessage()));
+      return;
+    }
+    thread("stdin", this::writeInput);
+    errorReader = thread("stderr", () -> read(process.getErrorStream(), errors, () -> {}));
+    thread("stdout", this::readMessages);
+  }
+
+  /** Queues a message for the process, however far behind it is. */
+  @Override
+  public void receive(Packet packet) {
+    input.add(packet.toLine());
+  }
+
+  @Override
+  public void runTimers() {}
+
+  @Override
+  public long nextTimerNanos() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public String lastWords() {
+    return OutputLines.lastWords(errors, messages);
+  }
+
+  @Override
+  public void setPaused(boolean isPaused) {
+    this.isPaused = isPaused;
+    deeds.execute(() -> signal(isPaused ? "STOP" : "CONT"));
+  }
+
+  @Override
+  public void awaitSystem() {
+    CompletableFuture.runAsync(() -> {}, deeds).join();
+  }
+
+  @Override
+  public void checkIsUp() {
+    if (process != null && !process.isAlive()) {
+      output.crashed(output.ending("exited with status " + process.exitValue()) + lastWords());
+    }
+  }
+
+  @Override
+  public void end() {
+    isOver = true;
+    deeds.execute(this::kill);
+  }
+
+  /** To the process and what it has started. */
+  private void signal(String signal) {
+    if (process == null) {
+      return;
+    }
+    StringBuilder pids = new StringBuilder().append(process.pid());
+    process.descendants().forEach(child -> pids.append(' ').append(child.pid()));
+    try {
+      // The shell's own kill: a separate program of that name need not be installed.
+      ProgramFile.status("sh", "-c", "kill -" + signal + " " + pids);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot send signals: there is no sh", e);
+    }
+  }
+
+  /** SIGKILL, to the process and what it has started; what it said before is logged. */
+  private void kill() {
+    if (process != null) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      // Not by its own method, which closes its streams with what is still in them.
+      process.toHandle().destroyForcibly();
+      awaitEnd(MAX_KILL_MILLIS);
+      process.destroyForcibly(); // for the streams, which a grandchild may keep open
+    }
+  }
+
+  /** Waits until the process has ended and all that it told people is logged. */
+  private void awaitEnd(long maxMillis) {
+    try {
+      process.waitFor(maxMillis, TimeUnit.MILLISECONDS);
+      errorReader.join(MAX_DRAIN_MILLIS); // a grandchild may keep the stream open
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    input.add(END);
+  }
+
+  private void log(byte[] line) {
+    String text = new String(line, StandardCharsets.UTF_8);
+    output.log(text, text);
+  }
+
+  private Thread thread(String stream, Runnable body) {
+    return Thread.ofPlatform().daemon().name(output.name() + " " + stream).start(body);
+  }
+
+  /** Has the loop do something, unless this process has been killed by then. */
+  private void post(Runnable action) {
+    output.loop.post(() -> {
+      if (!isOver) {
+        action.run();
+      }
+    });
+  }
+
+  private void writeInput() {
+    try (OutputStream stdin = process.getOutputStream()) {
+      for (byte[] line = input.take(); line != END; line = input.take()) {
+        stdin.write(line);
+        if (input.isEmpty()) {
+          stdin.flush();
+        }
+      }
+    } catch (IOException e) {
+      // The process is gone, which the reader of its output is about to tell.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Reads a stream to its end.
+   *
+   * @param onPause called when nothing more comes for now
+   */
+  private static void read(InputStream stream, OutputLines lines, Runnable onPause) {
+    try (stream) {
+      byte[] chunk = new byte[1 << 16];
+      int count;
+      while ((count = stream.read(chunk)) >= 0) {
+        lines.write(chunk, 0, count);
+        if (stream.available() == 0) {
+          onPause.run();
+        }
+      }
+    } catch (IOException e) {
+      // The stream was closed under us: the process was killed.
+    }
+    lines.endOpen();
+  }
+
+  private void readMessages() {
+    read(process.getInputStream(), messages, this::expectNewline);
+    awaitEnd(Long.MAX_VALUE);
+    post(this::checkIsUp);
+  }
+
+  /** Some write a message and its newline one after the other. */
+  private void expectNewline() {
+    byte[] open = messages.open();
+    Runnable complain =
+        () -> {
+          if (!isOver && !isPaused && Arrays.equals(messages.open(), open)) {
+            output.takeOpen(open, errors::paragraph);
+          }
+        };
+    if (NodeOutput.holdsMessage(open)) {
+      post(() -> output.loop.after(MAX_OPEN_NANOS, complain));
+    }
+  }
+}
