@@ -60,7 +60,6 @@ public final class Nemesis {
     this.network = network;
     this.nodeFaults = nodeFaults;
     this.observer = observer;
-
     this.budget =
         new DownBudget(
             options.nodes(), options.maxDownOrMinority(), loop, network::isWhole, this::watch);

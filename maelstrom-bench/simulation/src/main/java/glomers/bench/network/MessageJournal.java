@@ -1,11 +1,9 @@
 package glomers.bench.network;
 
 import glomers.bench.network.TracedMessage.Fate;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
@@ -29,25 +27,10 @@ public final class MessageJournal implements Network.Observer {
   private long eventCount;
   private long hash;
 
-  /**
-   * Something that happened to a message.
-   *
-   * @param kind what: it was sent, which makes it pending, or met its fate
-   * @param timeNanos when, on the loop's clock
-   */
-  public record Event(Fate kind, Packet packet, long timeNanos) {
-
-    public String json() {
-      return new String(packet.json(), StandardCharsets.UTF_8);
-    }
-
-    public boolean isSame(Event other) {
-      return kind == other.kind
-          && timeNanos == other.timeNanos
-          && packet.id() == other.packet.id()
-          && packet.src().equals(other.packet.src())
-          && packet.dest().equals(other.packet.dest())
-          && Arrays.equals(packet.json(), other.packet.json());
+  /** A message was sent, which makes it pending, or met its fate, at a time on the loop's clock. */
+  private record Event(Fate kind, Packet packet, long timeNanos) {
+    TracedMessage traced(boolean isCopy, long originNanos) {
+      return TracedMessage.of(packet, isCopy, kind, timeNanos, originNanos);
     }
   }
 
@@ -99,9 +82,11 @@ public final class MessageJournal implements Network.Observer {
     return eventCount;
   }
 
-  /** What happened to the messages that it has kept. */
-  public List<Event> events() {
-    return Collections.unmodifiableList(events);
+  /** One of the events that it has kept, on the loop's clock; empty if it has not so many. */
+  public Optional<TracedMessage> event(int place) {
+    return place < events.size()
+        ? Optional.of(events.get(place).traced(false, 0))
+        : Optional.empty();
   }
 
   /** How many messages there were for which there was no room. */
@@ -126,8 +111,7 @@ public final class MessageJournal implements Network.Observer {
     for (List<Event> message : byMessage) {
       int first = message.size() == 1 ? 0 : 1; // the only one if it is still under way
       for (int i = first; i < message.size(); i++) {
-        Event end = message.get(i);
-        messages.add(TracedMessage.of(end.packet, i > first, end.kind, end.timeNanos, originNanos));
+        messages.add(message.get(i).traced(i > first, originNanos));
       }
     }
     return messages;

@@ -98,6 +98,11 @@ public interface Guest {
       return EPOCH_NANOS + loop.nowNanos();
     }
 
+    /** Sends a message when all changes to its journal are safe; see {@link NodeOutput#send}. */
+    void send(String src, String dest, byte[] json) {
+      whenSafe.accept(() -> output.send(src, dest, json));
+    }
+
     /** Takes a line for people. */
     public void log(String line) {
       output.log(line, String.format(Locale.ROOT, "%.6f %s", loop.nowNanos() / 1e9, line));

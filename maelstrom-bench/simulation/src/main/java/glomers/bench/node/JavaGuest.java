@@ -82,8 +82,7 @@ public final class JavaGuest implements Guest, Platform {
     encoded.reset();
     encoder.write(message);
     encoder.flush();
-    byte[] json = encoded.toByteArray();
-    world.whenSafe().accept(() -> world.output().send(message.src(), message.dest(), json));
+    world.send(message.src(), message.dest(), encoded.toByteArray());
   }
 
   @Override

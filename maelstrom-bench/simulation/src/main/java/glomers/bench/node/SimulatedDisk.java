@@ -60,10 +60,6 @@ public final class SimulatedDisk implements Disk {
     public int number() {
       return number;
     }
-
-    public String words() {
-      return words;
-    }
   }
 
   /** When a change is safe that a kill has left: if somebody syncs the file. */

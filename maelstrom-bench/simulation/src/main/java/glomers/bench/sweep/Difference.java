@@ -6,13 +6,12 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.history.Operation;
 import glomers.bench.network.MessageJournal;
-import glomers.bench.network.MessageJournal.Event;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.RunResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Where two runs of one seed part: the first thing that was not the same.
@@ -38,16 +37,18 @@ public record Difference(String first, String second) {
       RunResult second,
       MessageJournal secondMessages) {
     if (!firstMessages.isSame(secondMessages)) {
-      List<Event> one = firstMessages.events();
-      List<Event> other = secondMessages.events();
-      int both = Math.min(one.size(), other.size());
-      int place =
-          (int) IntStream.range(0, both).takeWhile(i -> one.get(i).isSame(other.get(i))).count();
-      if (place == one.size() && place == other.size()) {
+      int place = 0;
+      while (firstMessages.event(place).isPresent()
+          && firstMessages.event(place).equals(secondMessages.event(place))) {
+        place++;
+      }
+      Optional<String> one = firstMessages.event(place).map(TracedMessage::json);
+      Optional<String> other = secondMessages.event(place).map(TracedMessage::json);
+      if (one.isEmpty() && other.isEmpty()) {
         String after = format("something after %,d equal message events", place);
         return Optional.of(new Difference(after, "something else"));
       }
-      int parting = place < both ? parting(one.get(place).json(), other.get(place).json()) : 0;
+      int parting = parting(one.orElse(""), other.orElse(""));
       return Optional.of(
           new Difference(
               words(first, firstMessages, place, parting),
@@ -61,23 +62,21 @@ public record Difference(String first, String second) {
   }
 
   private static String words(RunResult run, MessageJournal messages, int place, int parting) {
-    if (place == messages.events().size()) {
+    if (!(messages.event(place).orElse(null) instanceof TracedMessage event)) {
       return messages.omittedCount() == 0 ? NOTHING : "something that was not kept";
     }
-    Event event = messages.events().get(place);
-    String src = event.packet().src();
-    String dest = event.packet().dest();
+    String dest = event.dest();
     String text = excerpt(event.json(), parting);
     String what =
-        switch (event.kind()) {
-          case PENDING -> src + " sent " + dest + " " + text;
+        switch (event.fate()) {
+          case PENDING -> event.src() + " sent " + dest + " " + text;
           case DELIVERED -> dest + " received " + text;
           case LOST -> text + " was lost";
           case CUT -> text + " was dropped by the partition";
           case GONE -> text + " came after " + dest + " had gone";
         };
     // To the nanosecond: a node that reads a clock may be off by very little.
-    return format("%s at %.9f s", what, (event.timeNanos() - run.beganNanos()) / 1e9);
+    return format("%s at %.9f s", what, (event.endNanos() - run.beganNanos()) / 1e9);
   }
 
   private static Difference ofOperations(List<Operation> first, List<Operation> second) {
