@@ -4,13 +4,14 @@ import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Packet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A program that runs as a node within the bench, from a start to the next kill: whatever it is
- * written in, {@link SimulatedNode} needs no more of it than this. It does nothing by itself: it is
- * driven by what comes and by time, on the loop's thread, and each call returns when it has nothing
- * left to do but wait. What it throws is the node's end.
+ * A node's program, from a start to the next kill: whatever it is written in, {@link ServerNode}
+ * needs no more of it than this. Unless it is a process it does nothing by itself: it is driven by
+ * what comes and by time, on the loop's thread, and each call returns when it has nothing left to
+ * do but wait. What it throws is the node's end.
  */
 public interface Guest {
 
@@ -43,6 +44,15 @@ public interface Guest {
     return Thread.currentThread();
   }
 
+  /** Stops what runs by itself, or lets it go on. */
+  default void setPaused(boolean isPaused) {}
+
+  /** See {@link ServerNode#awaitSystem}. */
+  default void awaitSystem() {}
+
+  /** See {@link ServerNode#checkIsUp}. */
+  default void checkIsUp() {}
+
   /** Frees what it holds: it is dead. */
   default void end() {}
 
@@ -64,13 +74,16 @@ public interface Guest {
    * @param clockOriginNanos what its clock shows at the loop's 0: another time after every start
    * @param disk the file of its journal, which outlives it
    * @param output takes all that it says
+   * @param whenSafe runs an action when all changes to its journal are safe, unless it is killed
+   *     before
    */
   record World(
       EventLoop loop,
       long clockOriginNanos,
       RandomGenerator random,
       SimulatedDisk disk,
-      NodeOutput output) {
+      NodeOutput output,
+      Consumer<Runnable> whenSafe) {
 
     /** The time of day at which every simulation begins: 2026-01-01T00:00:00Z. */
     private static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
@@ -87,7 +100,7 @@ public interface Guest {
 
     /** Sends a message when all changes to its journal are safe; see {@link NodeOutput#send}. */
     void send(String src, String dest, byte[] json) {
-      disk.whenSafe(() -> output.send(src, dest, json));
+      whenSafe.accept(() -> output.send(src, dest, json));
     }
 
     /** Takes a line for people. */

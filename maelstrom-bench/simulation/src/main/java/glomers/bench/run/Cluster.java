@@ -3,17 +3,18 @@ package glomers.bench.run;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Decisions;
+import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.nemesis.NodeFault;
 import glomers.bench.node.NodeOutput;
+import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.SimulatedDisk.State;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.RunResult.Failure;
 import glomers.bench.text.Seconds;
-import glomers.bench.workload.Workload.SetupCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,14 +38,11 @@ final class Cluster {
   /** No process of a worker gets there. */
   private static final int FIRST_CLIENT = 1_000_000_000;
 
-  /** Maelstrom looks at nothing but the type here. */
-  private static final ReplyShape INIT_OK = ReplyShape.ofType("init_ok");
-
   /** When nodes were killed, or ended because of their disks. */
   final List<MemoryLoss> memoryLosses = new ArrayList<>();
 
   private final TestRun run;
-  private final List<SetupCall> setupCalls;
+  private final List<ObjectNode> setupCalls;
   private final Map<String, ServerNode> nodes = new LinkedHashMap<>();
   private final Map<String, Integer> incarnationsByNode = new HashMap<>();
   private final Map<String, Integer> clientsByNode = new HashMap<>();
@@ -56,14 +54,10 @@ final class Cluster {
     List<String> names = run.options.nodes();
     ServerNode.Factory factory = run.test.program().nodes(names.size(), run.test.arguments());
     for (String name : names) {
+      FailureListener listener =
+          (isCrash, sentence) -> run.failed(new Failure(isCrash, sentence, isCrash ? name : ""));
       var output =
-          new NodeOutput(
-              name,
-              run.loop,
-              run.network,
-              run.observer.openLog(name),
-              (isCrash, sentence) ->
-                  run.failed(new Failure(isCrash, sentence, isCrash ? name : "")));
+          new NodeOutput(name, run.loop, run.network, run.observer.openLog(name), listener);
       ServerNode node = factory.create(output, run.chance, run.decisions);
       nodes.put(name, node);
       incarnationsByNode.put(name, 0);
@@ -83,14 +77,10 @@ final class Cluster {
             });
     nodes.values().forEach(ServerNode::start);
     nodes.values().forEach(ServerNode::awaitSystem); // the time to answer init begins later
+    // A little apart, as processes are: so peers' messages now and then come before a node's init.
+    Decisions.Draw delay = random -> random.nextLong(MAX_INIT_DELAY_NANOS);
     for (String name : nodes.keySet()) {
-      // A little apart, as processes are: so peers' messages come before a node's own init now and
-      // then.
-      long delayNanos =
-          run.decisions
-              .about(name)
-              .decide(
-                  Decisions.Kind.START, 0, 0, 0, random -> random.nextLong(MAX_INIT_DELAY_NANOS));
+      long delayNanos = run.decisions.about(name).decide(Kind.START, 0, 0, 0, delay);
       run.loop.after(delayNanos, () -> tell(name, List.of(init(name)), onInitialized));
     }
   }
@@ -150,14 +140,12 @@ final class Cluster {
   private void restart(String name, Runnable onReady) {
     run.network.dropRequests(name); // or it would get them before it knows its name
     nodes.get(name).start();
-    boolean isSetUp =
-        !setupCalls.isEmpty()
-            && run.decisions
-                    .about(name)
-                    .decide(Decisions.Kind.SETUP, incarnationsByNode.get(name), 0, 1, random -> 0)
-                != 0;
-    List<SetupCall> calls = new ArrayList<>(List.of(init(name)));
-    calls.addAll(isSetUp ? setupCalls : List.of());
+    List<ObjectNode> calls = new ArrayList<>(List.of(init(name)));
+    int incarnation = incarnationsByNode.get(name);
+    if (!setupCalls.isEmpty()
+        && run.decisions.about(name).decide(Kind.SETUP, incarnation, 0, 1, _ -> 0) != 0) {
+      calls.addAll(setupCalls);
+    }
     tell(name, calls, onReady);
   }
 
@@ -189,23 +177,23 @@ final class Cluster {
     nodes.values().forEach(ServerNode::stop);
   }
 
-  private SetupCall init(String name) {
+  private ObjectNode init(String name) {
     ObjectNode request = Json.request("init").put("node_id", name);
     nodes.keySet().forEach(request.putArray("node_ids")::add);
-    return new SetupCall(request, INIT_OK);
+    return request;
   }
 
   /**
    * Makes the calls to a node one after the other, each from a new client. In decisions these
    * clients are numbered per node, so that removing one node changes nothing for the others.
    */
-  private void tell(String name, List<SetupCall> calls, Runnable onDone) {
+  private void tell(String name, List<ObjectNode> calls, Runnable onDone) {
     if (calls.isEmpty()) {
       onDone.run();
       return;
     }
-    SetupCall call = calls.getFirst();
-    long timeoutNanos = call.shape() == INIT_OK ? INIT_TIMEOUT_NANOS : SETUP_TIMEOUT_NANOS;
+    String verb = calls.getFirst().get("type").stringValue();
+    long timeoutNanos = verb.equals("init") ? INIT_TIMEOUT_NANOS : SETUP_TIMEOUT_NANOS;
     int incarnation = incarnationsByNode.get(name);
     nextClient = run.unusedProcess(nextClient, 1);
     run.network.expectSetupClient(
@@ -213,7 +201,7 @@ final class Cluster {
     RpcClient client = new RpcClient(run.loop, run.network, "c" + nextClient);
     client.call(
         List.of(name),
-        call.request(),
+        calls.getFirst(),
         0,
         timeoutNanos,
         result -> {
@@ -221,7 +209,7 @@ final class Cluster {
           if (incarnationsByNode.get(name) != incarnation) {
             return; // killed in the meantime: its restart makes the calls again
           }
-          String failure = failure(result, call, timeoutNanos);
+          String failure = failure(result, verb, timeoutNanos);
           if (failure.isEmpty()) {
             tell(name, calls.subList(1, calls.size()), onDone);
           } else {
@@ -231,11 +219,10 @@ final class Cluster {
   }
 
   /** What went wrong with a call, to stand behind the node's name; empty if nothing did. */
-  private static String failure(RpcClient.Result result, SetupCall call, long timeoutNanos) {
-    String verb = call.request().path("type").asString();
+  private static String failure(RpcClient.Result result, String verb, long timeoutNanos) {
     return switch (result) {
       case RpcClient.Result.Answered(ObjectNode answer, _) ->
-          call.shape()
+          new ReplyShape(verb + "_ok", Map.of())
               .flaw(answer)
               .map(flaw -> " answered " + verb + " with " + answer + ", but " + flaw + ".")
               .orElse("");

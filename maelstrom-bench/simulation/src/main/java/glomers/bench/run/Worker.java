@@ -1,10 +1,11 @@
 package glomers.bench.run;
 
-import glomers.bench.client.Client;
+import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
 import glomers.bench.client.RpcClient.Result;
+import glomers.bench.client.ValueShape;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
@@ -13,6 +14,7 @@ import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -34,7 +36,7 @@ final class Worker {
 
   private int process;
   private RpcClient rpc;
-  private Client client;
+
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   boolean isBusy;
 
@@ -54,7 +56,6 @@ final class Worker {
   private void open(int number) {
     process = number;
     rpc = new RpcClient(run.loop, run.network, "c" + process);
-    client = run.workload.newClient();
   }
 
   /**
@@ -63,7 +64,8 @@ final class Worker {
    * @param finalRound of which round of the final phase it is; 0 if of none
    */
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
-    waiting.add(() -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
+    waiting.add(
+        () -> run.workload.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
     invokeNext();
   }
 
@@ -75,12 +77,13 @@ final class Worker {
   }
 
   /** The operation that is open now. */
-  private final class OpenOperation implements Client.Attempt {
+  private final class OpenOperation implements Attempt {
     private final String function;
     private final int finalRound;
     private final Consumer<Operation> onEnd;
     private final int index = run.beginOperation();
     private final long invokedNanos = run.elapsedNanos();
+    private final long timeoutNanos = run.workload.callTimeout().toNanos();
     private JsonNode input;
     private String answeredBy = node;
     private boolean isOpen = true;
@@ -90,12 +93,9 @@ final class Worker {
       this.input = invocation.input();
       this.finalRound = finalRound;
       this.onEnd = onEnd;
+      String why = "the run was broken off before it ended";
       run.observer.operation(
-          operation(
-              Outcome.INFO,
-              Json.nothing(),
-              ErrorKind.CLIENT_CRASHED,
-              "the run was broken off before it ended"));
+          operation(Outcome.INFO, Json.nothing(), ErrorKind.CLIENT_CRASHED, why));
     }
 
     private Operation operation(
@@ -116,32 +116,35 @@ final class Worker {
     }
 
     @Override
-    public void call(ObjectNode request, ReplyShape shape, Consumer<ObjectNode> onReply) {
-      long timeoutNanos = run.workload.callTimeout().toNanos();
+    public int process() {
+      return process;
+    }
+
+    @Override
+    public void call(
+        ObjectNode request, Map<String, ValueShape> keys, Consumer<ObjectNode> onReply) {
+      var shape = new ReplyShape(request.get("type").stringValue() + "_ok", keys);
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
-      rpc.call(
-          finalRound == 0 ? asked : asked.subList(0, 1),
-          request,
-          patienceNanos,
-          timeoutNanos,
-          result -> {
-            switch (result) {
-              case Result.Answered(ObjectNode answer, String by) -> {
-                answeredBy = by;
-                shape
-                    .flaw(answer)
-                    .ifPresentOrElse(
-                        flaw -> unknown(ErrorKind.MALFORMED_REPLY, flaw + ": " + answer),
-                        () -> onReply.accept(answer));
-              }
-              case Result.Refused refusal -> refused(refusal);
-              case Result.TimedOut(String stray) ->
-                  fail(
-                      false,
-                      stray.isEmpty() ? ErrorKind.NO_ANSWER : ErrorKind.MALFORMED_REPLY,
-                      "no answer within " + Seconds.of(timeoutNanos) + stray);
-            }
-          });
+      List<String> nodes = finalRound == 0 ? asked : List.of(node);
+      rpc.call(nodes, request, patienceNanos, timeoutNanos, result -> take(result, shape, onReply));
+    }
+
+    private void take(Result result, ReplyShape shape, Consumer<ObjectNode> onReply) {
+      switch (result) {
+        case Result.Answered(ObjectNode answer, String by) -> {
+          answeredBy = by;
+          shape
+              .flaw(answer)
+              .ifPresentOrElse(
+                  flaw -> unknown(ErrorKind.MALFORMED_REPLY, flaw + ": " + answer),
+                  () -> onReply.accept(answer));
+        }
+        case Result.Refused refusal -> refused(refusal);
+        case Result.TimedOut(String stray) -> {
+          ErrorKind kind = stray.isEmpty() ? ErrorKind.NO_ANSWER : ErrorKind.MALFORMED_REPLY;
+          fail(false, kind, "no answer within " + Seconds.of(timeoutNanos) + stray);
+        }
+      }
     }
 
     private void refused(Result.Refused refusal) {
@@ -154,10 +157,8 @@ final class Worker {
             case CRASH -> ErrorKind.CRASHED;
             case null, default -> ErrorKind.REFUSED;
           };
-      fail(
-          refusal.isDefinite() && run.workload.trustsDefiniteErrors(),
-          kind,
-          name + ": " + refusal.text());
+      boolean isDefinite = refusal.isDefinite() && run.workload.trustsDefiniteErrors();
+      fail(isDefinite, kind, name + ": " + refusal.text());
     }
 
     /**

@@ -6,7 +6,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.history.Operation;
 import glomers.bench.network.MessageJournal;
-import glomers.bench.network.MessageJournal.Event;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.RunResult;
 import java.util.Arrays;
@@ -37,60 +37,46 @@ public record Difference(String first, String second) {
       RunResult second,
       MessageJournal secondMessages) {
     if (!firstMessages.isSame(secondMessages)) {
-      return Optional.of(ofMessages(first, firstMessages, second, secondMessages));
+      int place = 0;
+      while (firstMessages.event(place).isPresent()
+          && firstMessages.event(place).equals(secondMessages.event(place))) {
+        place++;
+      }
+      Optional<String> one = firstMessages.event(place).map(TracedMessage::json);
+      Optional<String> other = secondMessages.event(place).map(TracedMessage::json);
+      if (one.isEmpty() && other.isEmpty()) {
+        String after = format("something after %,d equal message events", place);
+        return Optional.of(new Difference(after, "something else"));
+      }
+      int parting = parting(one.orElse(""), other.orElse(""));
+      return Optional.of(
+          new Difference(
+              words(first, firstMessages, place, parting),
+              words(second, secondMessages, place, parting)));
     }
     if (!first.history().equals(second.history())) {
       return Optional.of(ofOperations(first.history(), second.history()));
     }
-    if (!first.failure().equals(second.failure())) {
-      return Optional.of(new Difference(end(first), end(second)));
-    }
-    return Optional.empty();
+    return Optional.of(new Difference(end(first), end(second)))
+        .filter(_ -> !first.failure().equals(second.failure()));
   }
 
-  private static Difference ofMessages(
-      RunResult first,
-      MessageJournal firstMessages,
-      RunResult second,
-      MessageJournal secondMessages) {
-    Event[] one = firstMessages.events();
-    Event[] other = secondMessages.events();
-    int place = 0;
-    while (place < Math.min(one.length, other.length) && one[place].isSame(other[place])) {
-      place++;
-    }
-    if (place == one.length && place == other.length) {
-      return new Difference(
-          format("something after %,d equal message events", one.length), "something else");
-    }
-    int parting =
-        place < Math.min(one.length, other.length)
-            ? parting(one[place].json(), other[place].json())
-            : 0;
-    return new Difference(
-        words(one, place, firstMessages, first.beganNanos(), parting),
-        words(other, place, secondMessages, second.beganNanos(), parting));
-  }
-
-  private static String words(
-      Event[] events, int place, MessageJournal messages, long beganNanos, int parting) {
-    if (place == events.length) {
+  private static String words(RunResult run, MessageJournal messages, int place, int parting) {
+    if (!(messages.event(place).orElse(null) instanceof TracedMessage event)) {
       return messages.omittedCount() == 0 ? NOTHING : "something that was not kept";
     }
-    Event event = events[place];
-    String src = event.packet().src();
-    String dest = event.packet().dest();
+    String dest = event.dest();
     String text = excerpt(event.json(), parting);
     String what =
-        switch (event.kind()) {
-          case PENDING -> src + " sent " + dest + " " + text;
+        switch (event.fate()) {
+          case PENDING -> event.src() + " sent " + dest + " " + text;
           case DELIVERED -> dest + " received " + text;
           case LOST -> text + " was lost";
           case CUT -> text + " was dropped by the partition";
           case GONE -> text + " came after " + dest + " had gone";
         };
     // To the nanosecond: a node that reads a clock may be off by very little.
-    return format("%s at %.9f s", what, (event.timeNanos() - beganNanos) / 1e9);
+    return format("%s at %.9f s", what, (event.endNanos() - run.beganNanos()) / 1e9);
   }
 
   private static Difference ofOperations(List<Operation> first, List<Operation> second) {
