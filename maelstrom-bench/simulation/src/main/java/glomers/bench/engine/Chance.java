@@ -27,9 +27,19 @@ public record Chance(long seed) {
     return mix(state);
   }
 
-  /** Scatters numbers that are alike: one step of SplitMix64. */
+  /**
+   * The finalizer of SplitMix64 (Steele, Lea and Flood, "Fast Splittable PRNGs", 2014), after a
+   * step.
+   */
   private static long mix(long value) {
-    return new SplittableRandom(value).nextLong();
+    return finalized(value + Series.GOLDEN_GAMMA);
+  }
+
+  private static long finalized(long value) {
+    long z = value;
+    z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
+    z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
+    return z ^ (z >>> 31);
   }
 
   /**
@@ -37,11 +47,26 @@ public record Chance(long seed) {
    * what another one gets.
    */
   public record Series(long base) {
+    private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
     /** The source for a number. */
     public RandomGenerator at(long number) {
-      // Only its longs: its own way to draw an int would change the run of every seed.
-      return new SplittableRandom(mix(base ^ mix(number)))::nextLong;
+      return new SplitMix(mix(base ^ mix(number)));
+    }
+  }
+
+  /** A source that costs next to nothing to make. */
+  private static final class SplitMix implements RandomGenerator {
+    private long state;
+
+    SplitMix(long state) {
+      this.state = state;
+    }
+
+    @Override
+    public long nextLong() {
+      state += Series.GOLDEN_GAMMA;
+      return finalized(state);
     }
   }
 }
