@@ -24,22 +24,23 @@ final class Silence {
             .filter(one -> one.errorKind() == ErrorKind.NO_ANSWER && run.isReadToTheEnd())
             .filter(one -> !run.isStopped(one.node(), one.invokedNanos(), one.completedNanos()))
             .toList();
-    return open.stream()
-        .flatMap(one -> requestOf(run, one).stream())
-        .filter(said -> said.hasArrived() && said.answer().isEmpty())
-        .findFirst()
-        .flatMap(first -> {
-          Predicate<Operation> isAlike =
-              one -> one.node().equals(first.dest()) && one.function().equals(first.type());
-          long count = open.stream().filter(isAlike).count();
-          if (count == 1 && run.done(first.type()).anyMatch(isAlike)) {
-            return Optional.empty(); // a single one may have been lost in some other way
-          }
-          String more = count == 1 ? "" : ", the first of " + count + " such requests";
-          return Optional.of(
-              first.tell("{dest} never answered {text} at {sent}%s. ", more)
-                  + whatItWaitsFor(run, first));
-        });
+    for (Operation first : open) {
+      Optional<Said> request =
+          requestOf(run, first).filter(said -> said.hasArrived() && said.answer().isEmpty());
+      if (request.isPresent()) {
+        Predicate<Operation> isAlike =
+            one -> one.node().equals(first.node()) && one.function().equals(first.function());
+        long count = open.stream().filter(isAlike).count();
+        if (count == 1 && run.done(first.function()).anyMatch(isAlike)) {
+          return Optional.empty(); // a single one may have been lost in some other way
+        }
+        String more = count == 1 ? "" : ", the first of " + count + " such requests";
+        return Optional.of(
+            request.get().tell("{dest} never answered {text} at {sent}%s. ", more)
+                + whatItWaitsFor(run, request.get(), first.function()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Said> requestOf(FailedRun run, Operation operation) {
@@ -50,7 +51,7 @@ final class Silence {
         .filter(said -> said.sentNanos() <= operation.completedNanos());
   }
 
-  private static String whatItWaitsFor(FailedRun run, Said silent) {
+  private static String whatItWaitsFor(FailedRun run, Said silent, String function) {
     List<Said> since =
         run.talk()
             .filter(said -> said.src().equals(silent.dest()))
@@ -77,7 +78,7 @@ final class Silence {
             "{dest} answered its {text}, and it has said nothing since. Perhaps the thread that reads STDIN waits for that answer, and so can't read it");
       }
     }
-    return run.done(silent.type()).findAny().isEmpty()
+    return run.done(function).findAny().isEmpty()
         ? "No node ever answered a %s. Does the program handle a type of exactly that name?"
             .formatted(silent.type())
         : "Perhaps it is still at an earlier message: it loops or sleeps there, or waits for a lock that is never released";

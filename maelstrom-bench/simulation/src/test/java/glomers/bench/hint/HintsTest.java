@@ -100,6 +100,20 @@ final class HintsTest {
   }
 
   @Test
+  void a_silence_is_counted_where_a_request_has_another_name_than_its_operation() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 2, "n0", "assign", "{}", "{}")
+            .unanswered(1, 0, "n0", "assign", "{}")
+            .unanswered(10, 1, "n0", "assign", "{}");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"list_committed_offsets\",\"msg_id\":1}");
+    assertSaid(
+        "n0 never answered {\"type\":\"list_committed_offsets\"} at 0.001 s, the first of 2 such requests. Perhaps it"
+            + " is still at an earlier message: it loops or sleeps there, or waits for a lock that is never released",
+        scenes);
+  }
+
+  @Test
   void a_node_that_waits_for_another_one_that_waits_for_it() {
     Scenes scenes = new Scenes().unanswered(1, 0, "n0", "add", "1");
     sent(scenes, 1, "c0", "n0", "{\"type\":\"add\",\"delta\":1,\"msg_id\":1}");
