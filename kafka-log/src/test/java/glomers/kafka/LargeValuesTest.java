@@ -127,6 +127,7 @@ class LargeValuesTest {
     assertThat(read(log, "n0", 20_000)).hasSize(200);
   }
 
+  @Tag("thorough")
   @Test
   void a_key_that_is_written_as_fast_as_polls_can_bring_it_keeps_no_other_key_waiting() {
     Scenario log = Scenario.of(1);

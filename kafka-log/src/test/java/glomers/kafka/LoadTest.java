@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.IntNode;
 
@@ -40,6 +41,7 @@ class LoadTest {
     assertThat(median).isLessThan(Duration.ofMillis(8));
   }
 
+  @Tag("thorough")
   @Test
   void three_nodes_need_little_more_than_one_message_per_operation() {
     assertThat(messagesPerOperation(3)).isLessThan(1.1);
