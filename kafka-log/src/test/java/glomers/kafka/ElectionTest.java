@@ -32,7 +32,7 @@ class ElectionTest {
   @Test
   void candidates_that_stand_at_the_same_time_do_not_split_the_votes() {
     List<Duration> outages = new ArrayList<>();
-    for (int seed = 0; seed < Seeds.times(SEEDS); seed++) {
+    for (int seed = 0; seed < Seeds.atMost(SEEDS); seed++) {
       Scenario log = cluster(seed);
       log.cluster().crash("n0");
       outages.add(outage(log));
@@ -43,7 +43,7 @@ class ElectionTest {
 
   @Test
   void a_candidate_that_cannot_win_keeps_nobody_from_leading() {
-    for (int seed = 0; seed < Seeds.times(SEEDS); seed++) {
+    for (int seed = 0; seed < Seeds.atMost(SEEDS); seed++) {
       Scenario log = cluster(seed);
       log.cluster().isolate("n2");
       var missed = log.send("n1", "k", 1);
@@ -60,7 +60,7 @@ class ElectionTest {
 
   @Test
   void a_candidate_that_hears_nobody_does_not_keep_the_others_from_a_leader() {
-    for (int seed = 0; seed < Seeds.times(SEEDS); seed++) {
+    for (int seed = 0; seed < Seeds.atMost(SEEDS); seed++) {
       Scenario log = cluster(seed);
       log.cluster().deafen("n0");
       assertThat(outage(log)).as("seed %d", seed).isLessThan(Duration.ofSeconds(5));

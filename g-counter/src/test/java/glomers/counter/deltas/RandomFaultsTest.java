@@ -23,7 +23,7 @@ class RandomFaultsTest {
 
   @Test
   void every_final_read_is_exact() {
-    for (long seed = 0; seed < Seeds.times(SEEDS); seed++) {
+    for (long seed = 0; seed < Seeds.atMost(SEEDS); seed++) {
       var random = new SplittableRandom(seed);
       ScriptedCluster cluster = ScriptedCluster.of(new DeltaProgram(), 1 + random.nextInt(6), seed);
       long added = addUnderFaults(cluster, random);

@@ -112,7 +112,7 @@ final class RepeatTest {
         BenchCli.run(
             "test --simulate -w unique-ids --node-count 3 --time-limit 10"
                 + " --rate 100 --nemesis kill,partition --seed 1 --runs "
-                + Seeds.times(60)
+                + Seeds.atMost(60)
                 + " --bin "
                 + ProgramFolder.naming(UniqueIdsProgram.class, directory));
     assertThat(bench.status()).as(bench.toString()).isZero();

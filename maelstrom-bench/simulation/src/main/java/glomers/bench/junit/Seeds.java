@@ -145,20 +145,21 @@ public final class Seeds {
    * simulated.maxSeeds}.
    */
   public static long times(int few) {
-    return Math.min(multiplied(few), maxSeeds());
+    return atMost(multiplied(few));
   }
 
   private static long multiplied(int few) {
     return (long) few * Integer.getInteger(TIMES_PROPERTY, 1);
   }
 
-  private static long maxSeeds() {
-    return Math.max(1, Long.getLong(MAX_SEEDS_PROPERTY, Long.MAX_VALUE));
+  /** So many seeds, but no more than {@code simulated.maxSeeds}. */
+  public static long atMost(long seeds) {
+    return Math.min(seeds, Math.max(1, Long.getLong(MAX_SEEDS_PROPERTY, Long.MAX_VALUE)));
   }
 
   /** The seeds with which to try what has to hold with each. */
   private Seeds limited() {
-    return new Seeds(options, firstSeed, Math.min(count, maxSeeds()), arguments, test, plan);
+    return new Seeds(options, firstSeed, atMost(count), arguments, test, plan);
   }
 
   /**

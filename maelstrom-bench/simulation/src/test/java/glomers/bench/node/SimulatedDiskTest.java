@@ -162,13 +162,13 @@ final class SimulatedDiskTest {
 
   @Test
   void what_was_synced_survives_kills_full_disks_and_errors() {
-    assertThat(failures(test(Flaw.NONE, NemesisKind.KILL, NemesisKind.DISK), Seeds.times(50)))
+    assertThat(failures(test(Flaw.NONE, NemesisKind.KILL, NemesisKind.DISK), Seeds.atMost(50)))
         .isEmpty();
   }
 
   @Test
   void a_paused_node_says_nothing_when_its_disk_is_done() {
-    for (long seed = 1; seed <= Seeds.times(20); seed++) {
+    for (long seed = 1; seed <= Seeds.atMost(20); seed++) {
       SeedTest test =
           SeedTest.of(
               test(Flaw.NONE, NemesisKind.PAUSE).withSeed(seed).toPlan(), program(Flaw.NONE));

@@ -151,7 +151,7 @@ final class PlanTest {
   void a_plan_read_from_its_file_gives_what_its_seed_gives(
       String workload, NodeProgram<?, ?> program) {
     for (int nodes : new int[] {1, 2, 5}) {
-      for (long seed = 1; seed <= Seeds.times(3); seed++) {
+      for (long seed = 1; seed <= Seeds.atMost(3); seed++) {
         TestOptions options = stormy(workload, nodes, seed);
         Plan plan = new SeedTest(options, ProgramSource.of(program), List.of()).toPlan();
         Plan read = PlanFile.read(PlanFile.write(plan));

@@ -53,7 +53,7 @@ final class BroadcastFixturesTest {
                 Set.of(NemesisKind.PARTITION, NemesisKind.PAUSE),
                 3,
                 OptionalInt.empty()));
-    for (long seed = 0; seed < Seeds.times(10); seed++) {
+    for (long seed = 0; seed < Seeds.atMost(10); seed++) {
       JudgedRun run =
           JudgedRun.of(options.withSeed(seed).withMaxStale(3), BroadcastFixtures.GOOD)
               .assertValid();

@@ -30,7 +30,7 @@ final class CounterFixturesTest {
                 Set.of(NemesisKind.PARTITION, NemesisKind.PAUSE),
                 2,
                 OptionalInt.empty()));
-    for (long seed = 0; seed < Seeds.times(10); seed++) {
+    for (long seed = 0; seed < Seeds.atMost(10); seed++) {
       JudgedRun run = JudgedRun.of(options.withSeed(seed), CounterFixtures.GOOD).assertValid();
       run =
           JudgedRun.of(options.withSeed(seed).withMaxStale(2), CounterFixtures.GOOD).assertValid();

@@ -48,7 +48,7 @@ final class LinKvWorkloadTest {
                 Set.of(NemesisKind.PARTITION, NemesisKind.KILL, NemesisKind.PAUSE),
                 2,
                 OptionalInt.empty()));
-    for (long seed = 0; seed < Seeds.times(5); seed++) {
+    for (long seed = 0; seed < Seeds.atMost(5); seed++) {
       JudgedRun run = run(harmed.withSeed(seed), "lin-kv").assertValid();
       assertThat(run.history()).anyMatch(operation -> operation.outcome() == Outcome.INFO);
     }

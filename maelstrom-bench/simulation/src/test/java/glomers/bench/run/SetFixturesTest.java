@@ -31,7 +31,7 @@ final class SetFixturesTest {
                     2,
                     OptionalInt.empty()))
             .withMaxStale(2);
-    for (long seed = 0; seed < Seeds.times(5); seed++) {
+    for (long seed = 0; seed < Seeds.atMost(5); seed++) {
       JudgedRun run = JudgedRun.of(options.withSeed(seed), SetFixtures.GOOD).assertValid();
       assertThat((int) run.judgement().results().get("stale").get("checked-read-count"))
           .isPositive();

@@ -50,7 +50,7 @@ final class SimulationTest {
   @Test
   void the_same_seed_gives_the_same_history_to_the_byte() throws IOException {
     Set<String> hashes = new HashSet<>();
-    for (int i = 0; i <= Seeds.times(20); i++) {
+    for (int i = 0; i <= Seeds.atMost(20); i++) {
       hashes.add(hash(run(UNIQUE_IDS.withSeed(42))));
     }
     assertThat(hashes).hasSize(1);

@@ -50,7 +50,7 @@ final class TxnWorkloadTest {
 
   @Test
   void a_brief_judgement_finds_the_same_anomalies() {
-    for (long seed = 0; seed < Seeds.times(5); seed++) {
+    for (long seed = 0; seed < Seeds.atMost(5); seed++) {
       TestOptions options =
           TestOptions.defaults("txn-rw-register", 2)
               .withLoad(new Load(4, 5, 100, 10))
