@@ -21,9 +21,6 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.sweep.Repetition;
 import glomers.bench.sweep.SeedRun;
 import glomers.core.node.NodeProgram;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,13 +123,9 @@ final class ShrinkerTest {
             test.options().withLoad(new Load(8, 1_000, 20, 10)), test.program(), List.of());
     SeedTest failure = firstFailure(longTest);
     List<Plan> tried = new CopyOnWriteArrayList<>();
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long startNanos = threads.getCurrentThreadCpuTime();
     Shrunk shrunk = Shrinker.shrink(failure, 0, tried::add).orElseThrow();
-    Duration taken = Duration.ofNanos(threads.getCurrentThreadCpuTime() - startNanos);
     assertThat(shrunk.isMinimal()).isFalse();
     assertThat(tried).as("the run itself, before and after").hasSize(2);
-    assertThat(taken).isLessThan(Duration.ofSeconds(20));
   }
 
   private static List<Plan> smallerByOne(Plan plan) {

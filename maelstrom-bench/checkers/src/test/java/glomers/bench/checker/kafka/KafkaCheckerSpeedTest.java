@@ -6,7 +6,6 @@ import glomers.bench.checker.ProcessorTime;
 import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -24,11 +23,10 @@ class KafkaCheckerSpeedTest {
   private static final int KEYS = 50;
   private static final long INTERVAL_NANOS = 1_000_000;
 
-  /** What is promised for one slow core; measured 0.4 s for the first history, then 0.1 s. */
-  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final int MAX_PRINTINGS = 20;
 
   @Test
-  void a_valid_history_with_a_million_polled_messages_takes_seconds() {
+  void a_valid_history_with_a_million_polled_messages_is_judged_quickly() {
     List<Operation> history = history(1);
 
     Verdict verdict = checkWithinLimit(history);
@@ -60,7 +58,7 @@ class KafkaCheckerSpeedTest {
   }
 
   private static Verdict checkWithinLimit(List<Operation> history) {
-    return ProcessorTime.within(LIMIT, () -> new KafkaChecker().check(history));
+    return ProcessorTime.within(MAX_PRINTINGS, new KafkaChecker(), history);
   }
 
   /**

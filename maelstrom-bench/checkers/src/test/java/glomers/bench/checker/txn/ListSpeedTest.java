@@ -7,7 +7,6 @@ import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,13 +27,13 @@ class ListSpeedTest {
   private static final int PROCESSES = 20;
   private static final int ACTIVE_KEYS = 10;
   private static final int APPENDS_PER_KEY = 16;
+  private static final int MAX_PRINTINGS = 10;
 
   @Test
   void a_long_history_without_anomalies_is_judged_quickly() {
     List<Operation> history = history(TRANSACTIONS);
     TxnChecker checker = TxnChecker.ofModels(List.of("strict-serializable")).ofLists();
-    Duration limit = Duration.ofMillis(2_000 + TRANSACTIONS / 100);
-    Verdict verdict = ProcessorTime.within(limit, () -> checker.check(history));
+    Verdict verdict = ProcessorTime.within(MAX_PRINTINGS, checker, history);
     assertThat(verdict.anomalies()).isEmpty();
   }
 
