@@ -2,6 +2,9 @@ package glomers.core.runtime;
 
 import glomers.core.message.Message;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
@@ -27,8 +30,12 @@ public final class MessageEncoder {
     }
   }
 
-  /** An encoder that writes as the codec does. */
-  public MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
+  /** An encoder that writes to a stream as the codec does. */
+  public MessageEncoder(MessageCodec codec, OutputStream out) {
+    this(codec, bytes -> write(bytes, out));
+  }
+
+  MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
     this.codec = codec;
     this.out = out;
     this.json = codec.generator(buffer);
@@ -44,6 +51,15 @@ public final class MessageEncoder {
       buffer.cutOffAt(before);
       json = codec.generator(buffer);
       throw e;
+    }
+  }
+
+  private static void write(byte[] bytes, OutputStream out) {
+    try {
+      out.write(bytes);
+      out.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

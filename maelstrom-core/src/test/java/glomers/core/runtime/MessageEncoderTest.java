@@ -20,7 +20,7 @@ class MessageEncoderTest {
   @Test
   void what_cannot_be_encoded_leaves_nothing_behind() {
     var out = new ByteArrayOutputStream();
-    var writer = new MessageEncoder(new MessageCodec(EchoOk.class), out::writeBytes);
+    var writer = new MessageEncoder(new MessageCodec(EchoOk.class), out);
     writer.write(message(IntNode.valueOf(1)));
     writer.endLine();
     assertThatThrownBy(() -> writer.write(message(nested(1_000))))
@@ -35,7 +35,7 @@ class MessageEncoderTest {
   @Test
   void what_was_gathered_before_what_cannot_be_encoded_stays_whole_however_much_it_is() {
     var out = new ByteArrayOutputStream();
-    var writer = new MessageEncoder(new MessageCodec(EchoOk.class), out::writeBytes);
+    var writer = new MessageEncoder(new MessageCodec(EchoOk.class), out);
     for (int i = 0; i < 3_000; i++) {
       writer.write(message(IntNode.valueOf(i)));
       writer.endLine();

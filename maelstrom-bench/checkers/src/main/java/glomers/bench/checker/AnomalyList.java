@@ -45,9 +45,12 @@ public final class AnomalyList {
   private final Map<AnomalyType, Integer> counts = new HashMap<>();
   private Optional<Undecided> undecided = Optional.empty();
 
-  /** A list whose types come in the given order, and others in the order of their discovery. */
-  public AnomalyList(AnomalyType... order) {
-    List.of(order).forEach(type -> shown.put(type, new ArrayList<>()));
+  /** A list whose types come in the order of their discovery. */
+  public AnomalyList() {}
+
+  /** A list whose types come in the given order, and others after them. */
+  public AnomalyList(List<AnomalyType> order) {
+    order.forEach(type -> shown.put(type, new ArrayList<>()));
   }
 
   /** Adds one, whose sentence is a format with its values. Of its type the first are shown. */
@@ -56,6 +59,17 @@ public final class AnomalyList {
     Supplier<String> sentence = () -> words.formatted(values);
     add(type, () -> new Anomaly(type, sentence.get(), details.operations).about(details.subject));
     return details;
+  }
+
+  /** The same for a sentence whose values take time to make. */
+  public void add(AnomalyType type, Supplier<String> sentence, Operation... story) {
+    add(type, Subject.NONE, sentence, story);
+  }
+
+  /** The same for one that is about something in particular. */
+  public void add(
+      AnomalyType type, Subject subject, Supplier<String> sentence, Operation... story) {
+    add(type, () -> new Anomaly(type, sentence.get(), List.of(story)).about(subject));
   }
 
   /** The same for one that is made at the end, or never. */

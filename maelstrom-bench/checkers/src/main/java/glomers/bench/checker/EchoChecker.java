@@ -19,13 +19,14 @@ public final class EchoChecker implements Checker {
     for (Operation echo : history) {
       if (echo.isOk() && !echo.output().equals(echo.input())) {
         String words = "%s echoed %s instead of %s (%s)";
-        anomalies
-            .add(WRONG_ECHO, words, echo.node(), echo.output(), echo.input(), echo.legend())
-            .shownBy(echo);
+        anomalies.add(
+            WRONG_ECHO,
+            () -> words.formatted(echo.node(), echo.output(), echo.input(), echo.legend()),
+            echo);
       } else if (!echo.isOk() && echo.errorKind() != Operation.ErrorKind.CLIENT_CRASHED) {
-        anomalies
-            .add(NO_ECHO, "%s did not echo %s: %s", echo.node(), echo.input(), echo.failure())
-            .shownBy(echo);
+        String words = "%s did not echo %s: %s";
+        anomalies.add(
+            NO_ECHO, () -> words.formatted(echo.node(), echo.input(), echo.failure()), echo);
       }
     }
     return anomalies.toVerdict(Map.of("echo-count", history.size()));

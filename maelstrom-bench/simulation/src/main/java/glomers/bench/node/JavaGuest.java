@@ -32,7 +32,7 @@ public final class JavaGuest implements Guest, Platform {
       NodeProgram<?, ?> program, MessageCodec codec, List<String> arguments, World world) {
     this.world = world;
     this.codec = codec;
-    this.encoder = new MessageEncoder(codec, bytes -> encoded.writeBytes(bytes));
+    this.encoder = new MessageEncoder(codec, encoded);
     this.host = new NodeHost(program, Options.parse(arguments), this);
   }
 

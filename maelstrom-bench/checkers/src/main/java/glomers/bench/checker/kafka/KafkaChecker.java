@@ -48,7 +48,7 @@ public final class KafkaChecker implements Checker {
     List<AnomalyType> order =
         new ArrayList<>(Arrays.stream(LogAnomaly.values()).map(kind -> kind.type).toList());
     order.add(NullLists.NULL_FOR_LIST);
-    AnomalyList anomalies = new AnomalyList(order.toArray(AnomalyType[]::new));
+    AnomalyList anomalies = new AnomalyList(order);
     KafkaHistory read = new KafkaHistory(history, anomalies);
     long polled = 0;
     long unseen = 0;

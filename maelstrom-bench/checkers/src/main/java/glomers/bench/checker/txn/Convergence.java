@@ -39,7 +39,8 @@ final class Convergence {
 
   private final boolean isOfLists;
   private final Map<JsonNode, Ending> keys = new LinkedHashMap<>();
-  private final AnomalyList anomalies = new AnomalyList(DIVERGENCE, LOST_WRITE, UNANSWERED);
+  private final AnomalyList anomalies =
+      new AnomalyList(List.of(DIVERGENCE, LOST_WRITE, UNANSWERED));
 
   /** What a transaction wrote to a key, or read from it. */
   private record Access(JsonNode value, Operation operation) {}

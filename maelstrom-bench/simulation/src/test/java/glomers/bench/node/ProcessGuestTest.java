@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-final class ProcessNodeTest {
+final class ProcessGuestTest {
 
   private static final int LINES = 1_000;
 
