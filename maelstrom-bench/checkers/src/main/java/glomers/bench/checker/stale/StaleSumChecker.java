@@ -6,6 +6,7 @@ import glomers.bench.checker.Verdict;
 import glomers.bench.checker.stale.Freshness.CheckedPeriod;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import glomers.bench.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ public record StaleSumChecker(Freshness freshness) implements Checker {
     }
     StaleReads found = new StaleReads();
     for (CheckedPeriod period :
-        freshness.checkedPeriods(history, StaleSumChecker::isAdd, op -> !isAdd(op))) {
+        freshness.checkedPeriods(history, StaleSumChecker::isAdd, StaleSumChecker::isSum)) {
       List<Operation> due = new ArrayList<>();
       List<Sums> runningSums = new ArrayList<>(List.of(Sums.NONE));
       period.replay(
@@ -77,6 +78,11 @@ public record StaleSumChecker(Freshness freshness) implements Checker {
     String limit = isExact ? "" : value < bound ? "at least " : "at most ";
     String words = "returned %d instead of %s%d, the sum acknowledged by %s";
     return Optional.of(words.formatted(value, limit, bound, lastKnown.ended()));
+  }
+
+  /** The checker of counters reports a read that is no whole number. */
+  private static boolean isSum(Operation operation) {
+    return !isAdd(operation) && Json.whole(operation.output()).isPresent();
   }
 
   private static boolean isAdd(Operation operation) {

@@ -54,6 +54,14 @@ final class StaleSumCheckerTest {
   }
 
   @Test
+  void a_read_that_is_no_number_is_not_called_stale() {
+    sides.side(0, 10_000, "n0 n1");
+    add("n0", 3, 1_000);
+    history.ok("n1", "read", "null", 6_000, 6_001, "\"three\"");
+    assertThat(verdict().isValid()).isTrue();
+  }
+
+  @Test
   void the_anomaly_tells_what_is_stale_where_and_since_when() {
     sides.side(500, 10_000, "n0 n1");
     add("n0", 3, 1_000);
