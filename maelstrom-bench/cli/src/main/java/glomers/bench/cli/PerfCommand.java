@@ -49,7 +49,10 @@ final class PerfCommand extends Subcommand {
     beside.forEach(other -> programs.add(echoNode(other)));
     try {
       print(Measurements.of(programs, nodes, messages, runs));
-    } catch (CompletionException | IllegalArgumentException | UncheckedIOException e) {
+    } catch (CompletionException
+        | IllegalArgumentException
+        | IOException
+        | UncheckedIOException e) {
       print("BROKEN OFF  %s: %s.", bin, cause(e));
       print("  Test whether it is an echo node: maelstrom-bench test -w echo --bin " + bin);
       return Validity.CRASHED.exitStatus();

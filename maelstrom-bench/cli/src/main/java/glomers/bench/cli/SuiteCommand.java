@@ -58,7 +58,7 @@ final class SuiteCommand extends Subcommand {
   private static final int DEFAULT_RUNS = 20;
 
   @Override
-  public Integer call() throws InterruptedException, IOException {
+  public Integer call() throws InterruptedException {
     List<Scenario> scenarios = read();
     require(simulate || !sweeping.areGiven(), "--shard and --results need --simulate.");
     require(simulate || runs == null && seed == null, "--runs and --seed need --simulate.");
@@ -89,7 +89,7 @@ final class SuiteCommand extends Subcommand {
     }
   }
 
-  private Sweep simulated(List<Scenario> scenarios) throws IOException {
+  private Sweep simulated(List<Scenario> scenarios) {
     long firstSeed = seed == null ? 1 : seed;
     int seeds = runs == null ? DEFAULT_RUNS : runs;
     String name =

@@ -12,7 +12,6 @@ import glomers.bench.swarm.ConfigurationSource.Configuration;
 import glomers.bench.sweep.Repetition;
 import glomers.bench.sweep.SeedOutcome;
 import glomers.bench.verdict.Validity;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ final class SwarmCommand extends Subcommand {
   @Mixin Sweep.Options sweeping = new Sweep.Options();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
     requirePositive("--runs", flags.runs);
     requirePositive("--time", timeSeconds);
     requirePositive("--seed-time", seedTimeSeconds);

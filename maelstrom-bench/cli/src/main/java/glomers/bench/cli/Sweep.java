@@ -141,7 +141,7 @@ final class Sweep {
    *
    * @param mayGiveUp whether to stop if the first seeds all break off
    */
-  void run(List<Subject> tests, boolean mayGiveUp) throws IOException {
+  void run(List<Subject> tests, boolean mayGiveUp) {
     int seeds = tests.getFirst().line.seeds();
     Map<Integer, SeedOutcome> known = new ConcurrentHashMap<>();
     run(
@@ -180,8 +180,7 @@ final class Sweep {
    *
    * @param simulation simulates the seed at a place
    */
-  void run(int count, double maxSeconds, boolean mayGiveUp, IntFunction<Seed> simulation)
-      throws IOException {
+  void run(int count, double maxSeconds, boolean mayGiveUp, IntFunction<Seed> simulation) {
     Stream<Supplier<Seed>> seeds =
         shard
             .places(count)
@@ -193,6 +192,8 @@ final class Sweep {
       for (var next = done.iterator(); !(mayGiveUp && isHopeless()) && next.hasNext(); ) {
         take(next.next());
       }
+    } catch (IOException e) {
+      throw new UsageException("Cannot write the results: " + e.getMessage() + ".");
     }
   }
 

@@ -89,7 +89,7 @@ final class TestCommand extends Subcommand {
     return new SeedTest(options, program, flags.arguments);
   }
 
-  private int sweep(SeedTest test) throws IOException {
+  private int sweep(SeedTest test) {
     TestOptions options = test.options();
     Sweep sweep = new Sweep(main.terminal, sweeping, flags.seed != null);
     test.program().remark().ifPresent(this::print);

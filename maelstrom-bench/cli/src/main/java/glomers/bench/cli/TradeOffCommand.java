@@ -10,7 +10,6 @@ import glomers.bench.suite.Figure;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.verdict.RunFigures;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +35,7 @@ final class TradeOffCommand extends Subcommand {
   @Mixin TestFlags flags = new TestFlags();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
     require(
         option.startsWith("--"),
         "--vary must be an option of the node, for example --round-millis, not '%s'.",

@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.sweep.Shard;
 import glomers.broadcast.BroadcastProgram;
@@ -79,6 +80,14 @@ final class ShardTest {
     assertThat(BenchCli.run("merge " + file("1.jsonl") + " " + part).out())
         .as("of parts from benches in different places")
         .contains("5 of 5 seeds valid, 2 missing");
+  }
+
+  @Test
+  void a_full_disk_is_not_called_a_bug_of_the_bench() {
+    assumeTrue(Files.exists(Path.of("/dev/full")), "there is no /dev/full");
+    BenchCli bench = BenchCli.run("test " + test + " --simulate --runs 1 --results /dev/full");
+    assertThat(bench.status()).isEqualTo(254);
+    assertThat(bench.err()).startsWith("Cannot write the results: ");
   }
 
   /** A table's last row, without its times. */
