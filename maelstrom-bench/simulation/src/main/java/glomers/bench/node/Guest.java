@@ -18,6 +18,9 @@ public interface Guest {
   /** Runs it until it first waits for something. */
   default void start() {}
 
+  /** A message has come. It is handed over when the node reacts, a little later. */
+  default void arrives(Packet packet) {}
+
   /** Hands it a message, and runs it until it waits again. */
   void receive(Packet packet);
 

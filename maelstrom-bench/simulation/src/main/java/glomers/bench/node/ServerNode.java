@@ -233,6 +233,7 @@ public final class ServerNode implements Receiver {
 
     /** Reacts to a message after a while, and after all before it. */
     void receive(Packet packet) {
+      guest.arrives(packet);
       long idleNanos = idleNanos(loop.nowNanos());
       Decisions.Draw draw = random -> reactionTime.drawNanos(random, idleNanos);
       long reactionNanos = packet.decide(Kind.REACTION, reactionTime.usualNanos(), draw);

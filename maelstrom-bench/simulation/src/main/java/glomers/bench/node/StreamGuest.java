@@ -2,6 +2,8 @@ package glomers.bench.node;
 
 import glomers.bench.network.Packet;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * A guest that takes itself for a process: it waits for lines on STDIN or for a time, in the middle
@@ -12,6 +14,7 @@ public abstract class StreamGuest implements Guest {
   protected final World world;
   protected final OutputLines output;
   protected final OutputLines errors;
+  private final Queue<Packet> pipe = new ArrayDeque<>();
 
   /** Whether it waits for something on STDIN. */
   protected boolean wantsInput;
@@ -54,8 +57,19 @@ public abstract class StreamGuest implements Guest {
   }
 
   @Override
+  public final void arrives(Packet packet) {
+    pipe.add(packet);
+  }
+
+  /** A process that wakes up finds all lines that have come by then, so one read may bring many. */
+  @Override
   public final void receive(Packet packet) {
-    addInput(packet.toLine());
+    if (pipe.peek() != packet) {
+      return; // it was read with an earlier one
+    }
+    while (!pipe.isEmpty()) {
+      addInput(pipe.remove().toLine());
+    }
     if (wantsInput) {
       run();
     }
