@@ -2,6 +2,7 @@ package glomers.bench.network;
 
 import glomers.bench.network.TracedMessage.Fate;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ public final class NetworkStatistics {
   private final Map<Fate, Long> missed = new EnumMap<>(Fate.class);
   private final Map<ProtocolError.Kind, ProtocolError> errors =
       new EnumMap<>(ProtocolError.Kind.class);
+  private final Map<String, String> writersByFile = new HashMap<>();
   private Counts clients = Counts.NONE;
   private Counts servers = Counts.NONE;
   private boolean isCounting = true;
@@ -52,7 +54,9 @@ public final class NetworkStatistics {
       /** A second answer to {@code init}, or to what else a node is told before clients come. */
       TWICE,
       /** Text behind a message on the same line. */
-      UNREAD
+      UNREAD,
+      /** Two simulated nodes wrote a file of one name, which processes would share. */
+      SHARED_FILE
     }
   }
 
@@ -82,6 +86,14 @@ public final class NetworkStatistics {
         kind,
         new ProtocolError(node, object, 1),
         (first, unused) -> new ProtocolError(first.node, first.object, first.count + 1));
+  }
+
+  /** Notes that a simulated node has written a file. */
+  public void countFile(String node, String path, String name) {
+    String first = writersByFile.computeIfAbsent(path, _ -> node);
+    if (!first.equals(node)) {
+      countError(ProtocolError.Kind.SHARED_FILE, first + " and " + node, name);
+    }
   }
 
   public Optional<ProtocolError> error(ProtocolError.Kind kind) {

@@ -79,12 +79,15 @@ public final class NodeFiles {
   }
 
   /** The node is killed: its disk decides what is left, and all that is left is safe. */
-  public void killed(SimulatedDisk disk) {
+  public void killed(Guest.World world) {
     try {
+      List<Path> files = all().stream().filter(Files::isRegularFile).toList();
+      for (Path file : files) {
+        world.output().wrote(folder.relativize(file).toString(), file.getFileName().toString());
+      }
       if (areKept) {
-        List<Path> files = all().stream().filter(Files::isRegularFile).toList();
         for (int number = 0; number < files.size(); number++) {
-          lose(files.get(number), number, disk);
+          lose(files.get(number), number, world.disk());
         }
       } else {
         all().stream().sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());

@@ -84,6 +84,11 @@ public final class NodeOutput {
         + ".";
   }
 
+  /** Says that the node has written a file, at a path within its own folder. */
+  void wrote(String path, String fileName) {
+    network.statistics().countFile(name, path, fileName);
+  }
+
   /** Says that the node is dead, or did not start. */
   void crashed(String sentence) {
     listener.failed(true, sentence);

@@ -194,6 +194,6 @@ final class LockstepGuest extends StreamGuest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    files.killed(world.disk());
+    files.killed(world);
   }
 }

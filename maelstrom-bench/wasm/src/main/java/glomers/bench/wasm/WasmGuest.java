@@ -161,6 +161,6 @@ final class WasmGuest extends StreamGuest {
   @Override
   public void end() {
     library.close();
-    files.killed(world.disk());
+    files.killed(world);
   }
 }
