@@ -758,10 +758,11 @@ function nodejs(program, lineCount, prelude) {
         this.#start = undefined;
       }
       for (;;) {
-        const timer = this.end === "" && this.#clock.next();
+        const hasInput = this.#unread !== "" && this.isListening();
+        const timer = this.end === "" && this.#clock.next(hasInput);
         if (timer) {
           this.#do(() => timer.run());
-        } else if (this.end === "" && this.#unread !== "" && this.isListening()) {
+        } else if (this.end === "" && hasInput) {
           const text = this.#unread;
           this.#unread = "";
           this.#do(() => this.read(text));

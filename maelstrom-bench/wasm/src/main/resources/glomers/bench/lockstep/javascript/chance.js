@@ -33,6 +33,13 @@ function randomUUID() {
   return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
+function randomInt(from, to) {
+  if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to) || to <= from || to - from >= 2 ** 48) {
+    throw Object.assign(new RangeError(`The range from ${from} to ${to} must have 1 to 2^48 - 1 integers`), { code: 'ERR_OUT_OF_RANGE' });
+  }
+  return from + Math.floor(Math.random() * (to - from));
+}
+
 /** Gives a function whose last argument may take the result. */
 const either = action => (...words) =>
   typeof words.at(-1) === 'function' ? void setImmediate(words.pop(), null, action(...words)) : action(...words);
@@ -45,5 +52,5 @@ own(crypto, {
   pseudoRandomBytes: randomBytes,
   randomFill: either(fill),
   randomFillSync: fill,
-  randomInt: either((from, to) => (to === undefined ? Math.floor(Math.random() * from) : from + Math.floor(Math.random() * (to - from)))),
+  randomInt: either((from, to) => (to === undefined ? randomInt(0, from) : randomInt(from, to))),
 });

@@ -3,14 +3,17 @@
 const bench = require('./bench');
 const { own } = require('./own');
 const util = require('util');
+const { AsyncResource } = require('async_hooks') ?? {}; // the web page has none
 const MAX_AHEAD = 100_000; // nanoseconds by which a node may be ahead of all others
 const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
 
 let ahead, wallOffset, started, timers, count;
+let running; // the timer whose turn it is, if any
 
 /** @param {number} offset what has to be added for the nanoseconds since 1970 */
 exports.begin = offset => {
   ahead = count = 0;
+  running = undefined;
   wallOffset = offset;
   started = bench.now;
   own(performance, { timeOrigin: (started + offset) / 1e6 });
@@ -58,13 +61,16 @@ class Timer {
     if (typeof action !== 'function') {
       throw new TypeError('The "callback" argument must be of type function. Received ' + util.inspect(action));
     }
-    Object.assign(this, { action, words, isRepeated, id: ++count, isRef: true });
+    Object.assign(this, { action: AsyncResource?.bind(action) ?? action, words, isRepeated, id: ++count, isRef: true });
     this.nanos = Math.trunc(millis) * 1e6;
+    this.isAfterInput = !millis && running?.nanos === 0; // Node.js reads between two rounds of immediates
     this.refresh();
   }
 
   refresh() {
-    this.close();
+    this.remove();
+    if (this.isClosed) return this;
+    this._idleNext = this.nanos ? this : null; // as in Node.js, a pending timer cannot be made JSON
     this.due = Math.max(bench.now, ahead) + this.nanos;
     let from = 0, to = timers.length;
     while (from < to) {
@@ -76,10 +82,19 @@ class Timer {
     return this;
   }
 
-  close() {
+  remove() {
     const place = timers.indexOf(this);
     if (place >= 0) timers.splice(place, 1);
-    return this;
+    this._idleNext = null;
+  }
+
+  close() {
+    this.isClosed = true;
+    return this.refresh();
+  }
+
+  [Symbol.dispose]() {
+    this.close();
   }
 
   ref() {
@@ -103,13 +118,13 @@ class Timer {
   run() {
     if (!this.nanos) nanos(); // who comes again and again lets time pass
     if (this.isRepeated) this.refresh();
-    else this.close();
+    else this.remove();
     this.action(...this.words);
   }
 }
 
-/** The timer that is due, if there is one. */
-exports.next = () => (timers[0]?.due <= Math.max(bench.now, ahead) ? timers[0] : undefined);
+/** The timer that is due, if there is one and no input comes before it. */
+exports.next = hasInput => (running = timers[0]?.due <= Math.max(bench.now, ahead) && !(hasInput && timers[0].isAfterInput) ? timers[0] : undefined);
 
 /** When the next timer is due. */
 exports.due = () => timers[0]?.due ?? Infinity;
@@ -117,7 +132,7 @@ exports.due = () => timers[0]?.due ?? Infinity;
 /** Whether a timer keeps the program running. */
 exports.isWaiting = () => timers.some(timer => timer.isRef);
 
-const clear = timer => void timers.find(each => each === timer || each.id === Number(timer))?.close();
+const clear = timer => void (timer instanceof Timer ? timer : timers.find(each => each.id === Number(timer)))?.close();
 const usual = millis => (millis >= 1 && millis <= MAX_TIMEOUT_MILLIS ? millis : 1);
 const clock = {
   setTimeout: (action, millis, ...words) => new Timer(action, words, usual(millis), false),
@@ -130,15 +145,21 @@ const clock = {
 
 function promise(start, value, signal) {
   return new Promise((resolve, reject) => {
-    const fail = () => reject(new DOMException('The operation was aborted', { name: 'AbortError', cause: signal.reason }));
+    const fail = () => reject(Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR', cause: signal.reason }));
     if (signal?.aborted) return fail();
     const timer = start(() => resolve(value));
     signal?.addEventListener('abort', () => (clear(timer), fail()), { once: true });
   });
 }
 
+/** A callback is refused: the global setTimeout was meant. */
+function delay(millis) {
+  if (typeof millis === 'function') throw new TypeError('The "delay" argument must be of type number. Received a function');
+  return millis;
+}
+
 const promises = {
-  setTimeout: (millis, value, options) => promise(done => clock.setTimeout(done, millis), value, options?.signal),
+  setTimeout: (millis, value, options) => promise(done => clock.setTimeout(done, delay(millis)), value, options?.signal),
   setImmediate: (value, options) => promise(clock.setImmediate, value, options?.signal),
   async *setInterval(millis, value, options) {
     for (;;) yield await promises.setTimeout(millis, value, options);

@@ -12,10 +12,11 @@ const { O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
 const calls = process.binding('fs');
 const start = process.cwd();
 let folder, keepsFiles;
+let touched, removed; // places in the node's folder at which, and below which, the machine's files no longer show
 let isMapping = true; // false during this file's own calls of fs
 
 exports.begin = (itsFolder, areFilesKept) => {
-  [folder, keepsFiles] = [itsFolder, areFilesKept];
+  [folder, keepsFiles, touched, removed] = [itsFolder, areFilesKept, new Set(), new Set()];
   let current = start;
   own(process, { cwd: () => current, chdir: place => void (fs.accessSync(place), (current = path.resolve(place))) });
 };
@@ -32,15 +33,34 @@ const finding = choose => file => {
   }
 };
 
+const isOwn = itsOwn => touched.has(itsOwn) || fs.existsSync(itsOwn) || isRemoved(itsOwn);
+const isRemoved = place => removed.has(place) || (place.length > folder.length && isRemoved(path.dirname(place)));
+
 /** Where a file is that is to be read. */
-const seen = finding((itsOwn, machines) => (fs.existsSync(itsOwn) ? itsOwn : machines));
+const seen = finding((itsOwn, machines) => (isOwn(itsOwn) ? itsOwn : machines));
 
 /** Where a file is that is to be made or changed. */
 const changed = finding((itsOwn, machines) => {
-  if (fs.existsSync(itsOwn) || !fs.existsSync(path.dirname(machines))) return itsOwn;
-  fs.mkdirSync(path.dirname(itsOwn), { recursive: true });
-  if (fs.statSync(machines, { throwIfNoEntry: false })?.isFile()) fs.copyFileSync(machines, itsOwn);
+  const isNew = !isOwn(itsOwn) && fs.existsSync(isOwn(path.dirname(itsOwn)) ? path.dirname(itsOwn) : path.dirname(machines));
+  touched.add(itsOwn);
+  if (!isNew) return itsOwn;
+  const old = fs.statSync(machines, { throwIfNoEntry: false });
+  fs.mkdirSync(old?.isDirectory() ? itsOwn : path.dirname(itsOwn), { recursive: true });
+  if (old?.isFile()) fs.copyFileSync(machines, itsOwn);
   return itsOwn;
+});
+
+/** The same for a folder that is to be removed. */
+function emptied(file) {
+  const place = changed(file);
+  removed.add(place);
+  return place;
+}
+
+/** The names in a folder that has both the node's files and the machine's; else no list. */
+const merged = finding((itsOwn, machines) => {
+  if (!fs.existsSync(itsOwn) || !fs.existsSync(machines)) return;
+  return [...fs.readdirSync(itsOwn), ...fs.readdirSync(machines).filter(name => !isOwn(path.join(itsOwn, name)))].sort();
 });
 
 /** A change is refused where the disk is full or fails. */
@@ -53,10 +73,20 @@ function change(real, words, ...places) {
   });
 }
 
-instead(calls, 'access existsSync stat lstat statfs readdir readlink realpath', (real, file, ...more) => real(seen(file), ...more));
-instead(calls, 'mkdir mkdtemp rmdir rmSync unlink chmod chown lchown utimes lutimes', (real, ...words) => change(real, words, changed));
-instead(calls, 'rename link symlink', (real, ...words) => change(real, words, changed, changed));
-instead(calls, 'copyFile cpSyncCheckPaths cpSyncCopyDir cpSyncOverrideFile', (real, ...words) => change(real, words, seen, changed));
+instead(calls, 'access existsSync stat lstat statfs readlink realpath', (real, file, ...more) => real(seen(file), ...more));
+instead(calls, 'readdir', (real, file, encoding, hasTypes, ...more) => {
+  const all = merged(file);
+  if (!Array.isArray(all)) return real(seen(file), encoding, hasTypes, ...more);
+  const names = encoding === 'buffer' ? all.map(name => Buffer.from(name)) : all;
+  return answer(more, () => (hasTypes ? [names, names.map(() => fs.constants.UV_DIRENT_UNKNOWN)] : names));
+});
+instead(calls, 'mkdir mkdtemp unlink chmod chown lchown utimes lutimes', (real, ...words) => change(real, words, changed));
+instead(calls, 'rmdir rmSync', (real, ...words) => change(real, words, emptied));
+instead(calls, 'rename link', (real, ...words) => change(real, words, changed, changed));
+instead(calls, 'symlink', (real, ...words) => change(real, words, to => (path.isAbsolute(String(to)) ? changed(to) : to), changed));
+instead(calls, 'fchmod fchown futimes', (real, ...words) => answer(words, () => {})); // the file may be the machine's
+instead(calls, 'copyFile cpSyncCheckPaths cpSyncOverrideFile', (real, ...words) => change(real, words, seen, changed));
+instead(fs, 'cpSync', (real, from, to, options) => real(from, to, { filter: () => true, ...options })); // or it copies in C
 instead(calls, 'writeBuffer writeBuffers writeString ftruncate', (real, ...words) => change(real, words));
 instead(calls, 'open openFileHandle', (real, file, flags, ...more) =>
   flags & (O_WRONLY | O_RDWR | O_CREAT) ? change(real, [file, flags, ...more], changed) : real(seen(file), flags, ...more),
@@ -80,7 +110,9 @@ if (require('module').isBuiltin('node:sqlite')) {
   sqlite.DatabaseSync = class DatabaseSync extends sqlite.DatabaseSync {
     constructor(file, ...more) {
       if (keepsFiles) bench.refuse('databases with --keep-files');
-      super(/^(:|file:|$)/.test(file) ? file : changed(file), ...more);
+      const uri = /^file:(?:\/\/)?([^?]+)(.*)/.exec(file);
+      const isInMemory = /^$|:memory:|mode=memory/.test(file);
+      super(isInMemory ? file : uri ? `file:${encodeURI(changed(decodeURI(uri[1])))}${uri[2]}` : changed(file), ...more);
     }
   };
 }

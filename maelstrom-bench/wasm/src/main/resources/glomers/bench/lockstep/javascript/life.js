@@ -29,7 +29,7 @@ for (const dns of [require('dns'), require('dns').promises]) {
 refuse('other processes', require('child_process'), 'spawn exec execFile fork spawnSync execSync execFileSync');
 refuse('other processes', process, 'execve');
 refuse('other threads', threads, 'Worker');
-refuse('watches on files', require('fs'), 'watch watchFile');
+for (const module of [require('fs'), require('fs').promises]) refuse('watches on files', module, 'watch watchFile');
 own(threads, { isMainThread: true, parentPort: null, workerData: null, threadId: 0 });
 
 // No other thread could wake the node, so it only sleeps.
@@ -63,7 +63,7 @@ Module.prototype._compile = function (text, ...more) {
 
 Module.syncBuiltinESMExports();
 const usual = Object.keys(require.cache);
-const kinds = [Object, Array, Map, Set, String, Number, BigInt, Promise, Error];
+const kinds = [Object, Array, Map, Set, String, Number, BigInt, Promise, Error, Date, Function];
 const untouched = [globalThis, process, process.env, console, JSON, Math, ...kinds, ...kinds.map(kind => kind.prototype)].map(object => [
   object,
   new Map(Reflect.ownKeys(object).map(name => [name, Object.getOwnPropertyDescriptor(object, name)])),
@@ -84,12 +84,20 @@ parentPort.on('message', descriptor => {
 /** Runs when all that came of the last thing has been done: does the next, or waits for it. */
 function turn() {
   while (!pool.isBusy()) {
-    const next = clock.next() ?? streams.next();
+    const next = clock.next(streams.hasInput()) ?? streams.next();
     if (next) run(next);
-    else if (!streams.isWaiting() && !clock.isWaiting()) process.exit();
+    else if (isIdle()) end();
     else if (!bench.wait(streams.wantsInput(), clock.due())) return rest();
   }
   pool.after(() => realImmediate(turn));
+}
+
+const isIdle = () => !streams.isWaiting() && !clock.isWaiting() && !pool.isBusy();
+
+/** Nothing keeps the program running, unless it makes itself more work now. */
+function end() {
+  run({ run: () => process.emit('beforeExit', process.exitCode ?? 0) });
+  if (isIdle()) process.exit();
 }
 
 /** Does one thing, and the ticks and promises that come of it. The event loop would take longer, and report an error twice. */
@@ -109,7 +117,6 @@ function rest() {
   for (const name of Object.keys(require.cache)) {
     if (!usual.includes(name)) delete require.cache[name];
   }
-  process.removeAllListeners();
   process.exitCode = undefined;
   for (const [object, properties] of untouched) {
     for (const name of new Set([...Reflect.ownKeys(object), ...properties.keys()])) {
@@ -118,5 +125,6 @@ function rest() {
       if (!(old ? Reflect.defineProperty(object, name, old) : Reflect.deleteProperty(object, name))) process.reallyExit(0);
     }
   }
+  process.removeAllListeners(); // last, for the loop brings the first node's table of listeners back
   parentPort.postMessage('free');
 }

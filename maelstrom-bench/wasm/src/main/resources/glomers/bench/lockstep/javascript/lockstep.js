@@ -41,7 +41,8 @@ function serve() {
 
   function start() {
     const steps = new Int32Array(new SharedArrayBuffer(8)); // how many there were; whether it is in one
-    const worker = new Worker(__filename, { argv, env, workerData: { program, steps }, stdin: true, stdout: true, stderr: true });
+    const resourceLimits = { stackSizeMb: 1.15 }; // as deep as the main thread's
+    const worker = new Worker(__filename, { argv, env, resourceLimits, workerData: { program, steps }, stdin: true, stdout: true, stderr: true });
     const watch = watchOver(steps, worker, place => {
       clearInterval(watch);
       tell(worker.connection, `Stopped\n${place}`);

@@ -11,28 +11,30 @@ const DESCRIPTORS = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2, '/dev
 const calls = process.binding('fs');
 let readers; // who waits for input
 let isRef, isPaused; // STDIN keeps the program running unless it is unreferenced, paused or closed
+let isBlocking, refusedAt; // a read waits, until the program touches process.stdin
 
 exports.begin = () => {
-  [readers, isRef, isPaused] = [[], true, false];
+  [readers, isRef, isPaused, isBlocking, refusedAt] = [[], true, false, true, -1];
   const stdin = new Readable({ highWaterMark: PIPE_BYTES, read: () => readers.push(() => stdin.push(take(PIPE_BYTES))) });
   own(stdin, { fd: 0, ref: () => ((isRef = true), stdin), unref: () => ((isRef = false), stdin) });
   stdin.on('pause', () => (isPaused = true)).on('resume', () => (isPaused = false)).on('close', stdin.unref);
-  own(process, { stdin, stdout: output(1), stderr: output(2) });
+  Object.defineProperty(process, 'stdin', { get: () => ((isBlocking = false), stdin), configurable: true, enumerable: true });
+  own(process, { stdout: output(1), stderr: output(2) });
   console._stdout = process.stdout;
   console._stderr = process.stderr;
 };
 
 exports.wantsInput = () => readers.length > 0;
 exports.isWaiting = () => isRef && !isPaused && readers.length > 0;
+exports.hasInput = () => bench.unread.length > 0 && readers.length > 0;
 
 /** Who can read now, if anybody. */
-exports.next = () => (bench.unread.length && readers.length ? { run: readers.shift() } : undefined);
+exports.next = () => (exports.hasInput() ? { run: readers.shift() } : undefined);
 
 function take(mostBytes) {
-  const first = bench.unread.shift() ?? Buffer.alloc(0);
-  if (first.length <= mostBytes) return first;
-  bench.unread.unshift(first.subarray(mostBytes));
-  return first.subarray(0, mostBytes);
+  const all = bench.unread.length === 1 ? bench.unread.pop() : Buffer.concat(bench.unread.splice(0));
+  if (all.length > mostBytes) bench.unread.push(all.subarray(mostBytes));
+  return all.subarray(0, mostBytes);
 }
 
 function output(descriptor) {
@@ -44,6 +46,10 @@ const part = (view, from, size) => Buffer.from(view.buffer, view.byteOffset + (f
 
 function read(words, target) {
   const block = () => {
+    if (!isBlocking && !bench.unread.length && refusedAt !== bench.now) {
+      refusedAt = bench.now; // a second try at once is a loop, which may as well wait
+      throw Object.assign(new Error('EAGAIN: resource temporarily unavailable, read'), { code: 'EAGAIN' });
+    }
     while (!bench.unread.length) bench.waitOrEnd(true, Infinity);
   };
   return answer(words, () => take(target.length).copy(target), block, done => readers.push(done));

@@ -17,6 +17,8 @@ serve(() => {
   fs.cpSync('a', 'c', { recursive: true });
   assert.deepEqual(fs.readdirSync('c').sort(), ['b', 'log']);
   assert.equal(fs.readFileSync(folder + '/c/log', 'utf8'), 'one two');
+  fs.symlinkSync('log', 'c/link');
+  assert.equal(fs.readFileSync('c/link', 'utf8'), 'one two');
   assert.throws(() => fs.openSync('c/log', 'wx'), { code: 'EEXIST' });
   assert.match(fs.readFileSync(__filename, 'utf8'), /bench:/);
   process.chdir('..');
