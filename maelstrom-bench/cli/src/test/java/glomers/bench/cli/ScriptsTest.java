@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -60,6 +62,7 @@ final class ScriptsTest {
           node.py | import nothing      | line 2, in <module>
           node.py | def f(:             | line 2
           node.py | import socket; socket.create_connection(('127.0.0.1', 80)) | Simulated nodes have no sockets
+          node.py | import time; time.sleep(-1) | non-negative at node.py:2
           node.js | require('nothing')  | Cannot find module 'nothing'
           node.js | const f( = 1        | node.js:2
           node.js | require('net').connect(80) | Simulated nodes have no sockets
@@ -117,6 +120,45 @@ final class ScriptsTest {
       throws IOException, InterruptedException {
     assertThat(new ProcessBuilder("mkfifo", folder + "/pipe").start().waitFor()).isZero();
     assertThat(outputOf(name, line)).contains(words);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"leftovers.py", "leftovers.js"})
+  void a_node_can_clear_away_what_an_earlier_run_has_left_and_the_machine_keeps_it(String node)
+      throws IOException {
+    Path data = Files.createDirectories(folder.resolve("data/old")).getParent();
+    List<Path> files = List.of(data.resolve("log"), data.resolve("old/log"));
+    for (Path file : files) {
+      Files.writeString(file, "left");
+    }
+    FileTime written = Files.getLastModifiedTime(files.getFirst());
+
+    assertThat(simulate(NODES.resolve(node), "-w echo --node-count 1 -- " + data).out())
+        .contains("exited with status 0", "all is as on a machine");
+
+    assertThat(files).allSatisfy(file -> assertThat(file).hasContent("left"));
+    assertThat(data.toFile().list()).containsExactlyInAnyOrder("log", "old");
+    assertThat(Files.getLastModifiedTime(files.getFirst())).isEqualTo(written);
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_file_that_processes_would_share_is_pointed_out() throws IOException {
+    Files.copy(NODES.resolve("both/python/reply.py"), folder.resolve("reply.py"));
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import sys, json, reply
+            for line in sys.stdin:
+                open(sys.argv[1].replace("NAME", json.loads(line)["dest"]), "a").close()
+                print(reply.reply(line), flush=True)
+            """);
+    String options = "-w echo --node-count 2 --time-limit 1 --seed 1 -- ";
+    assertThat(simulate(node, options + "state.json").out())
+        .contains("\nVALID", "n0 and n1 both wrote state.json.");
+    assertThat(simulate(node, options + "NAME.json").out()).doesNotContain("both wrote");
   }
 
   private String outputOf(String name, String line) throws IOException {

@@ -32,7 +32,8 @@ final class ExceptionFinder {
   private static final Pattern PYTHON_GROUP = Pattern.compile("^ +\\| ");
 
   private static final Pattern PYTHON_AT =
-      Pattern.compile("\\s+File \"(?!.*/lib/python)(?:.*/)?(.+?)\", line (\\d+).*");
+      Pattern.compile(
+          "\\s+File \"(?!.*/(?:lib/python|python/lockstep/))(?:.*/)?(.+?)\", line (\\d+).*");
 
   /** What does not even compile has a place, and no trace. */
   private static final Pattern PYTHON_SYNTAX =

@@ -2,7 +2,10 @@
 
 import _random
 import os
+import struct
 import sys
+import time
+from types import SimpleNamespace
 
 from lockstep import bench
 from lockstep.bench import instead
@@ -36,6 +39,13 @@ def urandom(real, count, flags=0):
     return _source.getrandbits(8 * count).to_bytes(count, "big") if count else b""
 
 
+def uuid1():
+    """All nodes are on one machine, so they have one address."""
+    ticks = time.time_ns() // 100 + 0x01B21DD213814000
+    sequence = _source.getrandbits(14) | 0x8000
+    return struct.pack(">IHHH6s", ticks & 0xFFFFFFFF, ticks >> 32 & 0xFFFF, ticks >> 48 | 0x1000, sequence, b"\0bench"), 0
+
+
 @bench.at_begin.append
 def _seed():
     _source.seed(bench.seed + 1)
@@ -46,6 +56,7 @@ def _seed():
 
 _random.Random = Random
 instead(os, "urandom getrandom", urandom)
-os.getpid, os.getppid = lambda: bench.begin() or bench.number, lambda: 1
-sys.modules["_uuid"] = None  # it looks at the machine's clock and address
+instead(os, "getpid", lambda real: bench.begin() or bench.number)
+instead(os, "getppid", lambda real: 1)
+sys.modules["_uuid"] = SimpleNamespace(generate_time_safe=uuid1, has_uuid_generate_time_safe=1, has_stable_extractable_node=1)
 sys.modules.pop("random", None)

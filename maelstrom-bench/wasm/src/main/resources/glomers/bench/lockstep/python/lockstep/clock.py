@@ -11,24 +11,28 @@ from lockstep.bench import instead
 MAX_AHEAD = 100_000  # nanoseconds by which a node may be ahead of all others
 
 _ahead = 0
+_used = 0  # processor time
 
 
 def nanos():
-    global _ahead
+    global _ahead, _used
     if not bench.number:
         if sys._getframe(2).f_globals.get("__name__") == "logging":
             return 0  # it notes when it was loaded
         bench.begin()
     bench.looks += 1
-    _ahead = max(_ahead, bench.now) + (1_000 if bench.looks <= 1_000 else MAX_AHEAD)  # who looks that often is waiting
+    step = 1_000 if bench.looks <= 1_000 else MAX_AHEAD  # who looks that often is waiting
+    _ahead, _used = max(_ahead, bench.now) + step, _used + step
     if _ahead - bench.now > MAX_AHEAD:
         threads.until(due=_ahead)
     return _ahead
 
 
 def sleep(real, seconds):
-    if seconds <= 0:
-        real(seconds)
+    if seconds < 0:
+        real(seconds)  # it raises the error
+    elif not seconds:
+        nanos()  # a loop of these has to let time pass
     bench.begin()
     threads.until(due=bench.due_in(seconds))
 
@@ -37,11 +41,12 @@ def clock_gettime_ns(real, clock):
     return time.time_ns() if clock == time.CLOCK_REALTIME else nanos()
 
 
-for name in "monotonic", "perf_counter", "process_time", "thread_time":
-    setattr(time, name, lambda: nanos() / 1e9)
-    setattr(time, name + "_ns", lambda: nanos())
-time.time = lambda: (nanos() + bench.wall_offset) / 1e9
-time.time_ns = lambda: nanos() + bench.wall_offset
+instead(time, "monotonic perf_counter", lambda real: nanos() / 1e9)
+instead(time, "monotonic_ns perf_counter_ns", lambda real: nanos())
+instead(time, "process_time thread_time", lambda real: nanos() and _used / 1e9)
+instead(time, "process_time_ns thread_time_ns", lambda real: nanos() and _used)
+instead(time, "time", lambda real: (nanos() + bench.wall_offset) / 1e9)
+instead(time, "time_ns", lambda real: nanos() + bench.wall_offset)
 instead(time, "sleep", sleep)
 instead(time, "clock_gettime_ns", clock_gettime_ns)
 instead(time, "clock_gettime", lambda real, clock: time.clock_gettime_ns(clock) / 1e9)

@@ -7,6 +7,7 @@ import _pyio
 import _socket
 import builtins
 import io
+import itertools
 import os
 import posix
 import select
@@ -18,8 +19,12 @@ from lockstep import bench, clock
 from lockstep.bench import direct, due_in, instead, refuse, unread
 from lockstep.threads import may_switch, until
 
+FSYNC_SECONDS = 1e-4  # where files are not kept
+
 _select = select.select
 _outputs = {}  # the kinds of frames, by inode and device
+_changed = set()  # places in the node's folder: if nothing is there any more, the machine's file does not show either
+_opened = {}  # paths, by their descriptors
 
 
 # ------------------------------------------------------------------------------------------ places
@@ -46,12 +51,13 @@ def _own(path):
 
 def seen(path):
     """Where a file is that is to be read."""
-    if os.fsdecode(path).startswith((sys.prefix, sys.base_prefix)):
-        return path
+    if not bench.number and os.fsdecode(path).startswith((sys.prefix, sys.base_prefix)):
+        return path  # modules look at their own files when they are imported
     bench.begin()
     if os.fsdecode(path).split("/")[:3] == ["", "proc", str(bench.number)]:
         return os.fsdecode(path).replace(str(bench.number), "self", 1)
-    return _own(path) if _exists(_own(path)) else path
+    place = _own(path)
+    return place if place in _changed or _exists(place) else path
 
 
 def changed(path):
@@ -59,12 +65,15 @@ def changed(path):
     bench.begin()
     check_disk()
     place = _own(path)
-    if place is not path and not _exists(place):
-        if _exists(os.path.dirname(os.path.abspath(os.fsdecode(path)))):
+    if place is not path and seen(path) is path:
+        if os.path.isdir(os.path.dirname(os.path.abspath(path))):
             _make(os.path.dirname(place))
-        if os.path.isfile(path):
+        if os.path.isdir(path):
+            _make(place)
+        elif os.path.isfile(path):
             with _io.open(path, "rb") as old, _io.open(place, "wb") as new:
                 new.write(old.read())
+    _changed.add(place)
     return place
 
 
@@ -74,33 +83,66 @@ def check_disk():
         raise OSError(trouble, os.strerror(trouble))
 
 
+def _within(folder, path):
+    return path if folder is None else os.path.join(_opened.get(folder, ""), os.fsdecode(path))
+
+
 def mapped(place):
     def act(real, *words, **named):
-        if named.get("dir_fd") is None:
-            words = [place(word) if isinstance(word, (str, bytes, os.PathLike)) else word for word in words or "."]
+        words = [*words, *(named.pop(name) for name in ("path", "src", "dst") if name in named)]
+        folders = [named.pop("src_dir_fd", None) or named.pop("dir_fd", None), named.pop("dst_dir_fd", None)]
+        for i, word in enumerate(words[:2]):
+            if isinstance(word, (str, bytes, os.PathLike)) and not (i and "xattr" in real.__name__):
+                words[i] = place(_within(folders[i], word))
         return real(*words, **named)
 
     return act
 
 
+class Entries(itertools.chain):
+    """What scandir gives."""
+
+    def __enter__(self):
+        return self
+
+    __exit__ = close = lambda *_: None
+
+
+def listed(real, path="."):
+    """The node's files in a folder, and those of the machine's that it has not changed."""
+    if path is None or isinstance(path, int):
+        return real(path)
+    if seen(path) is path or not _exists(path):
+        return real(seen(path))
+    named = [(each, os.path.join(os.fspath(path), getattr(each, "name", each))) for each in real(path)]
+    entries = [*real(seen(path)), *(each for each, name in named if seen(name) is name)]
+    return entries if real.__name__ == "listdir" else Entries(entries)
+
+
+def symlink(real, src, dst, target_is_directory=False, *, dir_fd=None):
+    real(changed(src) if os.path.isabs(src) else src, changed(_within(dir_fd, dst)))
+
+
 def open_descriptor(real, path, flags, mode=0o777, *, dir_fd=None):
-    if dir_fd is None:
-        path = (changed if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT) else seen)(path)
-    return real(path, flags, mode, dir_fd=dir_fd)
+    path = _within(dir_fd, path)
+    may_switch()
+    descriptor = real((changed if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT) else seen)(path), flags, mode)
+    _opened[descriptor] = os.fsdecode(os.path.abspath(path))
+    return descriptor
 
 
-def open_in_c(real, path, *words, **named):
+def open_in_c(real, database, *words, **named):
     """Databases."""
     if bench.keeps_files:
         refuse("databases with --keep-files")()
-    name = os.fsdecode(path)
-    if named.get("uri") and name.startswith("file:") and "memory" not in name:
+    name = os.fsdecode(database)
+    if named.get("uri") and name.startswith("file:") and ":memory:" not in name and "mode=memory" not in name:
         from urllib.parse import quote, unquote, urlsplit
 
-        path = "file:%s?%s" % (quote(changed(unquote(urlsplit(name).path))), urlsplit(name).query)
+        database = "file:%s?%s" % (quote(changed(unquote(urlsplit(name).path))), urlsplit(name).query)
     elif name and not name.startswith((":", "file:")):
-        path = changed(path)
-    return real(path, *words, **named)
+        database = changed(database)
+    return real(database, *words, **named)
 
 
 def load(real, module):
@@ -187,9 +229,14 @@ def fsync(real, descriptor):
     if bench.keeps_files:
         inode = os.fstat(descriptor if isinstance(descriptor, int) else descriptor.fileno()).st_ino
         until(due=bench.ask(b"s", inode.to_bytes(8, "big")))
+    else:
+        until(due=due_in(FSYNC_SECONDS))
 
 
 def select_(real, readers, writers, others, timeout=None):
+    if timeout and timeout < 0:
+        real(readers, writers, others, timeout)  # it raises the error
+
     def check():
         answer = real(readers, writers, others, 0)
         return any(answer) and answer
@@ -268,19 +315,25 @@ io.FileIO = File
 
 for number, name in enumerate(("stdin", "stdout", "stderr")):
     usual = getattr(sys, name)
-    buffering = 1 if number and (usual.line_buffering or usual.write_through) else -1
+    buffering = 1 if number and usual.line_buffering else -1
     stream = open(number, "w" if number else "r", buffering, usual.encoding, usual.errors, closefd=False)
+    if number and usual.write_through:  # python -u
+        stream = Text(File(number, "w", closefd=False), usual.encoding, usual.errors, write_through=True)
     setattr(sys, name, stream)
     setattr(sys, "__" + name + "__", stream)
 
-instead(os, "stat lstat access listdir scandir readlink chdir", mapped(seen))
-instead(os, "mkdir rmdir remove unlink rename replace link symlink chmod chown utime truncate mkfifo", mapped(changed))
+instead(os, "stat lstat statvfs access readlink getxattr listxattr", mapped(seen))
+instead(os, "mkdir rmdir remove unlink rename replace link chmod chown utime truncate mkfifo setxattr removexattr", mapped(changed))
+instead(os, "symlink", symlink)
+instead(os, "fchmod fchown", lambda *_: None)  # the file may be the machine's
+instead(os, "listdir scandir", listed)
+instead(os, "chdir", lambda real, path: bench.begin() or real(path if _exists(path) else seen(path)))
 instead(os, "open", open_descriptor)
 instead(os, "read readv", read)
 instead(os, "write", write)
 instead(os, "writev", lambda real, descriptor, texts: os.write(descriptor, b"".join(texts)))
 instead(os, "fsync fdatasync", fsync)
-instead(os, "pipe pipe2 dup eventfd", first)
+instead(os, "pipe pipe2 dup eventfd getcwd", first)
 instead(os, "dup2 closerange", lambda real, *words, **named: forget(0, 1, 2) or real(*words, **named))
 instead(os, "close", lambda real, descriptor: descriptor in direct and forget(descriptor) or real(descriptor))
 instead(os, "fork forkpty execv execve posix_spawn posix_spawnp system", refuse("other processes"))

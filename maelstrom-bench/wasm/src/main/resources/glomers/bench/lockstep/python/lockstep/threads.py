@@ -5,6 +5,7 @@ import _signal
 import _thread
 import errno
 import functools
+import itertools
 import os
 import sys
 import time
@@ -25,7 +26,7 @@ _alarm = NEVER, 0  # when it rings, and after how many seconds again
 class Task:
     """A thread, and what it waits for."""
 
-    is_over, is_daemon = False, True
+    is_over, is_daemon, number = False, True, 0
 
     def __init__(self, ident=None):
         self.ident, self.check, self.due, self.for_input = ident, None, 0, False
@@ -100,6 +101,8 @@ class Lock:
         return getattr(self._real, name)
 
     def acquire(self, blocking=True, timeout=-1):
+        if timeout != -1 and (timeout < 0 or not blocking):
+            self._real.acquire(blocking, timeout)  # it raises the error
         may_switch()
         free = self._real.acquire(False)
         return free or blocking and until(lambda: self._real.acquire(False), due_in(timeout))
@@ -116,7 +119,9 @@ def start_joinable_thread(action, handle=None, daemon=True):
     bench.begin()
     _count += 1
     task = handle or Task()
-    task.ident, task.is_daemon, task.end = _count, daemon, Lock()
+    taken = {other.ident for other in _tasks}  # as on a machine, the identifier of a thread that has ended comes again
+    ident = next(free for free in itertools.count(bench.number << 20) if free not in taken)
+    task.ident, task.number, task.is_daemon, task.end = ident, _count, daemon, Lock()
     _tasks.append(task)
 
     def run():
@@ -197,7 +202,8 @@ def _watch():
 _setitimer = _signal.setitimer
 _thread.allocate_lock = _thread.LockType = _thread.lock = Lock
 _thread.start_new_thread = start_new_thread
-_thread.get_ident = _thread.get_native_id = lambda: _current.ident
+_thread.get_ident = lambda: _current.ident
+_thread.get_native_id = lambda: bench.number + (_current.number << 16)
 _thread._set_sentinel = lambda: _current.end  # Python waits for it until 3.12
 _thread._ThreadHandle, _thread.start_joinable_thread = Task, start_joinable_thread  # and for these since 3.13
 _thread._make_thread_handle = lambda ident: next(task for task in _tasks if task.ident == ident)
