@@ -124,9 +124,14 @@ final class ScriptsTest {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(strings = {"leftovers.py", "leftovers.js"})
-  void a_node_can_clear_away_what_an_earlier_run_has_left_and_the_machine_keeps_it(String node)
-      throws IOException {
+  @CsvSource({
+    "leftovers.py, remove",
+    "leftovers.py, rename",
+    "leftovers.js, remove",
+    "leftovers.js, rename"
+  })
+  void a_node_can_clear_away_what_an_earlier_run_has_left_and_the_machine_keeps_it(
+      String node, String way) throws IOException {
     Path data = Files.createDirectories(folder.resolve("data/old")).getParent();
     List<Path> files = List.of(data.resolve("log"), data.resolve("old/log"));
     for (Path file : files) {
@@ -134,7 +139,7 @@ final class ScriptsTest {
     }
     FileTime written = Files.getLastModifiedTime(files.getFirst());
 
-    assertThat(simulate(NODES.resolve(node), "-w echo --node-count 1 -- " + data).out())
+    assertThat(simulate(NODES.resolve(node), "-w echo --node-count 1 -- " + data + " " + way).out())
         .contains("exited with status 0", "all is as on a machine");
 
     assertThat(files).allSatisfy(file -> assertThat(file).hasContent("left"));

@@ -9,6 +9,11 @@ assert.deepEqual(fs.readdirSync('.').sort(), ['log', 'new', 'old']);
 assert.deepEqual(fs.readdirSync('.', { withFileTypes: true }).filter(each => each.isDirectory()).map(each => each.name), ['old']);
 assert.throws(() => fs.mkdirSync('old'), { code: 'EEXIST' });
 fs.futimesSync(fs.openSync('log'), 0, 0);
+if (process.argv.includes('rename')) {
+  assert.throws(() => fs.rmdirSync('old'), { code: 'ENOTEMPTY' });
+  fs.renameSync('old', 'older');
+  assert(fs.readFileSync('older/log', 'utf8') === 'left' && !fs.existsSync('old/log'));
+}
 
 fs.unlinkSync('log');
 assert(!fs.existsSync('log'));

@@ -1,5 +1,6 @@
 """Changes a folder of the machine's, which holds the files log and old/log."""
 
+import contextlib
 import glob
 import os
 import shutil
@@ -14,6 +15,16 @@ shutil.copy2("log", "copy")
 os.replace(src="copy", dst="new")
 assert open("new").read() == "left"
 sqlite3.connect(database=f"file:{data}/memory.db?mode=rwc", uri=True).execute("create table t(x)")
+
+os.utime(os.open("log", os.O_RDONLY), (0, 0))
+if "rename" in sys.argv:
+    with contextlib.suppress(OSError):
+        os.rmdir("old")
+        sys.exit("a folder with a file in it was removed")
+    os.rename("old", "older")
+    assert open("older/log").read() == "left" and not os.path.exists("old/log")
+else:
+    open("old/new", "x").close()
 
 os.unlink("log", dir_fd=os.open(data, os.O_RDONLY))
 assert not os.path.exists("log")

@@ -12,11 +12,11 @@ const { O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
 const calls = process.binding('fs');
 const start = process.cwd();
 let folder, keepsFiles;
-let touched, removed; // places in the node's folder at which, and below which, the machine's files no longer show
+let touched; // places in the node's folder: if nothing is there any more, the machine's file does not show either
 let isMapping = true; // false during this file's own calls of fs
 
 exports.begin = (itsFolder, areFilesKept) => {
-  [folder, keepsFiles, touched, removed] = [itsFolder, areFilesKept, new Set(), new Set()];
+  [folder, keepsFiles, touched] = [itsFolder, areFilesKept, new Set()];
   let current = start;
   own(process, { cwd: () => current, chdir: place => void (fs.accessSync(place), (current = path.resolve(place))) });
 };
@@ -33,8 +33,7 @@ const finding = choose => file => {
   }
 };
 
-const isOwn = itsOwn => touched.has(itsOwn) || fs.existsSync(itsOwn) || isRemoved(itsOwn);
-const isRemoved = place => removed.has(place) || (place.length > folder.length && isRemoved(path.dirname(place)));
+const isOwn = itsOwn => touched.has(itsOwn) || fs.existsSync(itsOwn);
 
 /** Where a file is that is to be read. */
 const seen = finding((itsOwn, machines) => (isOwn(itsOwn) ? itsOwn : machines));
@@ -50,11 +49,11 @@ const changed = finding((itsOwn, machines) => {
   return itsOwn;
 });
 
-/** The same for a folder that is to be removed. */
-function emptied(file) {
-  const place = changed(file);
-  removed.add(place);
-  return place;
+/** The same for what is to be removed or renamed: a folder needs all that is in it. */
+function whole(file) {
+  const isMachines = path.resolve(String(file)) !== changed(file) && fs.lstatSync(file, { throwIfNoEntry: false })?.isDirectory();
+  for (const name of isMachines ? fs.readdirSync(file) : []) whole(path.join(String(file), name));
+  return changed(file);
 }
 
 /** The names in a folder that has both the node's files and the machine's; else no list. */
@@ -81,8 +80,8 @@ instead(calls, 'readdir', (real, file, encoding, hasTypes, ...more) => {
   return answer(more, () => (hasTypes ? [names, names.map(() => fs.constants.UV_DIRENT_UNKNOWN)] : names));
 });
 instead(calls, 'mkdir mkdtemp unlink chmod chown lchown utimes lutimes', (real, ...words) => change(real, words, changed));
-instead(calls, 'rmdir rmSync', (real, ...words) => change(real, words, emptied));
-instead(calls, 'rename link', (real, ...words) => change(real, words, changed, changed));
+instead(calls, 'rmdir rmSync', (real, ...words) => change(real, words, whole));
+instead(calls, 'rename link', (real, ...words) => change(real, words, whole, changed));
 instead(calls, 'symlink', (real, ...words) => change(real, words, to => (path.isAbsolute(String(to)) ? changed(to) : to), changed));
 instead(calls, 'fchmod fchown futimes', (real, ...words) => answer(words, () => {})); // the file may be the machine's
 instead(calls, 'copyFile cpSyncCheckPaths cpSyncOverrideFile', (real, ...words) => change(real, words, seen, changed));

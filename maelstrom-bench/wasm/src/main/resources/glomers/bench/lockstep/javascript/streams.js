@@ -3,6 +3,7 @@
 const fs = require('fs');
 const { Readable, Writable } = require('stream');
 const bench = require('./bench');
+const clock = require('./clock');
 const { own, instead } = require('./own');
 const { answer } = require('./pool');
 
@@ -46,11 +47,12 @@ const part = (view, from, size) => Buffer.from(view.buffer, view.byteOffset + (f
 
 function read(words, target) {
   const block = () => {
-    if (!isBlocking && !bench.unread.length && refusedAt !== bench.now) {
-      refusedAt = bench.now; // a second try at once is a loop, which may as well wait
-      throw Object.assign(new Error('EAGAIN: resource temporarily unavailable, read'), { code: 'EAGAIN' });
-    }
-    while (!bench.unread.length) bench.waitOrEnd(true, Infinity);
+    while (isBlocking && !bench.unread.length) bench.waitOrEnd(true, Infinity);
+    // A second try at once is a loop, which may as well wait for input or the next timer.
+    if (!bench.unread.length && refusedAt === bench.now) bench.waitOrEnd(true, Math.max(clock.due(), bench.now + 1e6));
+    if (bench.unread.length) return;
+    refusedAt = bench.now;
+    throw Object.assign(new Error('EAGAIN: resource temporarily unavailable, read'), { code: 'EAGAIN' });
   };
   return answer(words, () => take(target.length).copy(target), block, done => readers.push(done));
 }

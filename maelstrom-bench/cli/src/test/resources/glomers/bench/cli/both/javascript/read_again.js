@@ -5,10 +5,12 @@ const { reply } = require('./reply.cjs');
 
 if (process.stdin.isTTY) console.error('Type a message.');
 const buffer = Buffer.alloc(1000);
-setInterval(() => {
+function poll() {
   try {
-    fs.writeSync(1, reply(buffer.subarray(0, fs.readSync(0, buffer))) + '\n');
+    const line = buffer.subarray(0, fs.readSync(0, buffer));
+    setTimeout(() => fs.writeSync(1, reply(line) + '\n'), 20);
   } catch (error) {
     if (error.code !== 'EAGAIN') throw error;
   }
-}, 10);
+}
+setInterval(() => (poll(), poll()), 10);

@@ -77,6 +77,14 @@ def changed(path):
     return place
 
 
+def whole(path):
+    """The same for what is to be removed or renamed: a folder needs all that is in it."""
+    if changed(path) is not path and os.path.isdir(path) and not os.path.islink(path):
+        for name in os.listdir(path):
+            whole(os.path.join(path, name))
+    return changed(path)
+
+
 def check_disk():
     trouble = bench.keeps_files and bench.ask(b"c")
     if trouble:
@@ -90,6 +98,8 @@ def _within(folder, path):
 def mapped(place):
     def act(real, *words, **named):
         words = [*words, *(named.pop(name) for name in ("path", "src", "dst") if name in named)]
+        if words and isinstance(words[0], int) and real.__name__ in ("chmod", "chown", "fchmod", "fchown", "utime"):
+            return None  # the file may be the machine's
         folders = [named.pop("src_dir_fd", None) or named.pop("dir_fd", None), named.pop("dst_dir_fd", None)]
         for i, word in enumerate(words[:2]):
             if isinstance(word, (str, bytes, os.PathLike)) and not (i and "xattr" in real.__name__):
@@ -97,6 +107,19 @@ def mapped(place):
         return real(*words, **named)
 
     return act
+
+
+class Entry:
+    """One of the node's files in a folder, under the path by which the node knows it."""
+
+    def __init__(self, real, folder):
+        self._real, self.path = real, os.path.join(folder, real.name)
+
+    def __getattr__(self, name):
+        return getattr(self._real, name)
+
+    def __fspath__(self):
+        return self.path
 
 
 class Entries(itertools.chain):
@@ -110,13 +133,12 @@ class Entries(itertools.chain):
 
 def listed(real, path="."):
     """The node's files in a folder, and those of the machine's that it has not changed."""
-    if path is None or isinstance(path, int):
+    if path is None or isinstance(path, int) or seen(path) is path:
         return real(path)
-    if seen(path) is path or not _exists(path):
-        return real(seen(path))
-    named = [(each, os.path.join(os.fspath(path), getattr(each, "name", each))) for each in real(path)]
-    entries = [*real(seen(path)), *(each for each, name in named if seen(name) is name)]
-    return entries if real.__name__ == "listdir" else Entries(entries)
+    own, is_scan = list(real(seen(path))), real.__name__ == "scandir"
+    named = [(each, each.path if is_scan else os.path.join(path, each)) for each in real(path)] if _exists(path) else []
+    others = [each for each, name in named if seen(name) is name]
+    return Entries([Entry(each, path) for each in own], others) if is_scan else own + others
 
 
 def symlink(real, src, dst, target_is_directory=False, *, dir_fd=None):
@@ -139,7 +161,8 @@ def open_in_c(real, database, *words, **named):
     if named.get("uri") and name.startswith("file:") and ":memory:" not in name and "mode=memory" not in name:
         from urllib.parse import quote, unquote, urlsplit
 
-        database = "file:%s?%s" % (quote(changed(unquote(urlsplit(name).path))), urlsplit(name).query)
+        place = seen if "mode=ro" in name else changed
+        database = "file:%s?%s" % (quote(place(unquote(urlsplit(name).path))), urlsplit(name).query)
     elif name and not name.startswith((":", "file:")):
         database = changed(database)
     return real(database, *words, **named)
@@ -323,9 +346,9 @@ for number, name in enumerate(("stdin", "stdout", "stderr")):
     setattr(sys, "__" + name + "__", stream)
 
 instead(os, "stat lstat statvfs access readlink getxattr listxattr", mapped(seen))
-instead(os, "mkdir rmdir remove unlink rename replace link chmod chown utime truncate mkfifo setxattr removexattr", mapped(changed))
+instead(os, "mkdir remove unlink link chmod chown fchmod fchown utime truncate mkfifo setxattr removexattr", mapped(changed))
 instead(os, "symlink", symlink)
-instead(os, "fchmod fchown", lambda *_: None)  # the file may be the machine's
+instead(os, "rmdir rename replace", mapped(whole))
 instead(os, "listdir scandir", listed)
 instead(os, "chdir", lambda real, path: bench.begin() or real(path if _exists(path) else seen(path)))
 instead(os, "open", open_descriptor)
