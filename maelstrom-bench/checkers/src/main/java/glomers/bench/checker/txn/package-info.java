@@ -19,7 +19,8 @@
  *   <li>{@code DependencyCycles} finds cycles in a {@code Graph} of the known {@code Dependencies}.
  *   <li>{@code Visibility} finds the reads that lack a write which they had to see.
  *   <li>{@code SerialOrders} derives and searches for an order of transactions on registers.
- *   <li>{@code ElleInference} marks the anomalies that Maelstrom would find, too.
+ *   <li>{@code ElleInference} searches again with what Elle knows, and marks the anomalies that
+ *       Maelstrom would find, too. Its anomaly may replace one of ours.
  *   <li>{@code Convergence} compares the final reads.
  * </ol>
  *
