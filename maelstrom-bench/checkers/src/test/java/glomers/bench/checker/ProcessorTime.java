@@ -23,8 +23,8 @@ public final class ProcessorTime {
   /**
    * Checks, again if it has to, and returns the verdict of a check that was within the limit.
    *
-   * @param printings the limit; three times or more what was measured. It is there to find a check
-   *     whose time grows with the square of the history's length.
+   * @param printings the limit; three to fifteen times what was measured. It is there to find a
+   *     check whose time grows with the square of the history's length.
    */
   public static Verdict within(int printings, Checker checker, List<Operation> history) {
     for (int tries = 1; ; tries++) {

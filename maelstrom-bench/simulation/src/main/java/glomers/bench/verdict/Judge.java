@@ -225,7 +225,7 @@ public final class Judge {
           "%s wrote text after a message on the same line. It is ignored, by Maelstrom too: %s"
               .formatted(node, error.object());
       case SHARED_FILE ->
-          "%s both wrote %s. Simulated nodes have files of their own, but processes share them and may get another verdict. Put the node's name into the file's"
+          "%s both wrote %s. Simulated nodes have files of their own, but processes share them and may get another verdict. Put the node's name into the file's name"
               .formatted(node, error.object());
     };
   }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class TxnCheckerSpeedTest {
-  private static final int MAX_PRINTINGS = 50;
+  private static final int MAX_PRINTINGS = 15;
+
+  /** For the histories that cost most: two to four times as much as the others. */
+  private static final int MAX_PRINTINGS_IF_COSTLY = 50;
 
   @Test
   void twenty_thousand_transactions_are_judged_quickly() {
@@ -33,7 +36,8 @@ class TxnCheckerSpeedTest {
   void more_of_them_take_no_more_time_each() {
     int transactions = Integer.getInteger("glomers.transactions", 50_000);
     assertFastEnough(Setting.of(5, transactions, Isolation.SERIAL, Replication.CAUSAL));
-    assertFastEnough(Setting.of(1, transactions, Isolation.SERIAL, Replication.NONE));
+    assertFastEnough(
+        Setting.of(1, transactions, Isolation.SERIAL, Replication.NONE), MAX_PRINTINGS_IF_COSTLY);
   }
 
   @Test
@@ -48,19 +52,26 @@ class TxnCheckerSpeedTest {
   void histories_full_of_violations_or_of_short_sessions_take_no_longer() {
     assertFastEnough(Setting.of(5, 20_000, Isolation.READ_UNCOMMITTED, Replication.BY_ARRIVAL));
     assertFastEnough(Setting.of(5, 20_000, Isolation.READ_COMMITTED, Replication.UNORDERED));
-    assertFastEnough(Setting.of(1, 20_000, Isolation.SNAPSHOT, Replication.NONE));
     assertFastEnough(
-        Setting.of(2, 20_000, Isolation.SERIAL, Replication.CAUSAL).withTransactionsOf(1, 16));
+        Setting.of(1, 20_000, Isolation.SNAPSHOT, Replication.NONE), MAX_PRINTINGS_IF_COSTLY);
+    assertFastEnough(
+        Setting.of(2, 20_000, Isolation.SERIAL, Replication.CAUSAL).withTransactionsOf(1, 16),
+        MAX_PRINTINGS_IF_COSTLY);
     assertFastEnough(
         Setting.of(5, 20_000, Isolation.SERIAL, Replication.CAUSAL).withFailures(0.05, false));
     assertFastEnough(
-        Setting.of(1, 20_000, Isolation.SERIAL, Replication.NONE).withFailures(0.05, false));
+        Setting.of(1, 20_000, Isolation.SERIAL, Replication.NONE).withFailures(0.05, false),
+        MAX_PRINTINGS_IF_COSTLY);
   }
 
   private static void assertFastEnough(Setting setting) {
+    assertFastEnough(setting, MAX_PRINTINGS);
+  }
+
+  private static void assertFastEnough(Setting setting, int maxPrintings) {
     List<Operation> history = SimulatedStore.history(setting.withFinalPhase(), 1);
     TxnChecker checker = new TxnChecker(List.of(ConsistencyModel.CAUSAL));
-    Verdict verdict = ProcessorTime.within(MAX_PRINTINGS, checker, history);
+    Verdict verdict = ProcessorTime.within(maxPrintings, checker, history);
     if (setting.isolation() == Isolation.SERIAL) {
       assertThat(verdict.isValid()).as("%s", verdict).isTrue();
     }
