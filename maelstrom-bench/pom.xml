@@ -12,12 +12,13 @@
 
   <artifactId>maelstrom-bench-modules</artifactId>
   <packaging>pom</packaging>
-  <name>Maelstrom bench: its four parts</name>
+  <name>Maelstrom bench: its modules</name>
 
   <modules>
     <module>checkers</module>
     <module>simulation</module>
     <module>runtimes</module>
+    <module>reports</module>
     <module>cli</module>
   </modules>
 

@@ -43,20 +43,24 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-reports</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.fressian</groupId>
-      <artifactId>fressian</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>chart.js</artifactId>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-checkers</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>maelstrom-checkers</artifactId>
+      <artifactId>maelstrom-reports</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -85,24 +89,6 @@
 
   <build>
     <directory>${project.basedir}/../target</directory>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- The page of `play` says of the course's steps what their lessons say. -->
-      <resource>
-        <directory>${project.basedir}/../..</directory>
-        <targetPath>glomers/bench/lessons</targetPath>
-        <includes>
-          <include>echo/README.md</include>
-          <include>unique-ids/README.md</include>
-          <include>broadcast/README.md</include>
-          <include>g-counter/README.md</include>
-          <include>kafka-log/README.md</include>
-          <include>txn-rw-register/README.md</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <!-- ASM's licence has to come along, and stands in none of its jars but that of the sources: any version's will do. -->
       <plugin>

@@ -25,7 +25,13 @@
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>maelstrom-bench</artifactId>
+      <artifactId>maelstrom-reports</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The editor runs JavaScript nodes with the prelude that the bench uses for Node.js. -->
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-runtimes</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -203,7 +209,7 @@
       <dependencies>
         <dependency>
           <groupId>glomers</groupId>
-          <artifactId>maelstrom-bench</artifactId>
+          <artifactId>maelstrom-reports</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -3,10 +3,10 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.page.PageWriter;
+import glomers.bench.run.RunFigures;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.suite.Limits;
-import glomers.bench.verdict.RunFigures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

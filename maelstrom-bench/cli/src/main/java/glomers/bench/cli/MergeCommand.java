@@ -3,10 +3,10 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.exchange.UserText;
+import glomers.bench.run.Validity;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.suite.SweepResults;
-import glomers.bench.verdict.Validity;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

@@ -6,7 +6,7 @@ import static glomers.bench.cli.UsageException.require;
 import glomers.bench.perf.EmptyJvm;
 import glomers.bench.perf.Measurements;
 import glomers.bench.perf.Measurements.Program;
-import glomers.bench.verdict.Validity;
+import glomers.bench.run.Validity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,12 +3,12 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.options.TestOptions;
-import glomers.bench.plan.Plan;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.play.PlayServer;
+import glomers.bench.run.Plan;
+import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
-import glomers.bench.sweep.SeedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
 
+import glomers.bench.explain.Trace;
 import glomers.bench.page.Overview;
 import glomers.bench.page.PageWriter;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.store.UnfinishedRun;
-import glomers.bench.trace.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static glomers.bench.cli.UsageException.requirePositive;
 
 import glomers.bench.cli.ShrinkSession.Result;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
-import glomers.bench.sweep.Repetition;
-import glomers.bench.sweep.SeedRun;
-import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

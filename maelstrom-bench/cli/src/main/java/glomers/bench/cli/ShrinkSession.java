@@ -1,14 +1,14 @@
 package glomers.bench.cli;
 
 import glomers.bench.engine.Clock;
-import glomers.bench.plan.Plan;
+import glomers.bench.run.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
-import glomers.bench.shrink.Shrinker;
-import glomers.bench.shrink.Shrunk;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.Shrinker;
+import glomers.bench.search.Shrunk;
 import glomers.bench.store.RunFolder;
-import glomers.bench.sweep.Repetition;
-import glomers.bench.sweep.SeedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

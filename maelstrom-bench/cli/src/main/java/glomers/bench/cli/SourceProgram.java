@@ -3,7 +3,7 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 import static javax.tools.StandardLocation.CLASS_OUTPUT;
 
-import glomers.bench.program.LoadedProgram;
+import glomers.bench.node.LoadedProgram;
 import glomers.core.node.NodeProgram;
 import java.io.File;
 import java.io.IOException;

@@ -4,13 +4,13 @@ import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedOutcome;
+import glomers.bench.search.SeedPool;
+import glomers.bench.search.Shard;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;
-import glomers.bench.sweep.Repetition;
-import glomers.bench.sweep.SeedOutcome;
-import glomers.bench.sweep.SeedPool;
-import glomers.bench.sweep.Shard;
-import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

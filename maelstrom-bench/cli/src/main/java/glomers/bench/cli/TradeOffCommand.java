@@ -2,14 +2,14 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
 
+import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
-import glomers.bench.program.LoadedProgram;
+import glomers.bench.run.RunFigures;
 import glomers.bench.run.SeedTest;
 import glomers.bench.suite.Figure;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SeedLine;
-import glomers.bench.verdict.RunFigures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

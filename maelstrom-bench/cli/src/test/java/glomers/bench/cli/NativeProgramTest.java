@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +41,10 @@ final class NativeProgramTest {
 
   private static synchronized Path build(String name) throws Exception {
     if (!BUILT.containsKey(name)) {
-      try (InputStream in = NativeProgramTest.class.getResourceAsStream("native/" + name)) {
-        Files.copy(in, programs.resolve(name), StandardCopyOption.REPLACE_EXISTING);
-      }
+      Files.copy(
+          TestPrograms.find("cli/native", name),
+          programs.resolve(name),
+          StandardCopyOption.REPLACE_EXISTING);
       String output = name.replace('.', '-');
       String compiler =
           name.endsWith(".go") ? "go build" : name.endsWith(".c") ? "cc -g -pthread" : "c++";

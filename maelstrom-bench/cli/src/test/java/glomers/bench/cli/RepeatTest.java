@@ -3,12 +3,11 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedOutcome;
 import glomers.bench.suite.SeedLine;
-import glomers.bench.sweep.SeedOutcome;
-import glomers.bench.verdict.Validity;
 import glomers.uniqueids.UniqueIdsProgram;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,12 +26,7 @@ final class RepeatTest {
       "test --simulate -w broadcast --node-count 3 --time-limit 10 --rate 20 --no-store --no-shrink --bin ";
 
   private static String source(String name) {
-    try {
-      return Path.of(RepeatTest.class.getResource("/glomers/bench/repeat/" + name).toURI())
-          .toString();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
+    return TestPrograms.find("repeat", name).toString();
   }
 
   @Test

@@ -59,7 +59,7 @@ final class SwarmTest {
     String bin = swarm().replaceFirst(".* ", "");
     List<String> words = List.of("test", "--bin", bin);
     var source =
-        new glomers.bench.swarm.ConfigurationSource(
+        new glomers.bench.search.ConfigurationSource(
             "broadcast",
             ProgramSource.of(new HubProgram()),
             Map.of("--time-limit", "2"),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,11 +29,7 @@ final class WasmSourceTest {
   @TempDir Path folder;
 
   private Path source(String name) throws IOException {
-    try (InputStream in = WasmSourceTest.class.getResourceAsStream(name)) {
-      Path file = folder.resolve(name);
-      Files.copy(in, file);
-      return file;
-    }
+    return Files.copy(TestPrograms.find("cli", name), folder.resolve(name));
   }
 
   /** What compiles if anything does; found out without the bench, whose own mistakes must show. */

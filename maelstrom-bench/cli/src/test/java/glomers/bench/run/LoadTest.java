@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
-import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.verdict.Judge;
 import glomers.broadcast.HubProgram;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;

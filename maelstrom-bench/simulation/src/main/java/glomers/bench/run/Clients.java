@@ -2,8 +2,6 @@ package glomers.bench.run;
 
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Chance;
-import glomers.bench.plan.Plan;
-import glomers.bench.plan.PlannedOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

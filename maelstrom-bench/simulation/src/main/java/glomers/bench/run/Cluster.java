@@ -6,8 +6,6 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
-import glomers.bench.nemesis.FaultSpan;
-import glomers.bench.nemesis.NodeFault;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;

@@ -5,7 +5,6 @@ import glomers.bench.network.MessageJournal;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
-import glomers.bench.plan.Plan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -14,8 +14,6 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.verdict.Summary;
-import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;

@@ -13,7 +13,7 @@ public final class Reflection extends SimpleReflectionPolicy {
           "glomers.bench.network.Latency",
           "glomers.bench.network.LinkFaults",
           "glomers.bench.network.TracedMessage",
-          "glomers.bench.plan.DecisionName",
+          "glomers.bench.run.DecisionName",
           "glomers.bench.client.Invocation",
           "glomers.bench.suite.Figure",
           "glomers.counter.SeqKvNode$StampedSum");

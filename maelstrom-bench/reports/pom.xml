@@ -1,0 +1,129 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>glomers</groupId>
+    <artifactId>maelstrom-bench-modules</artifactId>
+    <version>1.0.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>maelstrom-reports</artifactId>
+  <name>Maelstrom reports</name>
+  <description>Stored runs, their HTML reports, the playground, and the file formats of Maelstrom and Jepsen.</description>
+
+  <properties>
+    <!-- Many tests wait for a browser or a server. -->
+    <tests.perCore>3</tests.perCore>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-simulation</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.fressian</groupId>
+      <artifactId>fressian</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>chart.js</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-checkers</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The playground describes each step with text from its lesson. -->
+      <resource>
+        <directory>${project.basedir}/../..</directory>
+        <targetPath>glomers/bench/lessons</targetPath>
+        <includes>
+          <include>echo/README.md</include>
+          <include>unique-ids/README.md</include>
+          <include>broadcast/README.md</include>
+          <include>g-counter/README.md</include>
+          <include>kafka-log/README.md</include>
+          <include>txn-rw-register/README.md</include>
+        </includes>
+      </resource>
+    </resources>
+    <plugins>
+      <!-- Other modules' tests use the browser driver. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- The playground's tests run the solutions. A build without tests does not need them. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>echo</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>unique-ids</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>broadcast</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>g-counter</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>kafka-log</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>txn-rw-register</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

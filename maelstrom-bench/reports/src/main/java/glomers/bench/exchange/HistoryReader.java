@@ -1,0 +1,229 @@
+package glomers.bench.exchange;
+
+import static glomers.bench.options.Flags.require;
+
+import glomers.bench.history.History;
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Finds a history in a text: events of Jepsen's as maps of EDN or JSON, or as the lines of its log,
+ * {@code 0 :invoke :read nil}, or operations of ours. Whatever stands around them is passed over:
+ * brackets, what a log says before and between them, a prompt, a fence of Markdown.
+ */
+public final class HistoryReader {
+
+  private static final String FORMS =
+      "expected events like {:type :invoke, :process 0, :f :read, :value nil}, the same as"
+          + " JSON, or Jepsen's log";
+
+  private static final Pattern TYPE = Pattern.compile(":(?:invoke|ok|fail|info)");
+  private static final Pattern CLIENT = Pattern.compile("\\d{1,18}|:nemesis");
+
+  private static final int MAX_SHOWN = 100;
+
+  private final Edn text;
+  private final Consumer<String> notes;
+  private final SortedMap<Integer, Operation> operations = new TreeMap<>();
+  private final List<ObjectNode> events = new ArrayList<>();
+
+  /** Whether events are lines of a log. Maps in it are what somebody said, and no events. */
+  private boolean isLog;
+
+  /** Why the first map could not be read. What a log says of its test may be anything. */
+  private Optional<String> flaw = Optional.empty();
+
+  private HistoryReader(Reader reader, String name, Consumer<String> notes) throws IOException {
+    this.notes = notes;
+    try {
+      text = new Edn(reader.readAllAsString());
+      readText();
+    } catch (CharacterCodingException e) {
+      throw new IOException(name + ": " + UserText.NO_TEXT, e);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + name + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Reads a history.
+   *
+   * @param name what it is called in a complaint
+   * @param nodes the names of the nodes in their order, for forms that don't name them. If none are
+   *     given each process counts as a node, named {@code p} and its number: it asked only one
+   * @param concurrency how many threads asked
+   * @param notes told what people should know about how it was read
+   * @throws IOException if it cannot be read, or holds something else
+   */
+  public static List<Operation> read(
+      Reader text, String name, List<String> nodes, int concurrency, Consumer<String> notes)
+      throws IOException {
+    HistoryReader reader = new HistoryReader(text, name, notes);
+    reader.events.forEach(Vocabulary::makePlain);
+    boolean areOurs = !reader.operations.isEmpty();
+    List<Operation> history =
+        areOurs
+            ? List.copyOf(reader.operations.values())
+            : new EventHistory(reader.events, nodes, concurrency).operations();
+    Stream<? extends JsonNode> asked =
+        areOurs
+            ? history.stream().map(Operation::input)
+            : reader.events.stream()
+                .filter(event -> !EventHistory.word(event, "type").equals("ok"));
+    if (asked.anyMatch(HistoryReader::hasWholeDecimal)) {
+      history = history.stream().map(HistoryReader::withWholeNumbers).toList();
+    }
+    return History.withEndedSessions(history);
+  }
+
+  /**
+   * Some tools write 1.0 for 1. One that does so to what clients asked with does it to answers,
+   * too, though perhaps not to all. Otherwise a node answered 1.0 for a 1, which is another value,
+   * as on Maelstrom.
+   */
+  private static boolean hasWholeDecimal(JsonNode asked) {
+    return asked.isContainer()
+        ? asked.valueStream().anyMatch(HistoryReader::hasWholeDecimal)
+        : asked.isFloatingPointNumber() && Json.whole(asked).isPresent();
+  }
+
+  private static Operation withWholeNumbers(Operation one) {
+    JsonNode input = Json.canonical(one.input());
+    return one.as(one.function(), input, one.outcome(), Json.canonical(one.output()));
+  }
+
+  /** Reads a history that Maelstrom left, with its faults. */
+  public static EventHistory readEvents(Path file, List<String> nodes, int concurrency)
+      throws IOException {
+    try (Reader text = Files.newBufferedReader(file)) {
+      List<ObjectNode> events = new HistoryReader(text, file.toString(), _ -> {}).events;
+      return new EventHistory(events, nodes, concurrency);
+    }
+  }
+
+  private void readText() throws IOException {
+    StringBuilder beginning = new StringBuilder();
+    String before = "";
+    int lineBefore = 0;
+    while (text.next() != Edn.END) {
+      int line = text.line();
+      before = readWord(line == lineBefore ? before : "", line);
+      lineBefore = line;
+      if (beginning.length() < MAX_SHOWN) {
+        beginning.append(before).append(' ');
+      }
+    }
+    if (flaw.isPresent() && !isLog) {
+      throw new IOException(flaw.get());
+    }
+    if (!operations.isEmpty() && !events.isEmpty()) {
+      throw new IOException("it mixes our operations with Jepsen's events");
+    }
+    String words = beginning.toString().strip();
+    if (isEmpty() && !words.isEmpty()) {
+      throw new IOException("it has no events, it begins with \"" + words + "\"; " + FORMS);
+    }
+  }
+
+  private boolean isEmpty() {
+    return operations.isEmpty() && events.isEmpty();
+  }
+
+  /**
+   * Reads a map, a word, or the rest of an event in a log, and returns it for people.
+   *
+   * @param before the word before it in its line
+   */
+  private String readWord(String before, int line) throws IOException {
+    boolean isMap = !isLog && text.isMap();
+    try {
+      if (isMap) {
+        return add(text.value(), line);
+      }
+      String word = text.token();
+      if (TYPE.matcher(word).matches() && CLIENT.matcher(before).matches()) {
+        isLog = true;
+        events.add(logged(before, word));
+      }
+      return word.isEmpty() ? Character.toString(text.take()) : word;
+    } catch (IOException e) {
+      if (text.peek() == Edn.END && text.line() - line <= 1 && !isEmpty()) {
+        notes.accept("it ends in the middle of line " + line + "; the part before is checked");
+      } else if (isMap) {
+        flaw = flaw.or(() -> Optional.of(e.getMessage()));
+      } else {
+        throw e;
+      }
+      return "";
+    }
+  }
+
+  /** Keeps a map that is an event, or an operation of ours. Returns any other for people. */
+  private String add(JsonNode value, int line) {
+    try {
+      if (value.has("function") && value.has("outcome")) {
+        Operation operation = operation(value);
+        operations.put(operation.index(), operation);
+      } else if (TYPE.matcher(":" + EventHistory.word(value, "type")).matches()) {
+        events.add((ObjectNode) value);
+      } else {
+        Object type = value.has("type") ? value.get("type") : "missing";
+        boolean isEvent = value.has("f") || value.has("process");
+        require(
+            !isEvent, "an event's type is invoke, ok, fail or info, and this one's is %s", type);
+        return brief(value);
+      }
+    } catch (IllegalArgumentException e) {
+      flaw =
+          flaw.or(() -> Optional.of("line " + line + ": " + e.getMessage() + ": " + brief(value)));
+    }
+    return "";
+  }
+
+  private static Operation operation(JsonNode value) {
+    for (String field : List.of("process", "invokedNanos")) {
+      require(value.path(field).isNumber(), "an operation has no number for its %s", field);
+    }
+    Operation operation = RunLines.operation(value);
+    boolean isBackwards = operation.isOk() && operation.completedNanos() < operation.invokedNanos();
+    require(!isBackwards, "an operation ended before it began");
+    require(operation.index() >= 0, "an operation's index is below zero");
+    return operation;
+  }
+
+  private static String brief(JsonNode value) {
+    return UserText.cut(value.toString(), MAX_SHOWN);
+  }
+
+  /** A line has a process, a type, a function, a value, and perhaps an error. */
+  private ObjectNode logged(String client, String type) throws IOException {
+    ObjectNode event = Json.object().put("type", type);
+    event.set("process", new Edn(client).value());
+    for (String field : List.of("f", "value")) {
+      if (text.hasMoreInLine()) {
+        event.set(field, text.value());
+      }
+    }
+    boolean mayHaveError = type.equals(":fail") || type.equals(":info");
+    if (mayHaveError && text.hasMoreInLine() && text.peek() != ']') {
+      // It may be any text.
+      event.set("error", text.peek() == '[' ? text.value() : Json.text(text.restOfLine().strip()));
+    }
+    return event;
+  }
+}

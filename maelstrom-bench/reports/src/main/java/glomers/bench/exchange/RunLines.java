@@ -1,0 +1,79 @@
+package glomers.bench.exchange;
+
+import static glomers.bench.text.PlainText.constant;
+
+import glomers.bench.history.Operation;
+import glomers.bench.history.Operation.ErrorKind;
+import glomers.bench.history.Operation.Outcome;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.LogLine;
+import glomers.bench.run.FaultEvent;
+import tools.jackson.databind.JsonNode;
+
+/** Reads the lines that a {@link glomers.bench.run.HistoryWriter} wrote. */
+public final class RunLines {
+
+  private static final String MESSAGE = ",\"message\":";
+
+  private RunLines() {}
+
+  public static FaultEvent fault(String line) {
+    JsonNode json = Json.parse(line);
+    return new FaultEvent(
+        json.path("timeNanos").asLong(),
+        json.path("fault").asString(),
+        json.path("phase").asString().equals("start"),
+        json.path("description").asString(),
+        json.path("nodes").valueStream().map(JsonNode::asString).toList());
+  }
+
+  public static LogLine log(String line) {
+    JsonNode json = Json.parse(line);
+    return new LogLine(
+        json.path("timeNanos").asLong(),
+        json.path("node").asString(),
+        json.path("text").asString());
+  }
+
+  public static TracedMessage message(String line) {
+    JsonNode json = Json.parse(line);
+    // What comes before the message is the bench's own, so this is where it begins.
+    String message = line.substring(line.indexOf(MESSAGE) + MESSAGE.length(), line.length() - 1);
+    return new TracedMessage(
+        json.path("id").asLong(),
+        json.path("message").path("src").asString(),
+        json.path("message").path("dest").asString(),
+        json.path("sentNanos").asLong(),
+        constant(Fate.class, json.path("fate").asString()),
+        json.path("endNanos").asLong(),
+        json.path("copy").asBoolean(false),
+        message);
+  }
+
+  /** An operation. Runs from before its kind was written down have errors of none in particular. */
+  public static Operation operation(JsonNode json) {
+    if (!json.path("outcome").asString("").matches("(?i)ok|fail|info")) {
+      throw new IllegalArgumentException(
+          "an outcome is \"ok\", \"fail\" or \"info\", and not " + json.path("outcome"));
+    }
+    return new Operation(
+        json.path("index").asInt(),
+        json.path("process").asInt(),
+        json.hasNonNull("node")
+            ? json.path("node").asString()
+            : "p" + json.path("process").asInt(), // as one that no other process asked
+        json.path("function").asString(),
+        json.path("input"),
+        json.path("invokedNanos").asLong(),
+        constant(Outcome.class, json.path("outcome").asString()),
+        json.path("completedNanos").asLong(),
+        json.path("output"),
+        json.hasNonNull("errorKind")
+            ? constant(ErrorKind.class, json.path("errorKind").asString())
+            : json.hasNonNull("error") ? ErrorKind.OTHER : ErrorKind.NONE,
+        json.path("error").asString(""),
+        json.path("finalRound").asInt(json.path("final").asBoolean(false) ? 1 : 0));
+  }
+}

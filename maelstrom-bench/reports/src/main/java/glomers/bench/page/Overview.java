@@ -1,0 +1,121 @@
+package glomers.bench.page;
+
+import static glomers.bench.text.PlainText.constant;
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.exchange.UserText;
+import glomers.bench.history.Operation;
+import glomers.bench.run.Remark;
+import glomers.bench.run.Validity;
+import glomers.bench.store.FinishedRun;
+import glomers.bench.store.RunFolder;
+import glomers.bench.suite.Figure;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The head of a run's page.
+ *
+ * @param harness what ran it, on which clock, and when
+ * @param sentence what it came to
+ * @param figures what was measured, beside its limit where there is one
+ */
+public record Overview(String harness, String sentence, List<Figure.Row> figures) {
+
+  private static final int MAX_SENTENCE_CHARS = 600;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("', 'uuuu-MM-dd' at 'HH:mm");
+
+  public static Overview of(FinishedRun run) throws IOException {
+    List<Figure.Row> figures =
+        Figure.rows(FinishedRun.figures(run.results()), run.folder().limits());
+    return new Overview(
+        harness(run), UserText.cut(sentence(run, figures), MAX_SENTENCE_CHARS), figures);
+  }
+
+  private static String harness(FinishedRun run) throws IOException {
+    String time =
+        RunFolder.started(run.folder().path().toRealPath().getFileName().toString())
+            .map(started -> TIME.format(started.atZone(ZoneId.systemDefault())))
+            .orElse("");
+    return (run.isMaelstroms()
+            ? "Tested by Maelstrom on real time"
+            : run.isSimulated()
+                ? "Simulated by maelstrom-bench on virtual time"
+                : "Tested by maelstrom-bench on real time")
+        + time;
+  }
+
+  private static String sentence(FinishedRun run, List<Figure.Row> figures) {
+    JsonNode verdicts = run.results().path("verdicts");
+    Validity ours = constant(Validity.class, verdicts.path("all").asString());
+    Validity maelstroms = constant(Validity.class, verdicts.path("maelstrom").asString());
+    if (ours == Validity.VALID) {
+      return valid(run.history(), figures);
+    }
+    String words =
+        ours == maelstroms
+            ? word(ours)
+            : word(maelstroms)
+                + " by Maelstrom's rules, "
+                + word(ours).toLowerCase(Locale.ROOT)
+                + " by ours";
+    JsonNode counts = run.results().path("anomaly-counts");
+    if (counts.isEmpty() || run.failure().isPresent()) {
+      return words + ": " + ended(run.remarks().stream().findFirst().orElse("no reason is known"));
+    }
+    List<String> anomalies = new ArrayList<>();
+    counts.forEachEntry((type, count) -> anomalies.add(format("%,d × %s", count.asLong(), type)));
+    String cause = whatHappened(run).map(sentence -> ended(sentence) + " ").orElse("");
+    return format(
+        "%s: %s%s among %,d operations.",
+        words, cause, String.join(", ", anomalies), run.history().size());
+  }
+
+  /** The cause if it is known, or else the first anomaly; Maelstrom has no words for its own. */
+  private static Optional<String> whatHappened(FinishedRun run) {
+    return run.remarks(Remark.Kind.HINT).stream()
+        .findFirst()
+        .or(() ->
+            Optional.of(run.results().at("/anomalies/0/description").asString(""))
+                .filter(description -> !description.isEmpty() && !run.isMaelstroms()));
+  }
+
+  private static String word(Validity validity) {
+    String word = validity.word();
+    return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
+  }
+
+  private static String valid(List<Operation> history, List<Figure.Row> figures) {
+    String missed =
+        figures.stream()
+            .filter(figure -> !figure.isKept())
+            .map(figure ->
+                "%s is %s, limit %s"
+                    .formatted(
+                        figure.name().toLowerCase(Locale.ROOT), figure.value(), figure.limit()))
+            .collect(Collectors.joining("; "));
+    if (!missed.isEmpty()) {
+      return "Valid, but over limit: " + missed + ".";
+    }
+    boolean hasLimits = figures.stream().anyMatch(figure -> !figure.limit().isEmpty());
+    long ok = history.stream().filter(Operation::isOk).count();
+    return (hasLimits ? "Valid, all limits kept: " : "Valid: ")
+        + (ok == history.size()
+            ? format("all %,d operations succeeded.", ok)
+            : format("%,d of %,d operations succeeded.", ok, history.size()));
+  }
+
+  private static String ended(String sentence) {
+    String line = sentence.lines().findFirst().orElse("");
+    return line.endsWith(".") ? line : line + ".";
+  }
+}

@@ -1,0 +1,254 @@
+package glomers.bench.page;
+
+import static glomers.bench.text.PlainText.label;
+
+import glomers.bench.checker.SetChecker;
+import glomers.bench.checker.SetChecker.StableValue;
+import glomers.bench.exchange.UserText;
+import glomers.bench.history.Operation;
+import glomers.bench.json.JsonWords;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.node.LogLine;
+import glomers.bench.run.FaultEvent;
+import glomers.bench.store.FinishedRun;
+import glomers.bench.suite.Figure;
+import java.io.BufferedReader;
+import java.io.FileReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What the scripts of a run's page read: {@code results.json} as it is, and what the run's other
+ * files hold, under the names that it has there.
+ */
+final class PageData {
+
+  private static final int MAX_VALUE_CHARS = 160;
+  private static final int MAX_BODY_CHARS = 240;
+  private static final int MAX_LOG_LINES = 40;
+  private static final int MAX_LOG_LINE_CHARS = 300;
+
+  /** Of more messages the page knows the way of each, and what those around one moment say. */
+  private static final int MAX_BODIES = 120_000;
+
+  /** The timeline has this many lines of STDERR, those around one moment. */
+  private static final int MAX_TIMED_LOG_LINES = 100_000;
+
+  private static final List<List<String>> FILES =
+      List.of(
+          List.of("results.json", "verdict, figures, anomalies with their operations, options"),
+          List.of("results.edn", "Maelstrom's verdict, figures and anomalies"),
+          List.of("history.jsonl", "all operations, one per line"),
+          List.of("history.txt", "all operations, for people"),
+          List.of("history.edn", "all operations in Jepsen's format, for Elle and Knossos"),
+          List.of("timeline.html", "the operations, one column per process"),
+          List.of("messages.jsonl", "all messages and what became of them, one per line"),
+          List.of("messages.svg", "Maelstrom's drawing of the messages"),
+          List.of("faults.jsonl", "all faults"),
+          List.of("logs.jsonl", "the nodes' STDERR with timestamps, one line per line"),
+          List.of("jepsen.log", "Maelstrom's log"),
+          List.of("node-logs", "what each node wrote to STDERR"));
+
+  private PageData() {}
+
+  /**
+   * The page's data.
+   *
+   * @param aroundNanos which moment is shown first; if empty that of the first anomaly, without one
+   *     of the first fault, or else the beginning
+   */
+  static Map<String, Object> of(
+      FinishedRun run, List<Figure.Row> figures, OptionalDouble aroundNanos) throws IOException {
+    double focusNanos = aroundNanos.orElseGet(() -> firstTrouble(run));
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("results", run.results());
+    data.put("figures", figures);
+    data.put("focusNanos", (long) focusNanos);
+    data.put("faults", run.faults());
+    data.put(
+        "operations",
+        columns(
+            run.history(),
+            Map.of(
+                "index", Operation::index,
+                "process", Operation::process,
+                "node", Operation::node,
+                "function", Operation::function,
+                "input", operation -> brief(operation.input()),
+                "invokedNanos", Operation::invokedNanos,
+                "outcome", operation -> label(operation.outcome()),
+                "completedNanos", Operation::completedNanos,
+                "output", operation -> operation.isOk() ? brief(operation.output()) : null,
+                "error", Operation::error)));
+    data.put("firstFinalNanos", firstFinalNanos(run.history()));
+    data.put("messages", messages(run.messages(), focusNanos));
+    data.put(
+        "stable",
+        columns(
+            valuesEverywhere(run.history()),
+            Map.of(
+                "value", stable -> brief(stable.value()),
+                "knownNanos", StableValue::knownNanos,
+                "latencyNanos", StableValue::latencyNanos)));
+    List<Log> logs = new ArrayList<>();
+    for (JsonNode node : run.results().path("options").path("nodes")) {
+      logs.add(Log.read(node.asString(), run.folder().log(node.asString())));
+    }
+    data.put("logs", logs);
+    data.put("logLines", logLines(run.logs(), focusNanos));
+    Path folder = run.folder().path();
+    data.put(
+        "files",
+        FILES.stream().filter(file -> Files.exists(folder.resolve(file.getFirst()))).toList());
+    return data;
+  }
+
+  /** Returns the moment at which the timeline opens. */
+  private static long firstTrouble(FinishedRun run) {
+    if (run.failure().isPresent() && !run.messages().isEmpty()) {
+      return run.messages().getLast().sentNanos();
+    }
+    return momentOf(run.results().path("anomalies").path(0))
+        .or(() -> run.faults().stream().map(FaultEvent::timeNanos).findFirst())
+        .orElse(0L);
+  }
+
+  /**
+   * Returns the time of the operation that fits no order, of the first anomalous line of the trace,
+   * or of the anomaly's last operation.
+   */
+  private static Optional<Long> momentOf(JsonNode anomaly) {
+    return anomaly
+        .at("/story/lines")
+        .valueStream()
+        .filter(line -> line.path("amiss").asBoolean(false))
+        .filter(line -> line.has("operation") || !anomaly.has("no-order"))
+        .map(line -> line.path("time-nanos").asLong())
+        .findFirst()
+        .or(() ->
+            anomaly
+                .path("operations")
+                .valueStream()
+                .map(one -> one.path("invokedNanos").asLong())
+                .max(Long::compare));
+  }
+
+  private static Map<String, List<Object>> logLines(List<LogLine> all, double focusNanos) {
+    int before = (int) all.stream().takeWhile(line -> line.timeNanos() < focusNanos).count();
+    int first =
+        Math.max(0, Math.min(before - MAX_TIMED_LOG_LINES / 2, all.size() - MAX_TIMED_LOG_LINES));
+    return columns(
+        all.subList(first, Math.min(all.size(), first + MAX_TIMED_LOG_LINES)),
+        Map.of(
+            "timeNanos", LogLine::timeNanos,
+            "node", LogLine::node,
+            "text", LogLine::text,
+            "isDump", line -> LogLine.isMessageDump(line.text())));
+  }
+
+  /** A long list as a column for each property: a tenth of the room that objects take. */
+  private static <T> Map<String, List<Object>> columns(
+      List<T> rows, Map<String, Function<T, Object>> properties) {
+    Map<String, List<Object>> columns = new TreeMap<>();
+    properties.forEach((name, value) -> columns.put(name, rows.stream().map(value).toList()));
+    return columns;
+  }
+
+  /** A value itself, or the beginning of its text if that is long. */
+  private static Object brief(JsonNode value) {
+    String text = value.toString();
+    return text.length() <= MAX_VALUE_CHARS ? value : UserText.cut(text, MAX_VALUE_CHARS);
+  }
+
+  /** When nodes were asked for the last time, after all faults; nothing if they were not. */
+  private static Long firstFinalNanos(List<Operation> history) {
+    return history.stream()
+        .filter(Operation::isFinal)
+        .map(Operation::invokedNanos)
+        .min(Long::compare)
+        .orElse(null);
+  }
+
+  /** The broadcast values that each node had in its last read. */
+  private static List<StableValue> valuesEverywhere(List<Operation> history) {
+    if (history.stream().noneMatch(operation -> operation.function().equals("broadcast"))) {
+      return List.of();
+    }
+    Map<String, JsonNode> lastReads =
+        history.stream()
+            .filter(operation -> operation.function().equals("read") && operation.isOk())
+            .collect(Collectors.toMap(Operation::node, Operation::output, (_, later) -> later));
+    List<Set<JsonNode>> known =
+        lastReads.values().stream()
+            .map(values -> values.valueStream().collect(Collectors.toSet()))
+            .toList();
+    // What Jepsen calls stable need only be in the very last read of all.
+    return SetChecker.stableValues(history).stream()
+        .filter(stable -> known.stream().allMatch(values -> values.contains(stable.value())))
+        .toList();
+  }
+
+  private static Map<String, List<Object>> messages(List<TracedMessage> all, double focusNanos) {
+    Map<String, List<Object>> columns =
+        columns(
+            all,
+            Map.of(
+                "id", TracedMessage::id,
+                "src", TracedMessage::src,
+                "dest", TracedMessage::dest,
+                "sentNanos", TracedMessage::sentNanos,
+                "fate", message -> label(message.fate()),
+                "endNanos", TracedMessage::endNanos,
+                "isCopy", TracedMessage::isCopy));
+    long before = all.stream().takeWhile(message -> message.sentNanos() < focusNanos).count();
+    long first = Math.max(0, Math.min(before - MAX_BODIES / 2, all.size() - MAX_BODIES));
+    List<Object> types = new ArrayList<>();
+    List<Object> bodies = new ArrayList<>();
+    for (TracedMessage message : all) {
+      JsonNode body = JsonWords.body(message.json());
+      boolean hasRoom = bodies.size() >= first && bodies.size() < first + MAX_BODIES;
+      types.add(JsonWords.type(body));
+      bodies.add(hasRoom ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "");
+    }
+    columns.putAll(Map.of("type", types, "body", bodies));
+    return columns;
+  }
+
+  /** The end of a node's log, and how many lines it has. */
+  private record Log(String node, long count, Deque<String> lines) {
+
+    static Log read(String node, Path file) throws IOException {
+      Deque<String> end = new ArrayDeque<>();
+      long count = 0;
+      if (Files.exists(file)) {
+        // Unlike Files.newBufferedReader this replaces what it cannot decode.
+        try (var reader =
+            new BufferedReader(new FileReader(file.toFile(), StandardCharsets.UTF_8))) {
+          for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+            count++;
+            end.addLast(UserText.cut(line, MAX_LOG_LINE_CHARS));
+            if (end.size() > MAX_LOG_LINES) {
+              end.removeFirst();
+            }
+          }
+        }
+      }
+      return new Log(node, count, end);
+    }
+  }
+}

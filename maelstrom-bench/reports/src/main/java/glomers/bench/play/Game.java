@@ -1,0 +1,342 @@
+package glomers.bench.play;
+
+import glomers.bench.engine.Clock;
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.network.Latency;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Partition;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Adversity;
+import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.options.TestOptions.Load;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.play.Choice.Act;
+import glomers.bench.play.Moment.Sent;
+import glomers.bench.run.DecisionName;
+import glomers.bench.run.FaultSpan;
+import glomers.bench.run.Judge;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlannedOperation;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.SeedTest;
+import glomers.bench.search.SeedRun;
+import glomers.bench.workload.Topologies;
+import glomers.core.node.Hardship;
+import glomers.core.node.Promises;
+import glomers.core.node.Promises.Durability;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * A run that a person decides. Each list of choices becomes a plan, which runs from its start: so
+ * to go back costs nothing, and what was played can be saved. After the last choice the run goes on
+ * to its end as if nothing else went wrong, which tells whether all can still be well.
+ */
+final class Game {
+
+  /**
+   * A choice takes a millisecond in the cluster, and so does the way of a message: what is sent in
+   * a turn is still under way at its end, and can be decided about.
+   */
+  static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private static final Latency LATENCY = new Latency(1, Latency.Distribution.CONSTANT);
+
+  /** When in its turn a choice happens. */
+  private static final long ACT_NANOS = 10_000;
+
+  static final long FOREVER_NANOS = TimeUnit.DAYS.toNanos(10);
+  private static final int MAX_KNOWN = 300;
+
+  /** Clients of a node: one that asks, one for when that waits, and one that looks. */
+  static final int CLIENTS = 3;
+
+  /** What processes are numbered by; a whole number of {@code lin-kv}'s groups. */
+  static final int CONCURRENCY = 120;
+
+  final ProgramSource program;
+  final Promises promises;
+  private final Plan beginning;
+  private final Map<List<Choice>, Moment> known = new ConcurrentHashMap<>();
+
+  /** Everything may happen in it, whatever the program promises to survive. */
+  Game(ProgramSource program, TestOptions options, List<String> arguments) {
+    this.program = program;
+    this.promises = program.promises(arguments);
+    Map<Integer, String> clients = new LinkedHashMap<>();
+    for (int i = 0; i < CLIENTS; i++) {
+      options.nodes().forEach(node -> clients.put(clients.size(), node));
+    }
+    var nemeses = Set.of(NemesisKind.KILL, NemesisKind.PARTITION);
+    Adversity adversity = options.adversity().withLatency(LATENCY).withNemeses(nemeses);
+    TestOptions played = options.withLoad(new Load(CONCURRENCY, 1, 1, 10)).withAdversity(adversity);
+    this.beginning =
+        new Plan(
+            Clock.VIRTUAL,
+            judged(
+                played, options.nodes().size(), Durability.CLUSTER, promises.consistencyModels()),
+            arguments,
+            clients,
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            TURN_NANOS,
+            true);
+  }
+
+  private static TestOptions judged(
+      TestOptions options, int maxDown, Durability durability, List<String> models) {
+    return options
+        .withAdversity(options.adversity().withMaxDown(maxDown).withDurability(durability))
+        .withDemands(
+            new Demands(
+                models.isEmpty() ? List.of("read-committed") : models,
+                OptionalDouble.of(0), // a dead node answers nobody
+                OptionalDouble.empty(),
+                OptionalDouble.empty(),
+                options.demands().rules()));
+  }
+
+  List<String> nodes() {
+    return beginning.options().nodes();
+  }
+
+  /** Who Maelstrom says is near whom; empty where it says nothing. */
+  Map<String, List<String>> neighbours() {
+    return workload().equals("broadcast")
+        ? Topologies.neighbours(beginning.options().data().topology(), nodes())
+        : Map.of();
+  }
+
+  String workload() {
+    return beginning.options().workload();
+  }
+
+  List<String> arguments() {
+    return beginning.arguments();
+  }
+
+  Moment after(List<Choice> choices) {
+    Moment moment = known.get(choices);
+    if (moment == null) {
+      moment =
+          choices.isEmpty()
+              ? moment(beginning, Set.of(), Set.of())
+              : next(after(choices.subList(0, choices.size() - 1)), choices.getLast());
+      if (known.size() >= MAX_KNOWN) {
+        known.clear();
+      }
+      known.put(List.copyOf(choices), moment);
+    }
+    return moment;
+  }
+
+  private Moment moment(Plan plan, Set<String> down, Set<String> cut) {
+    RunResult result = run(plan, program);
+    var judgement = Judge.judge(plan.options(), result, true, checker -> {});
+    List<Sent> sent =
+        Moment.sent(result).stream()
+            .filter(one -> one.message().sentNanos() <= plan.endNanos())
+            .toList();
+    return new Moment(plan, down, cut, new SeedRun(plan.options(), result, judgement), sent);
+  }
+
+  /** Runs a plan, and keeps its messages. */
+  static RunResult run(Plan plan, ProgramSource program) {
+    return SeedTest.of(plan, program).run(RunObserver.NONE, new MessageJournal());
+  }
+
+  /** What is sent in a run that goes as planned. */
+  List<Sent> sentIn(Plan plan) {
+    return Moment.sent(run(plan, program));
+  }
+
+  /** Whether nodes or services say anything when a client has asked. */
+  boolean hasMessages() {
+    Choice ask = Choice.ask(nodes().getFirst(), Questions.next(workload(), 1).getFirst());
+    return !Moment.sent(after(List.of(ask)).run().result()).isEmpty();
+  }
+
+  /** Whether a message goes from node to node, and not to or from a service. */
+  boolean isAmongNodes(DecisionName message) {
+    return nodes().containsAll(List.of(message.subject().split(">")));
+  }
+
+  /** Whether a program promises to survive a choice; none has to survive a service's silence. */
+  boolean isPromised(Choice choice) {
+    return choice.act().hardship.stream().allMatch(promises::tolerates)
+        && (choice.act() != Act.LOSE || choice.message().stream().allMatch(this::isAmongNodes));
+  }
+
+  /** What it is judged by if no more nodes die, and no more is kept, than was promised. */
+  TestOptions promised(boolean hasKills) {
+    int count = nodes().size();
+    int maxDown =
+        switch (promises.down()) {
+          case MINORITY -> (count - 1) / 2;
+          case ALL_BUT_ONE -> count - 1;
+          case ALL -> count;
+        };
+    return judged(
+        beginning.options(),
+        maxDown,
+        promises.durability(),
+        hasKills ? promises.consistencyModelsAfterKills() : promises.consistencyModels());
+  }
+
+  /** What may happen although it survives kills; empty if nothing may, or if it does not. */
+  String limitsOfKills() {
+    if (!promises.tolerates(Hardship.KILL)) {
+      return "";
+    }
+    TestOptions killed = promised(true);
+    int maxDown = killed.adversity().maxDown().orElseThrow();
+    List<String> limits = new ArrayList<>();
+    if (maxDown < nodes().size()) {
+      limits.add("at most %d of %d nodes may be dead at once".formatted(maxDown, nodes().size()));
+    }
+    if (promises.durability() == Durability.SURVIVORS) {
+      limits.add("what only a killed node had may be lost");
+    }
+    if (!killed.demands().equals(promised(false).demands())) {
+      limits.add(
+          "transactions are then only " + String.join(", ", killed.demands().consistencyModels()));
+    }
+    return String.join("; ", limits);
+  }
+
+  /** Whether it fails, too, if no more is asked of the program than it promises. */
+  boolean isPromiseBroken(List<Choice> choices, Moment broken) {
+    boolean hasKills = choices.stream().anyMatch(choice -> choice.act() == Act.KILL);
+    return choices.stream().allMatch(this::isPromised)
+        && (!hasKills
+            || moment(broken.plan().withOptions(promised(true)), Set.of(), Set.of()).isBroken());
+  }
+
+  // ----------------------------------------------------------------------------------- one choice
+
+  /** What comes of one more choice. */
+  Moment next(Moment before, Choice choice) {
+    Act act = choice.act();
+    String node = choice.node();
+    long at = before.nanos() + ACT_NANOS;
+    long now = TURN_NANOS + (act == Act.WAIT ? Sight.nextWordNanos(this, before) : before.nanos());
+    List<PlannedOperation> operations = new ArrayList<>(before.plan().operations());
+    List<FaultSpan> faults = new ArrayList<>(before.plan().faults());
+    Set<String> down = new TreeSet<>(before.down());
+    Set<String> cut = new TreeSet<>(before.cut());
+    SortedMap<DecisionName, Long> decisions = holding(before, now);
+    switch (act) {
+      case ARRIVE, LOSE, TWICE ->
+          before.about(choice).ifPresent(sent -> decide(sent, act, at, now, decisions));
+      case ALL -> before.flying().forEach(sent -> hold(sent, at, decisions));
+      case WAIT -> {}
+      case ASK -> {
+        int client = freeClient(before, node);
+        Questions.invocations(choice.ask().orElseThrow())
+            .forEach(ask -> operations.add(new PlannedOperation(at, client, ask)));
+      }
+      case KILL -> {
+        if (down.add(node)) {
+          faults.add(new FaultSpan(NemesisKind.KILL, at, FOREVER_NANOS, List.of(node)));
+        } else {
+          down.remove(node);
+          end(faults, span -> span.nodes().contains(node), at);
+        }
+      }
+      case CUT -> {
+        if (!cut.add(node)) {
+          cut.remove(node);
+        }
+      }
+    }
+    if (!cut.equals(before.cut())) {
+      end(faults, span -> span.kind() == NemesisKind.PARTITION, at - 1);
+      if (!cut.isEmpty()) {
+        var partition =
+            Partition.of(nodes(), (one, other) -> cut.contains(one) || cut.contains(other));
+        faults.add(new FaultSpan(at, FOREVER_NANOS, partition, ""));
+      }
+    }
+    // Messages that the partition cuts arrive now, and are dropped, instead of after it has healed.
+    before.flying().stream()
+        .filter(sent -> isCut(sent, cut) && decisions.containsKey(sent.name()))
+        .forEach(sent -> hold(sent, at + ACT_NANOS, decisions));
+    Plan plan = before.plan().withOperations(operations).withFaults(faults);
+    return moment(plan.withDecisions(decisions).withEnd(now), down, cut);
+  }
+
+  /** All that was decided, and what is under way held back until some time. */
+  static SortedMap<DecisionName, Long> holding(Moment now, long untilNanos) {
+    SortedMap<DecisionName, Long> decisions = new TreeMap<>(now.plan().decisions());
+    now.flying().forEach(sent -> hold(sent, untilNanos, decisions));
+    return decisions;
+  }
+
+  /** Lets a message arrive at some time, and not stand in its receiver's queue before. */
+  private static void hold(Sent sent, long untilNanos, SortedMap<DecisionName, Long> decisions) {
+    decisions.put(sent.name(), untilNanos - sent.message().sentNanos());
+    decisions.put(named(Kind.LATENCY, sent.name()), 0L);
+  }
+
+  private static DecisionName named(Kind kind, DecisionName name) {
+    return new DecisionName(kind, name.subject(), name.number(), name.copy());
+  }
+
+  /** Decides what becomes of a message. */
+  private static void decide(
+      Sent sent, Act act, long at, long now, SortedMap<DecisionName, Long> decisions) {
+    DecisionName name = sent.name();
+    DecisionName copy = new DecisionName(Kind.COPY, name.subject(), name.number(), 0);
+    if (act == Act.LOSE) {
+      decisions.remove(name);
+      decisions.remove(named(Kind.LATENCY, name));
+      if (name.copy() == 1) {
+        decisions.remove(copy);
+      } else {
+        decisions.put(named(Kind.LOSS, name), 1L);
+      }
+      return;
+    }
+    hold(sent, at, decisions);
+    if (act == Act.TWICE) {
+      decisions.put(copy, 1L);
+      DecisionName second = new DecisionName(Kind.HOLD, name.subject(), name.number(), 1);
+      hold(new Sent(second, sent.message()), now, decisions);
+    }
+  }
+
+  private boolean isCut(Sent sent, Set<String> cut) {
+    return isAmongNodes(sent.name())
+        && (cut.contains(sent.message().src()) || cut.contains(sent.message().dest()));
+  }
+
+  private static void end(List<FaultSpan> faults, Predicate<FaultSpan> which, long at) {
+    faults.replaceAll(span ->
+        span.stopNanos() == FOREVER_NANOS && which.test(span)
+            ? span.at(span.startNanos(), at)
+            : span);
+  }
+
+  /** The client that asks a node; the next one while it waits for an answer. */
+  private int freeClient(Moment now, String node) {
+    int client = nodes().indexOf(node);
+    boolean isBusy =
+        now.run().result().history().stream()
+            .filter(one -> !one.isFinal() && one.completedNanos() > now.nanos())
+            .anyMatch(one -> one.process() % CONCURRENCY == client);
+    return isBusy ? client + nodes().size() : client;
+  }
+}

@@ -1,0 +1,297 @@
+package glomers.bench.play;
+
+import static glomers.bench.options.Flags.require;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.explain.Trace;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.play.Choice.Act;
+import glomers.bench.run.HistoryWriter;
+import glomers.bench.run.Judgement;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedRun;
+import glomers.bench.store.RunReport;
+import glomers.core.node.Journal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Answers the page on which a person plays: what has come of some choices. The same question gets
+ * the same answer, until a program is loaded anew.
+ */
+public final class PlayApp {
+
+  public static final int MAX_NODES = 5;
+
+  private static final List<String> DISK = List.of(Journal.OPTION, "data");
+
+  /** How many runs the page has to wait for when it asks whether a program can be broken. */
+  private static final int SEARCHED = 20;
+
+  /**
+   * A program to play.
+   *
+   * @param name the workload
+   * @param options what is tested, and with which nodes
+   * @param arguments its command line, without the step
+   * @param load loads it, as it is now, for a command line
+   * @param keep writes a run's files, and returns what the page says of them, by its headings
+   */
+  public record Playable(
+      String name,
+      TestOptions options,
+      List<String> arguments,
+      Function<List<String>, ProgramSource> load,
+      BiFunction<Plan, SeedRun, Map<String, String>> keep) {}
+
+  /**
+   * What the page asks.
+   *
+   * @param program whose nodes play; the first if empty
+   * @param step which of its steps; the first whose nodes talk if empty, or if there is none of
+   *     that name
+   * @param nodeCount how many of them; as many as the command was told if 0
+   * @param hasDisk whether they have a disk that survives kills
+   * @param choices what was done
+   * @param chosenIn in which step that was; in this one if empty
+   * @param wish {@code reload} the program first, {@code save} the run, {@code search} for a way to
+   *     break it, or {@code report} on the step; else empty
+   * @param tried how many runs earlier searches from here took: the next one looks elsewhere
+   */
+  record Question(
+      String program,
+      String step,
+      int nodeCount,
+      boolean hasDisk,
+      List<Choice> choices,
+      String chosenIn,
+      String wish,
+      int tried) {}
+
+  private final Map<String, Playable> programs = new LinkedHashMap<>();
+  private final Question first;
+
+  /** By program, step, number of nodes, and whether they have a disk. */
+  private final Map<List<Object>, Game> games = new ConcurrentHashMap<>();
+
+  /**
+   * An app for some programs.
+   *
+   * @param step the step with which to begin, of the first program that has it; any if empty
+   * @param plan a run to walk through
+   */
+  public PlayApp(List<Playable> programs, String step, Optional<Plan> plan) {
+    programs.forEach(program -> this.programs.put(program.name(), program));
+    String name =
+        programs.stream()
+            .map(Playable::name)
+            .filter(one -> plan.stream().allMatch(run -> run.options().workload().equals(one)))
+            .filter(one -> step.isEmpty() || game(one, "").program.steps().contains(step))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("There is no step " + step));
+    List<Choice> choices = plan.map(one -> Walk.through(one, game(name, step))).orElse(List.of());
+    // A program that was told no step is its last one.
+    String planned = plan.isPresent() && step.isEmpty() ? lastStep(name) : step;
+    this.first = new Question(name, planned, 0, false, choices, "", "", 0);
+  }
+
+  private Game game(String program, String step) {
+    return game(program, step, 0, false);
+  }
+
+  private Game game(Question question, String step) {
+    return game(question.program(), step, question.nodeCount(), question.hasDisk());
+  }
+
+  private Game game(String name, String step, int nodeCount, boolean hasDisk) {
+    Playable program = programs.get(name);
+    List<String> commandLine = new ArrayList<>(program.arguments);
+    commandLine.addAll(step.isEmpty() ? List.of() : List.of("--step", step));
+    commandLine.addAll(hasDisk ? DISK : List.of());
+    TestOptions options =
+        nodeCount == 0
+            ? program.options
+            : program.options.withNodes(TestOptions.defaults(name, nodeCount).nodes());
+    return games.computeIfAbsent(
+        List.of(name, step, nodeCount, hasDisk),
+        _ -> new Game(program.load.apply(commandLine), options, commandLine));
+  }
+
+  private String lastStep(String program) {
+    return game(program, "").program.steps().reversed().stream().findFirst().orElse("");
+  }
+
+  /** The first step whose nodes talk, for the others have no message to lose. */
+  private String firstStep(String program) {
+    List<String> steps = game(program, "").program.steps();
+    return steps.stream()
+        .filter(step -> game(program, step).hasMessages())
+        .findFirst()
+        .orElse(steps.isEmpty() ? "" : steps.getFirst());
+  }
+
+  /** Answers a question of the page; both are JSON. */
+  public byte[] answer(byte[] json) {
+    try {
+      Question asked = Json.convert(Json.parse(json), Question.class);
+      return Json.bytes(answer(asked.program().isEmpty() ? first : asked));
+    } catch (RuntimeException e) { // for one, of a program that does not compile any more
+      return Json.bytes(Map.of("problem", String.valueOf(e.getMessage())));
+    }
+  }
+
+  private Object answer(Question question) {
+    String name = question.program();
+    require(
+        programs.containsKey(name),
+        "This run uses the %s workload, but no program is loaded for it.",
+        name);
+    int nodeCount = question.nodeCount();
+    require(
+        nodeCount >= 0 && nodeCount <= MAX_NODES,
+        "A cluster has at most %s nodes here.",
+        MAX_NODES);
+    if (question.wish().equals("reload")) {
+      games.keySet().removeIf(key -> key.getFirst().equals(name));
+    }
+    List<String> steps = game(name, "").program.steps();
+    String step = steps.contains(question.step()) ? question.step() : firstStep(name);
+    Game game = game(question, step);
+    for (Choice choice : question.choices()) {
+      boolean isPossible = choice.act() != Act.KILL || game.nodes().contains(choice.node());
+      require(isPossible, "This cluster has no node %s.", choice.node());
+    }
+    return switch (question.wish()) {
+      case "search" ->
+          Search.from(game, question.choices(), SEARCHED, new SplittableRandom(question.tried()));
+      case "report" -> StepReport.of(game);
+      default -> view(question, steps, step, game);
+    };
+  }
+
+  private Map<String, Object> view(Question question, List<String> steps, String step, Game game) {
+    boolean isElsewhere = steps.contains(question.chosenIn()) && !question.chosenIn().equals(step);
+    List<Choice> choices =
+        question.choices().isEmpty() || !isElsewhere
+            ? question.choices()
+            : Walk.again(question.choices(), game(question, question.chosenIn()), game);
+    List<Moment> moments =
+        IntStream.rangeClosed(0, choices.size())
+            .mapToObj(count -> game.after(choices.subList(0, count)))
+            .toList();
+    Moment now = moments.getLast();
+    Playable program = programs.get(question.program());
+    Map<String, Object> view = new LinkedHashMap<>();
+    view.put("programs", programs.keySet());
+    view.put("program", program.name());
+    view.put("steps", steps);
+    view.put("step", step);
+    view.put("nodeCount", question.nodeCount());
+    view.put("hasDisk", question.hasDisk());
+    view.put("canStore", canStore(game));
+    view.put("choices", choices);
+    view.put(
+        "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
+    view.put("nodes", game.nodes());
+    view.put("neighbours", game.neighbours());
+    view.put("down", now.down());
+    view.put("cut", now.cut());
+    view.put("ends", ends(now.run().result()));
+    view.put("sight", Sight.of(game, now));
+    view.put("sent", now.sent());
+    view.put(
+        "asked",
+        now.run().result().history().stream()
+            .filter(one -> !one.isFinal() && one.invokedNanos() <= now.nanos())
+            .filter(one -> !one.function().equals("assign"))
+            .map(HistoryWriter::toJson)
+            .toList());
+    view.put("asks", Questions.next(game.workload(), now.plan().operations().size() + 1));
+    view.put("limitsOfKills", game.limitsOfKills());
+    view.put("verdict", verdict(game, choices, now));
+    view.put(
+        "kept",
+        question.wish().equals("save") ? program.keep.apply(now.plan(), now.run()) : Map.of());
+    return view;
+  }
+
+  /** Whether a disk changes what a program promises. */
+  private static boolean canStore(Game game) {
+    List<String> without = new ArrayList<>(game.arguments());
+    without.removeAll(DISK);
+    List<String> with = new ArrayList<>(without);
+    with.addAll(DISK);
+    return !game.program.promises(with).equals(game.program.promises(without));
+  }
+
+  /** How things stand after a choice. */
+  record Done(long nanos, boolean isBroken) {}
+
+  /** Why nodes ended, or what else they complained of. */
+  private static Map<String, String> ends(RunResult result) {
+    Map<String, String> ends = new HashMap<>(result.exceptions());
+    result.failure().ifPresent(failure -> ends.put(failure.ended(), failure.sentence()));
+    return ends;
+  }
+
+  /**
+   * What to say of it.
+   *
+   * @param kind the key of the page's words
+   * @param story how it came about; empty if there is nothing to follow
+   * @param missed the messages that never arrived
+   * @param isPassed whether Maelstrom, whose rules are fewer, would call the run valid
+   */
+  record Verdict(
+      String kind, String reason, List<ObjectNode> story, List<Long> missed, boolean isPassed) {}
+
+  private static Verdict verdict(Game game, List<Choice> choices, Moment now) {
+    if (!now.isBroken()) {
+      boolean isAsked = choices.stream().anyMatch(choice -> choice.act() == Act.ASK);
+      return new Verdict(isAsked ? "valid" : "open", "", List.of(), List.of(), true);
+    }
+    SeedRun run = now.run();
+    Judgement judgement = run.judgement();
+    if (judgement.decisiveAnomaly().isEmpty()) {
+      return new Verdict("crashed", judgement.reasons().getFirst(), List.of(), List.of(), false);
+    }
+    Trace story = run.trace().orElseThrow();
+    String kind =
+        choices.stream().allMatch(choice -> choice.act().hardship.isEmpty())
+            ? "calm"
+            : game.isPromiseBroken(choices, now)
+                ? "broken"
+                : choices.stream().allMatch(game::isPromised) ? "limited" : "unpromised";
+    return new Verdict(
+        kind,
+        judgement.cause().orElse(story.title()),
+        // What nodes chat about later mends nothing.
+        story.lines().stream()
+            .filter(line ->
+                line.timeNanos() <= now.nanos()
+                    || line.isAnomalous()
+                    || line.operation().isPresent())
+            .map(RunReport::toJson)
+            .toList(),
+        run.result().messages().stream()
+            .filter(message -> message.fate().isMissed())
+            .map(TracedMessage::id)
+            .toList(),
+        judgement.validity(RuleSet.MAELSTROM) == Validity.VALID);
+  }
+}

@@ -1,0 +1,190 @@
+package glomers.bench.play;
+
+import glomers.bench.client.Invocation;
+import glomers.bench.json.Json;
+import glomers.bench.json.JsonWords;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.node.Guest;
+import glomers.bench.node.JavaGuest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.play.Moment.Sent;
+import glomers.bench.run.HistoryWriter;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlannedOperation;
+import glomers.bench.run.RunResult;
+import glomers.core.log.Log;
+import glomers.core.log.LogView;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What can be seen of nodes at a moment. A side run tells, in which all that is under way stays
+ * there, so this works for every program.
+ *
+ * @param reads what a client would ask now and be told, by the nodes that answer soon
+ * @param words what nodes say next of their own accord
+ * @param fields the small fields of nodes in Java
+ * @param logs the messages in a node's {@link Log} or {@link LogView}, committed or not
+ */
+record Sight(
+    Map<String, ObjectNode> reads,
+    Map<String, Sent> words,
+    Map<String, Map<String, String>> fields,
+    Map<String, List<Stored>> logs) {
+
+  /** A message in a log. */
+  record Stored(long offset, String key, JsonNode message) {}
+
+  private static final String POLLED = "\"poll_ok\"";
+  private static final long MAX_ANSWER_NANOS = 20 * Game.TURN_NANOS;
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  static Sight of(Game game, Moment now) {
+    List<PlannedOperation> operations = new ArrayList<>(now.plan().operations());
+    int first = (Game.CLIENTS - 1) * game.nodes().size();
+    for (int i = 0; i < game.nodes().size(); i++) {
+      for (Invocation ask : Questions.toRead(game.workload())) {
+        operations.add(new PlannedOperation(now.nanos(), first + i, ask));
+      }
+    }
+    Map<String, Map<String, String>> fields = new HashMap<>();
+    Map<String, List<Stored>> logs = new HashMap<>();
+    long lookNanos = now.run().result().beganNanos() + now.nanos();
+    BiConsumer<String, Guest> look =
+        (name, guest) -> {
+          Map<Field, Object> values = values(guest);
+          fields.put(name, fields(values, game.nodes()));
+          values.values().stream()
+              .filter(Log.class::isInstance)
+              .forEach(log -> logs.put(name, stored((Log) log)));
+          if (guest instanceof JavaGuest java && java.node().orElse(null) instanceof LogView view) {
+            fields.get(name).putAll(view.status());
+            logs.put(name, stored(view));
+          }
+        };
+    ProgramSource watched =
+        arguments -> {
+          Function<Guest.World, Guest> starter = game.program.starter(arguments);
+          return world -> {
+            Guest guest = starter.apply(world);
+            world.loop().at(lookNanos, () -> look.accept(world.output().name(), guest));
+            return guest;
+          };
+        };
+    RunResult result = Game.run(still(now).withOperations(operations), watched);
+    Map<String, ObjectNode> reads = new HashMap<>();
+    result.history().stream()
+        .filter(one -> one.isOk() && one.process() % Game.CONCURRENCY >= first)
+        .filter(one -> one.completedNanos() <= now.nanos() + MAX_ANSWER_NANOS)
+        .forEach(one -> reads.put(one.node(), HistoryWriter.toJson(one))); // of several the last
+    result.messages().stream()
+        .filter(message -> message.sentNanos() > now.nanos() && message.json().contains(POLLED))
+        .filter(message -> message.sentNanos() <= now.nanos() + MAX_ANSWER_NANOS)
+        .forEach(message -> reads.put(message.src(), polled(message)));
+    return new Sight(reads, words(Moment.sent(result), now, true), fields, logs);
+  }
+
+  /** A client's poll ends when it has committed what it has read. What it reads is there before. */
+  private static ObjectNode polled(TracedMessage answer) {
+    ObjectNode poll = Json.object().put("function", "poll").put("outcome", "ok");
+    poll.putObject("output").set("msgs", JsonWords.body(answer.json()).path("msgs"));
+    return poll;
+  }
+
+  /** The same run up to now, and what was under way stays there. */
+  private static Plan still(Moment now) {
+    return now.plan()
+        .withDecisions(Game.holding(now, Game.FOREVER_NANOS))
+        .withEnd(now.nanos() + MAX_WAIT_NANOS)
+        .withoutFinalPhase();
+  }
+
+  /** When somebody speaks next who can be heard; in a second if nobody does. */
+  static long nextWordNanos(Game game, Moment now) {
+    return words(game.sentIn(still(now)), now, false).values().stream()
+        .filter(sent -> !now.cut().contains(sent.message().src()))
+        .mapToLong(sent -> sent.message().sentNanos())
+        .min()
+        .orElse(now.nanos() + TimeUnit.SECONDS.toNanos(1));
+  }
+
+  /** The first message of each node that has heard nothing new before, and was not just asked. */
+  private static Map<String, Sent> words(List<Sent> messages, Moment now, boolean areAsked) {
+    long askedNanos = now.nanos() + (areAsked ? Game.TURN_NANOS / 2 : 0);
+    Map<String, Sent> words = new HashMap<>();
+    Set<String> prompted = new HashSet<>();
+    for (Sent sent : messages) {
+      TracedMessage message = sent.message();
+      if (message.sentNanos() > now.nanos()) {
+        if (message.sentNanos() < askedNanos) {
+          prompted.add(message.src());
+        } else if (!prompted.contains(message.src())) {
+          words.putIfAbsent(message.src(), sent);
+        }
+        if (!message.fate().isMissed()) {
+          prompted.add(message.dest());
+        }
+      }
+    }
+    return words;
+  }
+
+  /** Small fields that change, and those that name a node, such as the leader. */
+  private static Map<String, String> fields(Map<Field, Object> values, List<String> nodes) {
+    Map<String, String> small = new LinkedHashMap<>();
+    values.forEach((field, any) -> {
+      String value = String.valueOf(any);
+      boolean canChange = !Modifier.isFinal(field.getModifiers());
+      if (nodes.contains(value) || canChange && value.matches("true|[1-9]\\d{0,5}")) {
+        small.put(field.getName(), value);
+      }
+    });
+    return small;
+  }
+
+  private static List<Stored> stored(LogView view) {
+    return view.uncommittedMessages().stream()
+        .map(message -> new Stored(message.offset(), message.key(), message.message()))
+        .toList();
+  }
+
+  private static List<Stored> stored(Log log) {
+    return LongStream.range(0, log.end())
+        .boxed()
+        .flatMap(offset ->
+            log.entry(offset).append().stream()
+                .filter(append -> !append.key().isEmpty()) // what the nodes note for themselves
+                .map(append -> new Stored(offset, append.key(), append.message())))
+        .toList();
+  }
+
+  /** What the fields of a node in Java hold, as far as it can be seen. */
+  private static Map<Field, Object> values(Guest guest) {
+    Map<Field, Object> values = new LinkedHashMap<>();
+    if (guest instanceof JavaGuest java && java.node().isPresent()) {
+      Object node = java.node().get();
+      for (Field field : node.getClass().getDeclaredFields()) {
+        try {
+          field.setAccessible(true);
+          values.put(field, field.get(node));
+        } catch (ReflectiveOperationException | RuntimeException e) {
+          continue; // not to be seen
+        }
+      }
+    }
+    return values;
+  }
+}

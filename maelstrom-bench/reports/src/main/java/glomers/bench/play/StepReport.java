@@ -1,0 +1,86 @@
+package glomers.bench.play;
+
+import glomers.bench.network.Latency;
+import glomers.bench.network.LinkFaults;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Adversity;
+import glomers.bench.options.TestOptions.Load;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.play.Choice.Act;
+import glomers.bench.run.Judgement;
+import glomers.bench.run.RunFigures;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun;
+import glomers.bench.suite.Figure;
+import glomers.bench.suite.Limits;
+import glomers.bench.workload.Workloads;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/**
+ * What speaks for a step, and what against it: simulations of the cluster that is played tell.
+ *
+ * @param survives for each harm whether the step survives it, and first whether it works without;
+ *     nothing of those that it does not promise to survive
+ * @param limitsOfKills what may happen although it survives kills
+ * @param figures what it costs when nothing goes wrong
+ */
+record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Figure.Row> figures) {
+
+  /** As far apart as the nodes of the course's last broadcasts. */
+  private static final Latency LATENCY = new Latency(100, Latency.Distribution.CONSTANT);
+
+  private static final int SECONDS = 5;
+  private static final int RATE = 100;
+  private static final int SEEDS = 3;
+
+  static StepReport of(Game game) {
+    Map<Act, Boolean> survives = new TreeMap<>();
+    for (Act act : List.of(Act.ALL, Act.LOSE, Act.TWICE, Act.CUT, Act.KILL)) {
+      if (act.hardship.stream().allMatch(game.promises::tolerates)) {
+        survives.put(
+            act,
+            LongStream.range(0, SEEDS)
+                .mapToObj(seed -> run(game, act, seed))
+                .allMatch(judgement -> judgement.validity() == Validity.VALID));
+      }
+    }
+    return new StepReport(survives, game.limitsOfKills(), costs(run(game, Act.ALL, 0)));
+  }
+
+  /** Where a value is missing in the end, the time that the others took tells nothing. */
+  private static List<Figure.Row> costs(Judgement judgement) {
+    List<Figure.Row> rows = Figure.rows(RunFigures.of(true, judgement.results()), Limits.NONE);
+    if (judgement.validity() != Validity.VALID) {
+      rows.replaceAll(row ->
+          row.name().equals(Figure.STABLE_MEDIAN.title())
+              ? new Figure.Row(row.name(), "never", row.limit(), row.isKept(), row.meaning())
+              : row);
+    }
+    return rows;
+  }
+
+  private static Judgement run(Game game, Act harm, long seed) {
+    TestOptions promised = game.promised(harm == Act.KILL);
+    int nodes = game.nodes().size();
+    int clients = nodes * Workloads.concurrencyUnit(game.workload(), nodes);
+    double often = 0.2;
+    var links = new LinkFaults(harm == Act.LOSE ? often : 0, harm == Act.TWICE ? often : 0, 0);
+    Set<NemesisKind> nemeses =
+        harm == Act.KILL
+            ? Set.of(NemesisKind.KILL)
+            : harm == Act.CUT ? Set.of(NemesisKind.PARTITION) : Set.of();
+    Adversity adversity =
+        new Adversity(LATENCY, links, nemeses, 1, promised.adversity().maxDown())
+            .withDurability(promised.adversity().durability());
+    Load load = new Load(clients, SECONDS, RATE, 10);
+    TestOptions options = promised.withLoad(load).withAdversity(adversity).withSeed(seed);
+    return SeedRun.of(new SeedTest(options, game.program, game.arguments()), Repetition.NEVER)
+        .judgement();
+  }
+}

@@ -1,0 +1,174 @@
+package glomers.bench.serve;
+
+import static glomers.bench.text.PlainText.label;
+import static java.util.Comparator.comparing;
+
+import glomers.bench.page.Html;
+import glomers.bench.run.RunFigures;
+import glomers.bench.run.Validity;
+import glomers.bench.store.FinishedRun;
+import glomers.bench.store.RunFolder;
+import glomers.bench.suite.Figure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The page with all runs of a store, a line each. Safe for use by several threads. */
+final class RunList {
+
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+
+  private final Path store;
+
+  /** Runs as they were when their files were changed last: results may be megabytes to read. */
+  private final Map<List<Object>, Run> known = new ConcurrentHashMap<>();
+
+  RunList(Path store) {
+    this.store = store;
+  }
+
+  /**
+   * A run, ours or Maelstrom's.
+   *
+   * @param validity what it came to; empty if it goes on still, or ended before it was judged, or
+   *     its results cannot be read
+   */
+  private record Run(
+      Path folder,
+      Instant started,
+      Optional<Validity> validity,
+      int nodeCount,
+      RunFigures figures) {
+
+    static Run of(Path folder) {
+      Instant changed = Instant.ofEpochMilli(folder.toFile().lastModified());
+      Instant started = RunFolder.started(folder.getFileName().toString()).orElse(changed);
+      int logs = new RunFolder(folder).loggedNodes().size();
+      try {
+        ObjectNode results = FinishedRun.results(folder);
+        JsonNode nodes = results.at("/options/nodes"); // Maelstrom's results have no options
+        int nodeCount = nodes.isArray() ? nodes.size() : logs;
+        var validity = Optional.of(FinishedRun.validity(results));
+        return new Run(folder, started, validity, nodeCount, FinishedRun.figures(results));
+      } catch (IOException e) {
+        return new Run(folder, started, Optional.empty(), logs, RunFigures.NONE);
+      }
+    }
+
+    String workload() {
+      return folder.getParent().getFileName().toString();
+    }
+  }
+
+  /** The orders in which the columns put runs, by what the page's address calls them. */
+  private static final Map<String, Comparator<Run>> COLUMNS = new LinkedHashMap<>();
+
+  /** What stands above a column, where that is not its name. */
+  private static final Map<String, String> TITLES = new HashMap<>();
+
+  static {
+    COLUMNS.put("workload", comparing(Run::workload));
+    COLUMNS.put("time", comparing(Run::started));
+    COLUMNS.put(
+        "verdict", comparing(run -> run.validity.map(Enum::ordinal).orElse(Integer.MAX_VALUE)));
+    COLUMNS.put("nodes", comparing(Run::nodeCount));
+    for (Figure figure : Figure.values()) {
+      // What was not measured counts as less than all that was.
+      COLUMNS.put(label(figure), comparing(run -> figure.of(run.figures).orElse(-1)));
+      TITLES.put(label(figure), figure.title());
+    }
+  }
+
+  /**
+   * The page.
+   *
+   * @param query how runs are to be sorted, such as {@code sort=time&order=desc}; the newest come
+   *     first where it makes no sense
+   */
+  String page(String query) {
+    List<Run> runs = RunFolder.all(store).stream().map(this::run).toList();
+    if (runs.isEmpty()) {
+      return StorePage.of("Runs", "<p>No runs yet. Start one: <code>make mnb</code></p>");
+    }
+    List<String> wishes = query == null ? List.of() : List.of(query.split("&"));
+    Optional<String> wanted =
+        COLUMNS.keySet().stream().filter(name -> wishes.contains("sort=" + name)).findFirst();
+    String sorted = wanted.orElse("time");
+    boolean isDescending = wanted.isEmpty() || wishes.contains("order=desc");
+    Comparator<Run> order =
+        (isDescending ? COLUMNS.get(sorted).reversed() : COLUMNS.get(sorted))
+            .thenComparing(comparing(Run::started).reversed())
+            .thenComparing(Run::folder);
+    return StorePage.of(
+        "Runs",
+        """
+        <p>%d %s. Click a column to sort.</p>
+        <div class="wide"><table class="runs">
+        <thead><tr>%s</tr></thead>
+        <tbody>
+        %s</tbody></table></div>
+        <p>Latencies are those of successful operations. Stable latencies are from a value&#39;s \
+        acknowledgement to the last read without it. Maelstrom only reports these.</p>\
+        """
+            .formatted(
+                runs.size(),
+                runs.size() == 1 ? "run" : "runs",
+                COLUMNS.keySet().stream()
+                    .map(name -> heading(name, name.equals(sorted), isDescending))
+                    .collect(Collectors.joining()),
+                runs.stream().sorted(order).map(RunList::row).collect(Collectors.joining())));
+  }
+
+  private Run run(Path folder) {
+    Stream<Long> changes =
+        Stream.of("", RunFolder.RESULTS, FinishedRun.MAELSTROMS)
+            .map(name -> folder.resolve(name).toFile().lastModified());
+    return known.computeIfAbsent(List.of(folder, changes.toList()), _ -> Run.of(folder));
+  }
+
+  /** A column's head, a click on which sorts by it, or the other way round. */
+  private static String heading(String name, boolean isSorted, boolean isDescending) {
+    String order = isDescending ? "descending" : "ascending";
+    return "<th scope=\"col\"%s><a href=\"/?sort=%s%s\">%s</a>%s</th>"
+        .formatted(
+            isSorted ? " aria-sort=\"" + order + "\"" : "",
+            name,
+            isSorted && !isDescending ? "&amp;order=desc" : "",
+            TITLES.getOrDefault(name, name),
+            isSorted ? isDescending ? " ▾" : " ▴" : "");
+  }
+
+  private static String row(Run run) {
+    String verdict = run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
+    String name = run.folder.getFileName().toString();
+    return """
+    <tr><td>%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td><td>%d</td>%s</tr>
+    """
+        .formatted(
+            Html.escape(run.workload()),
+            Html.escape(StorePage.step(run.workload())),
+            Html.escape(StorePage.step(name)),
+            Html.escape(name),
+            TIME.format(run.started.atZone(ZoneId.systemDefault())),
+            verdict.replace(' ', '-'),
+            verdict,
+            run.nodeCount,
+            Stream.of(Figure.values())
+                .map(figure -> "<td>" + figure.text(figure.of(run.figures)) + "</td>")
+                .collect(Collectors.joining()));
+  }
+}

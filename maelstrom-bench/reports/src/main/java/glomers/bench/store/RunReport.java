@@ -1,0 +1,200 @@
+package glomers.bench.store;
+
+import static glomers.bench.text.PlainText.constant;
+import static glomers.bench.text.PlainText.label;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.Subject;
+import glomers.bench.checker.Subject.Item;
+import glomers.bench.explain.Trace;
+import glomers.bench.explain.Trace.Arrow;
+import glomers.bench.explain.Trace.Line;
+import glomers.bench.explain.Tracer;
+import glomers.bench.json.Json;
+import glomers.bench.options.Flags;
+import glomers.bench.run.HistoryWriter;
+import glomers.bench.run.Judgement;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlanFile;
+import glomers.bench.run.Remark;
+import glomers.bench.run.RunResult;
+import glomers.bench.search.SeedRun;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A judged run with its title and command, ready to be written to its folder. A figure that
+ * Maelstrom's results have, too, has the same name in {@code results.json}.
+ *
+ * @param title what was tested, in a line
+ * @param command what repeats the run
+ * @param plan all that was decided in it, where it can be replayed and that is worth while
+ * @param takenAway of a run that was made smaller what was taken away, a sentence each; else empty
+ */
+public record RunReport(
+    String title,
+    String command,
+    boolean isSimulated,
+    SeedRun run,
+    Optional<Plan> plan,
+    List<String> takenAway) {
+
+  /** A run without a plan. */
+  public RunReport(String title, String command, boolean isSimulated, SeedRun run) {
+    this(title, command, isSimulated, run, Optional.empty(), List.of());
+  }
+
+  /** How many nodes there are, for a title. */
+  public static String nodes(List<String> nodes) {
+    return nodes.size() + (nodes.size() == 1 ? " node" : " nodes");
+  }
+
+  /** Writes all files of the run but its page. They replace those of the unfinished run. */
+  public FinishedRun write(RunFolder folder) throws IOException {
+    RunResult result = run.result();
+    if (plan.isPresent()) {
+      folder.writeText(RunFolder.PLAN, PlanFile.write(plan.get()));
+    }
+    ObjectNode results =
+        toJson(folder.write(result), Tracer.of(run.judgement().anomalies(), result));
+    folder.writeText(RunFolder.RESULTS, Json.pretty(results) + "\n");
+    UnfinishedRun.delete(folder);
+    return new FinishedRun(
+        folder,
+        results,
+        result.history(),
+        result.faults(),
+        result.messages(),
+        result.logs().lines());
+  }
+
+  /**
+   * The content of {@code results.json}.
+   *
+   * @param historyHash the SHA-256 of the run's history
+   * @param stories how each anomaly came about, in their order
+   */
+  public ObjectNode toJson(String historyHash, List<Trace> stories) {
+    Judgement judgement = run.judgement();
+    RunResult result = run.result();
+    ObjectNode json = Json.object().put("title", title);
+    switch (judgement.validity()) {
+      case VALID -> json.put("valid", true);
+      case INVALID, CRASHED -> json.put("valid", false);
+      case UNKNOWN -> json.put("valid", "unknown");
+    }
+    putVerdict(json, judgement);
+    json.put("seed", run.options().seed()).put("command", command).put("simulated", isSimulated);
+    if (!takenAway.isEmpty()) {
+      json.put("shrunkFrom", "..");
+      takenAway.forEach(json.putArray("takenAway")::add);
+    }
+    json.put("history-sha256", historyHash);
+    json.put("run-nanos", result.elapsedNanos() - result.beganNanos());
+    json.put("omitted-message-count", result.omittedMessages());
+    json.put("log-line-count", result.logs().count());
+    json.put("fault-count", result.faults().size());
+    json.setAll(Json.tree(judgement.results()));
+    putAnomalies(json, judgement, stories);
+    ObjectNode options = Json.tree(Flags.values(run.options()));
+    json.set("options", options.put("max-down", run.options().maxDownOrMinority()));
+    json.set("judged", Json.tree(FinishedRun.Judged.of(run.options(), result)));
+    return json;
+  }
+
+  static void putVerdict(ObjectNode json, Judgement judgement) {
+    json.put("verdict", label(judgement.validity()));
+    json.put("rules", label(judgement.rules()));
+    ObjectNode verdicts = json.putObject("verdicts");
+    for (RuleSet rules : RuleSet.values()) {
+      verdicts.put(label(rules), label(judgement.validity(rules)));
+    }
+    judgement.reasons().forEach(json.putArray("reasons")::add);
+    judgement.evidence().forEach(json.putArray("evidence")::add);
+    ArrayNode remarks = json.putArray("remarks");
+    for (Remark remark : judgement.remarks()) {
+      remarks.addObject().put("kind", label(remark.kind())).put("sentence", remark.sentence());
+    }
+  }
+
+  static void putAnomalies(ObjectNode json, Judgement judgement, List<Trace> stories) {
+    ArrayNode list = json.putArray("anomalies");
+    for (int i = 0; i < stories.size(); i++) {
+      list.add(toJson(judgement.anomalies().get(i), stories.get(i)));
+    }
+    json.set("anomaly-counts", Json.tree(judgement.anomalyCounts()));
+  }
+
+  private static ObjectNode toJson(Anomaly anomaly, Trace story) {
+    ObjectNode json = Json.object();
+    json.put("type", anomaly.type());
+    json.put("rule", label(anomaly.rule()));
+    json.put("description", anomaly.description());
+    ArrayNode operations = json.putArray("operations");
+    anomaly.operations().forEach(operation -> operations.add(HistoryWriter.toJson(operation)));
+    if (!anomaly.dependencies().isEmpty()) {
+      json.set("dependencies", Json.value(anomaly.dependencies()));
+    }
+    anomaly.noOrder().ifPresent(order -> json.set("no-order", Json.value(order)));
+    if (!anomaly.subject().equals(Subject.NONE)) {
+      ObjectNode subject = json.putObject("subject");
+      ArrayNode items = subject.putArray("items");
+      for (Item item : anomaly.subject().items()) {
+        ObjectNode entry = items.addObject();
+        item.key().ifPresent(key -> entry.set("key", key));
+        item.value().ifPresent(value -> entry.set("value", value));
+      }
+      anomaly.subject().node().ifPresent(node -> subject.put("node", node));
+    }
+    if (story.hasLines()) {
+      ObjectNode told = json.putObject("story");
+      ArrayNode lines = told.putArray("lines");
+      story.lines().forEach(line -> lines.add(toJson(line)));
+      story.remarks().forEach(told.putArray("remarks")::add);
+    }
+    return json;
+  }
+
+  /** One thing that happened, as pages draw it. */
+  public static ObjectNode toJson(Line line) {
+    ObjectNode json = Json.object();
+    json.put("time-nanos", line.timeNanos());
+    json.put("who", line.who()).put("arrow", label(line.arrow())).put("whom", line.whom());
+    json.put("what", line.what()).put("fate", line.fate()).put("amiss", line.isAnomalous());
+    line.operation().ifPresent(operation -> json.put("operation", operation));
+    if (!line.messages().isEmpty()) {
+      line.messages().forEach(json.putArray("messages")::add);
+    }
+    return json;
+  }
+
+  /** How an anomaly came about, as its JSON has it; without a line if that could not be told. */
+  public static Trace trace(JsonNode anomaly) {
+    JsonNode story = anomaly.path("story");
+    return new Trace(
+        anomaly.path("description").asString(),
+        story.path("lines").valueStream().map(RunReport::line).toList(),
+        story.path("remarks").valueStream().map(JsonNode::asString).toList());
+  }
+
+  private static Line line(JsonNode json) {
+    return new Line(
+        json.path("time-nanos").asLong(),
+        json.path("who").asString(""),
+        constant(Arrow.class, json.path("arrow").asString("")),
+        json.path("whom").asString(""),
+        json.path("what").asString(""),
+        json.path("fate").asString(""),
+        json.path("amiss").asBoolean(false),
+        json.has("operation")
+            ? OptionalInt.of(json.path("operation").asInt())
+            : OptionalInt.empty(),
+        json.path("messages").valueStream().map(JsonNode::asLong).toList());
+  }
+}

@@ -1,0 +1,202 @@
+package glomers.bench.store;
+
+import static glomers.bench.store.RunFolder.FAULTS;
+import static glomers.bench.store.RunFolder.HISTORY;
+import static glomers.bench.store.RunFolder.MESSAGES;
+
+import glomers.bench.engine.Clock;
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.FaultEvent;
+import glomers.bench.run.HistoryWriter;
+import glomers.bench.run.Judge;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlanFile;
+import glomers.bench.run.PlanFormatException;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.search.SeedRun;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Appends what happens in a run of processes to files while it happens, on a thread of its own:
+ * whatever becomes of the bench, what was handed to the operating system stays, and {@link #finish}
+ * can judge it. The files are in a folder within the run's own. They have the names of the run's
+ * files, and their lines in the order in which things became known.
+ *
+ * <p>A full disk spoils no run: the rest is left out here, and the run's own files say so when they
+ * cannot be written.
+ */
+public class UnfinishedRun implements RunObserver {
+
+  private static final String RUN = "run.json";
+  private static final List<String> LINES = List.of(HISTORY, FAULTS, MESSAGES);
+
+  private final Map<String, OutputStream> files = new HashMap<>();
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("files of the run").factory());
+
+  /** The moment at which clients begin, from which times count. */
+  private final CompletableFuture<Long> originNanos = new CompletableFuture<>();
+
+  private volatile boolean isWriting;
+
+  /** Writes nothing until {@link #beginFiles} is called. */
+  protected UnfinishedRun() {}
+
+  private static RunFolder in(RunFolder run) {
+    return new RunFolder(run.path().resolve("unfinished"));
+  }
+
+  /**
+   * Begins to write down a run of this very process.
+   *
+   * @param title what is tested, in a line
+   * @param command what repeats the run
+   * @throws IOException if there is no place for it
+   */
+  public void beginFiles(RunFolder run, String title, String command, TestOptions options)
+      throws IOException {
+    ProcessHandle self = ProcessHandle.current();
+    ObjectNode json = Json.object().put("title", title).put("command", command);
+    json.put("process", self.pid()).put("processStart", start(self));
+    // The options are written as in a plan in which nothing happens.
+    Plan plan =
+        new Plan(
+            Clock.REAL,
+            options,
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            0,
+            false);
+    json.set("plan", Json.parse(PlanFile.write(plan)));
+    Path folder = Files.createDirectories(in(run).path());
+    in(run).writeText(RUN, Json.pretty(json) + "\n");
+    for (String name : LINES) {
+      files.put(name, Files.newOutputStream(folder.resolve(name)));
+    }
+    thread.execute(originNanos::join);
+    isWriting = true;
+  }
+
+  private static String start(ProcessHandle process) {
+    return process.info().startInstant().map(Instant::toString).orElse("");
+  }
+
+  private void append(String name, RunFolder.Content line) {
+    if (isWriting) {
+      thread.execute(() -> {
+        try {
+          line.writeTo(isWriting ? files.get(name) : OutputStream.nullOutputStream());
+        } catch (IOException | RuntimeException e) {
+          isWriting = false;
+        }
+      });
+    }
+  }
+
+  @Override
+  public void began(long loopNanos) {
+    originNanos.complete(loopNanos);
+  }
+
+  @Override
+  public void operation(Operation operation) {
+    append(HISTORY, out -> HistoryWriter.write(List.of(operation), out));
+  }
+
+  @Override
+  public void fault(FaultEvent event) {
+    append(FAULTS, out -> HistoryWriter.writeFaults(List.of(event), out));
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {
+    RunFolder.Content line =
+        out -> {
+          var message =
+              TracedMessage.of(packet, packet.copy() != 0, fate, nowNanos, originNanos.join());
+          HistoryWriter.writeMessages(List.of(message), out);
+        };
+    if (fate != Fate.PENDING) {
+      append(MESSAGES, line);
+    }
+  }
+
+  /** Writes what still waits; nothing may happen any more. */
+  public void close() {
+    originNanos.complete(0L);
+    LINES.forEach(name -> append(name, OutputStream::close));
+    thread.close();
+  }
+
+  /**
+   * If the bench was killed during a run, judges what it left, and writes the run's files.
+   *
+   * @param analysis gives for the number of operations who is told each checker's name
+   * @throws IOException if that cannot be read, or the run is still going on
+   */
+  public static void finish(RunFolder run, IntFunction<Consumer<String>> analysis)
+      throws IOException {
+    RunFolder left = in(run);
+    Path file = left.path().resolve(RUN);
+    if (run.hasResults() || !Files.isRegularFile(file)) {
+      return;
+    }
+    try {
+      JsonNode json = Json.parse(Files.readAllBytes(file));
+      String title = json.required("title").asString();
+      String command = json.required("command").asString();
+      TestOptions options = PlanFile.read(json.required("plan").toString()).options();
+      long process = json.required("process").asLong();
+      var start =
+          ProcessHandle.of(process).filter(ProcessHandle::isAlive).map(UnfinishedRun::start);
+      if (start.equals(Optional.of(json.required("processStart").asString()))) {
+        throw new IOException(
+            "The run in %s is still running (process %d). Wait for its end, or kill it."
+                .formatted(run.path(), process));
+      }
+      String sentence =
+          "the bench was killed during the run. Values from its last moments may seem lost";
+      var failure = Optional.of(new RunResult.Failure(true, sentence));
+      var result = RunResult.written(left.history(), left.faults(), left.messages(), failure);
+      var judgement = Judge.judge(options, result, false, analysis.apply(result.history().size()));
+      new RunReport(title, command, false, new SeedRun(options, result, judgement))
+          .write(RunFolder.at(run.path()));
+    } catch (JacksonException | PlanFormatException e) {
+      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Takes its files away, when the run's own are complete. */
+  static void delete(RunFolder run) throws IOException {
+    for (String name : List.of(HISTORY, FAULTS, MESSAGES, RUN, "")) {
+      Files.deleteIfExists(in(run).path().resolve(name));
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package glomers.bench.suite;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.run.RunFigures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
+
+/** What is measured of a run: its names, units and digits in all tables. */
+public enum Figure {
+  MESSAGES(
+      "Messages per operation",
+      "%,.2f",
+      RunFigures::messagesPerOperation,
+      "Messages between nodes and services, divided by the clients' operations."),
+  BYTES(
+      "Bytes per operation",
+      "%,.0f",
+      RunFigures::bytesPerOperation,
+      "Their length, divided by the clients' operations."),
+  MEDIAN(
+      "Latency, median",
+      "%,.1f ms",
+      RunFigures::operationMedianMillis,
+      "Of successful operations."),
+  MAXIMUM(
+      "Latency, maximum", "%,.1f ms", RunFigures::operationMaxMillis, "Of the slowest of them."),
+  STABLE_MEDIAN(
+      "Stable latency, median",
+      "%,.0f ms",
+      RunFigures::medianMillis,
+      "From a value's acknowledgement to the last read without it, if the run's last read has it."),
+  STABLE_MAXIMUM(
+      "Stable latency, maximum",
+      "%,.0f ms",
+      RunFigures::maxMillis,
+      "The same for the slowest value."),
+  OK(
+      "Operations that succeeded",
+      "%.2f %%",
+      figures -> figures.okFraction().stream().map(part -> 100 * part).findFirst(),
+      "The others failed, or nobody knows whether they happened.");
+
+  private final String title;
+  private final String format;
+  private final Function<RunFigures, OptionalDouble> value;
+  private final String meaning;
+
+  Figure(String title, String format, Function<RunFigures, OptionalDouble> value, String meaning) {
+    this.title = title;
+    this.format = format;
+    this.value = value;
+    this.meaning = meaning;
+  }
+
+  /**
+   * A figure of one run.
+   *
+   * @param value how much, with its unit; {@code none} if the run did not measure it
+   * @param limit what it had to be; empty if no limit was set
+   * @param isKept whether it was; true where there is no limit
+   * @param meaning how it is measured
+   */
+  public record Row(String name, String value, String limit, boolean isKept, String meaning) {
+
+    /** It beside its limit. */
+    String words() {
+      return "%s %s, %s%s"
+          .formatted(name.toLowerCase(Locale.ROOT), value, isKept ? "" : "NOT ", limit);
+    }
+
+    @Override
+    public String toString() {
+      return "%-24s %10s  %-15s %s".formatted(name, value, limit, isKept ? "kept" : "MISSED");
+    }
+  }
+
+  /** All that were measured, or had to be. */
+  public static List<Row> rows(RunFigures figures, Limits limits) {
+    List<Row> rows = new ArrayList<>();
+    for (Figure figure : values()) {
+      OptionalDouble value = figure.of(figures);
+      OptionalDouble limit = limits.to(figure);
+      if (value.isPresent() || limit.isPresent()) {
+        String unit = figure.format.replaceFirst("[^ ]*", "");
+        rows.add(
+            new Row(
+                figure.title,
+                value.isPresent() ? figure.text(value) : "none",
+                limit.isPresent() ? "below " + Limits.grouped(limit.getAsDouble()) + unit : "",
+                limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
+                figure.meaning));
+      }
+    }
+    return rows;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  public OptionalDouble of(RunFigures figures) {
+    return value.apply(figures);
+  }
+
+  /** The figures of those seeds that measured it. */
+  DoubleStream of(List<RunFigures> seeds) {
+    return seeds.stream().map(value).flatMapToDouble(OptionalDouble::stream);
+  }
+
+  /** The middle one of the seeds' figures; of an even number the higher of the two. */
+  public OptionalDouble median(List<RunFigures> seeds) {
+    return of(seeds).sorted().skip(of(seeds).count() / 2).findFirst();
+  }
+
+  /** How much, with its unit; empty if it was not measured. */
+  public String text(OptionalDouble measured) {
+    return measured.isPresent() ? format(format, measured.getAsDouble()) : "";
+  }
+}

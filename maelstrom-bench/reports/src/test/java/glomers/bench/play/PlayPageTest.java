@@ -1,0 +1,245 @@
+package glomers.bench.play;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.page.Browser;
+import glomers.bench.run.Plan;
+import glomers.bench.serve.StoreServer;
+import glomers.broadcast.BroadcastProgram;
+import glomers.core.runtime.Nodes;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the page says while a person plays a program of several steps, in a real browser. */
+@Tag("thorough")
+final class PlayPageTest {
+
+  @TempDir Path directory;
+
+  private StoreServer server;
+  private Browser browser;
+
+  /** Plays all steps of a broadcast. */
+  static PlayApp app(Optional<Plan> plan) {
+    PlayApp.Playable broadcast =
+        new PlayApp.Playable(
+            "broadcast",
+            TestOptions.defaults("broadcast", 3),
+            List.of(),
+            arguments ->
+                ProgramSource.of(
+                    Nodes.programOf(BroadcastProgram::main, arguments.toArray(String[]::new))),
+            (_, _) -> Map.of());
+    return new PlayApp(List.of(broadcast), "", plan);
+  }
+
+  @BeforeEach
+  void open() throws IOException, InterruptedException {
+    assumeTrue(Browser.installed().isPresent(), "there is no Chromium to open the page in");
+    PlayServer app = new PlayServer(app(Optional.empty()), "bench play");
+    Path store = Files.createDirectory(directory.resolve("store"));
+    server = new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.of(app));
+    Path profile = Files.createDirectory(directory.resolve("profile"));
+    browser = new Browser(Browser.installed().orElseThrow(), profile);
+    browser.emulate(1280, 900, false, false);
+    browser.open(URI.create(server.address()).resolve(StoreServer.APP));
+  }
+
+  @AfterEach
+  void close() {
+    if (browser != null) {
+      browser.close();
+    }
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  /** Does something on the page, and waits for what comes of it. */
+  private void after(String script) throws InterruptedException {
+    browser.evaluate(script);
+    while (browser.evaluate("run.isBusy").asBoolean()) {
+      Thread.sleep(10);
+    }
+  }
+
+  private void click(String selector) throws InterruptedException {
+    after("document.querySelector(\"%s\").click()".formatted(selector));
+  }
+
+  private void goToStep(String step) throws InterruptedException {
+    after(
+        "[...document.querySelectorAll('#steps [aria-label=Solutions] button')].find(b => b.textContent === '%s').click()"
+            .formatted(step));
+    assertThat(text("#steps [aria-current]")).isEqualTo(step);
+  }
+
+  private String text(String selector) {
+    return browser
+        .evaluate("document.querySelector(\"%s\").innerText".formatted(selector))
+        .asString();
+  }
+
+  @Test
+  void it_begins_with_the_first_step_that_has_a_message_to_lose() {
+    assertThat(text("#steps [aria-current]")).isEqualTo("flood");
+  }
+
+  @Test
+  void each_step_offers_a_run_that_shows_what_breaks_it() throws InterruptedException {
+    for (int i = 0; i < 2; i++) {
+      browser.key("ArrowRight");
+      after("null");
+    }
+    assertThat(text(".verdict")).contains("it was never resent");
+    click(".next"); // the same in the next step
+    assertThat(text("#steps [aria-current]")).isEqualTo("retry");
+    assertThat(text(".verdict")).contains("will receive 1");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void who_comes_back_from_other_steps_finds_what_was_there() throws InterruptedException {
+    click(".call");
+    click("[data-message='n0:n1.0'] .lose");
+    click(".arrive");
+    browser.key("ArrowLeft");
+    after("null");
+    String done = text("#done");
+    assertThat(done).contains("drop").doesNotContain("deliver");
+    assertThat(text("#upcoming")).contains("deliver", "to n2");
+    for (String step : List.of("list", "gossip", "hub")) {
+      goToStep(step);
+      browser.key("ArrowLeft");
+      after("null");
+    }
+    goToStep("flood");
+    assertThat(text("#done")).isEqualTo(done);
+    assertThat(text("#done .now")).contains("drop");
+
+    goToStep("gossip");
+    after("run.choose('KILL', 'n1')"); // from here on this is what was done
+    goToStep("hub");
+    assertThat(text("#done")).contains("crash n1");
+    goToStep("flood");
+    assertThat(text("#done")).contains("drop").doesNotContain("advance");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void the_address_holds_the_run() throws InterruptedException {
+    click(".call");
+    click("[data-message='n0:n2.0'] .lose");
+    String address = browser.evaluate("location.href").asString();
+    assertThat(address).endsWith("#broadcast/flood/ask~n0~broadcast~1/lose~n0:n2.0");
+    String done = text("#done");
+
+    after("location.hash = 'broadcast~2/hub~disk/ask~n1~broadcast~7/|/kill~n1'");
+    assertThat(text("#done")).contains("broadcast 7").doesNotContain("crash n1");
+    assertThat(text("#upcoming")).contains("crash n1");
+    assertThat(text("#steps")).contains("with a disk");
+    after("location.href = '%s'".formatted(address));
+    assertThat(text("#done")).isEqualTo(done);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "broadcast/flood/lose~n, is damaged",
+    "broadcast~x/flood, is damaged",
+    "broadcast/%E0%A4%A, does not exist",
+    "gossip/flood, no program is loaded",
+    "broadcast/fluud, does not exist",
+    "broadcast/flood/kill~n9, n9",
+    "broadcast/flood/lose~n0:n1.7, did not send"
+  })
+  void a_bad_link_says_what_is_wrong_and_leaves_a_run_to_play(String address, String notice)
+      throws InterruptedException {
+    browser.evaluate("history.replaceState(null, '', '#%s'), open()".formatted(address));
+    assertThat(text("#notice")).contains(notice);
+    click(".next");
+    assertThat(text("#done")).contains("broadcast");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void autoplay_makes_the_moves_of_the_run_and_stops_at_its_end() throws InterruptedException {
+    assertThat(text("#done")).isEqualTo("start");
+    browser.evaluate("toggleAutoplay()");
+    assertThat(text("#done")).contains("broadcast 1", "drop");
+    assertThat(text("#upcoming")).isEmpty();
+    assertThat(text(".autoplay")).isEqualTo("Autoplay");
+  }
+
+  @Test
+  void the_keyboard_focus_stays_on_a_button_after_each_move() throws InterruptedException {
+    for (String selector :
+        List.of(".call", ".arrive", ".lose", ".back", "#done button", "#upcoming button")) {
+      browser.evaluate("document.querySelector('%s').focus()".formatted(selector));
+      click(selector);
+      assertThat(browser.evaluate("document.activeElement.tagName").asString())
+          .as("after %s", selector)
+          .isEqualTo("BUTTON");
+    }
+  }
+
+  @Test
+  void the_table_and_the_verdict_say_the_same_of_kills() throws InterruptedException {
+    String promise = "what only a killed node had may be lost";
+    goToStep("gossip");
+    after("run.goTo(0).then(() => run.choose('ASK', 'n0', { ask: run.view.asks[0] }))");
+    after("run.choose('KILL', 'n0')");
+    assertThat(text(".verdict")).contains("weaker guarantee when nodes crash", promise);
+    while (text("#table").contains("…")) {
+      Thread.sleep(50);
+    }
+    assertThat(text("#table")).contains("✓*", "(gossip, star, hub)", promise);
+  }
+
+  @Test
+  void a_message_that_is_lost_again_and_again_is_counted() throws InterruptedException {
+    goToStep("retry");
+    after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
+    String lose = "[data-message^='n0:n1'] .lose";
+    click(lose);
+    assertThat(text("#past .amiss")).endsWith("lost");
+    for (int times = 2; times <= 3; times++) {
+      while (browser.evaluate("document.querySelector(\"%s\")".formatted(lose)).isNull()) {
+        click(".wait");
+      }
+      click(lose);
+      assertThat(text("#past .amiss")).endsWith("lost, " + times + " times");
+    }
+  }
+
+  @Test
+  void what_clients_asked_is_always_drawn_and_what_is_hidden_is_said() throws InterruptedException {
+    goToStep("gossip");
+    after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
+    for (int i = 0; i < 6; i++) {
+      click(".wait");
+      click(".all");
+    }
+    assertThat(text("#past .lines li")).contains("broadcast 1");
+    int drawn = browser.evaluate("document.querySelectorAll('#past li').length").asInt();
+    int hidden = Integer.parseInt(text("#past button").replaceAll("\\D", ""));
+    click("#past button");
+    assertThat(browser.evaluate("document.querySelectorAll('#past li').length").asInt())
+        .isEqualTo(drawn + hidden);
+    assertThat(browser.evaluate("document.querySelector('#past button')").isNull()).isTrue();
+  }
+}

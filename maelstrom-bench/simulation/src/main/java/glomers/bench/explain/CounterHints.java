@@ -1,0 +1,229 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.format;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
+
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Bugs in counters that are gossiped or kept in a key-value service. */
+final class CounterHints {
+
+  private static final String[] WRONG_TOTAL = {"wrong-sum", "overcount", "nodes-disagree"};
+
+  /** Bounds the search for a total that includes other nodes' additions, which is quadratic. */
+  private static final int MAX_COMPARED = 2_000;
+
+  private CounterHints() {}
+
+  /** Returns the additions that clients requested, whatever their outcome. */
+  static Stream<Operation> additions(RecordedRun run) {
+    return run.operations()
+        .filter(one -> one.function().equals("add") && one.input().asLong(0) != 0);
+  }
+
+  private static long sum(Stream<Operation> additions) {
+    return additions.mapToLong(one -> one.input().asLong()).sum();
+  }
+
+  private static long requested(RecordedRun run, String node, long untilNanos) {
+    return sum(
+        additions(run).filter(one -> one.node().equals(node) && one.invokedNanos() <= untilNanos));
+  }
+
+  private static long acknowledged(RecordedRun run, String node, long fromNanos) {
+    return sum(
+        additions(run)
+            .filter(
+                one -> one.isOk() && one.node().equals(node) && one.invokedNanos() >= fromNanos));
+  }
+
+  /** Returns the final read that has a wrong sum. */
+  private static Optional<Operation> wrongRead(FailedRun run) {
+    return run.first("wrong-sum")
+        .filter(anomaly -> !anomaly.operations().isEmpty())
+        .map(anomaly -> anomaly.operations().getLast());
+  }
+
+  /** Returns the final read that is lower than the sum of the acknowledged additions. */
+  private static Optional<Operation> lowRead(FailedRun run) {
+    long total = sum(additions(run.recorded()).filter(Operation::isOk));
+    return wrongRead(run)
+        .filter(read -> run.recorded().isComplete() && read.output().asLong(total) < total);
+  }
+
+  /** {@code n0 reads 5; n1 reads 5; n0 writes 6; n1 writes 7} */
+  static Optional<String> lostUpdate(FailedRun run) {
+    List<KvAccess> all =
+        run.first(WRONG_TOTAL).isPresent() ? run.recorded().kvAccesses() : List.of();
+    // A key that nobody reads cannot affect any reply.
+    Set<String> read =
+        all.stream().filter(KvAccess::isRead).map(KvAccess::location).collect(toSet());
+    return all.stream()
+        .filter(access -> access.isLostUpdate() && read.contains(access.location()))
+        .findFirst()
+        .map(access ->
+            access.describeLostUpdate()
+                + ". Hint: use cas, and read the key again when the cas fails.");
+  }
+
+  /** {@code n1 writes 46; seq-kv returns 45 to n0; n0 returns 45 to a client} */
+  static Optional<String> staleRead(FailedRun run) {
+    return wrongRead(run)
+        .flatMap(wrong -> {
+          // The reply is based on the node's last access to each key.
+          Map<String, KvAccess> last = new LinkedHashMap<>();
+          run.recorded().kvAccesses().stream()
+              .filter(access -> access.node().equals(wrong.node()))
+              .filter(access -> access.request().sentNanos() >= wrong.invokedNanos())
+              .filter(access -> access.request().sentNanos() <= wrong.completedNanos())
+              .filter(access -> access.isRead() || access.isWrite())
+              .forEach(access -> last.put(access.location(), access));
+          return last.values().stream()
+              .filter(KvAccess::isStaleRead)
+              .findFirst()
+              .map(access ->
+                  access.describeStaleRead()
+                      + (access.request().dest().equals("seq-kv")
+                          ? ". Hint: seq-kv may return stale values until the reader itself changes a key."
+                          : ". Hint: lww-kv may return stale values."));
+        });
+  }
+
+  /**
+   * {@code c0 → n0 add 3; n0 raises the stored total by 6}, or by 0. Applies only if nodes do not
+   * exchange messages, because otherwise one node may store another's additions.
+   */
+  static Optional<String> storedTotalDiffers(FailedRun failed) {
+    RecordedRun run = failed.recorded();
+    if (failed.first(WRONG_TOTAL).isEmpty()
+        || !run.isComplete()
+        || run.peerMessages().findAny().isPresent()) {
+      return Optional.empty();
+    }
+    // A key that grows by more than all additions holds a clock or a random number.
+    long total = sum(additions(run));
+    Set<String> otherKeys =
+        run.kvAccesses().stream()
+            .filter(one ->
+                one.written()
+                    .filter(value -> !value.isIntegralNumber() || increase(one) > 2 * total)
+                    .isPresent())
+            .map(KvAccess::location)
+            .collect(toSet());
+    Map<String, List<KvAccess>> byNode =
+        run.kvAccesses().stream()
+            .filter(
+                one -> (one.isFailedCas() || one.isWrite()) && !otherKeys.contains(one.location()))
+            .collect(groupingBy(KvAccess::node, LinkedHashMap::new, toList()));
+    for (List<KvAccess> updates : byNode.values()) {
+      KvAccess first = updates.getFirst();
+      long stored = updates.stream().mapToLong(CounterHints::increase).sum();
+      long acknowledged = acknowledged(run, first.node(), 0);
+      if ((stored < acknowledged || stored > requested(run, first.node(), Long.MAX_VALUE))
+          && updates.stream().allMatch(one -> one.location().equals(first.location()))
+          && !run.wasStopped(first.node(), 0, Long.MAX_VALUE)) {
+        long failedCas = updates.stream().filter(KvAccess::isFailedCas).count();
+        return Optional.of(
+            format(
+                    "%s acknowledged additions that total %d, but its writes increased %s by %d.",
+                    first.node(), acknowledged, first.location(), stored)
+                + (failedCas == 0 ? "" : format(" %,d of its cas requests failed.", failedCas)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static long increase(KvAccess access) {
+    long before = access.current().map(value -> value.asLong(0)).orElse(0L);
+    return access.written().map(value -> value.asLong(0) - before).orElse(0L);
+  }
+
+  /** {@code c1 → n1 add 3; n1 is killed before it sends anything} */
+  static Optional<String> killedBeforeReplicating(FailedRun failed) {
+    RecordedRun run = failed.recorded();
+    return lowRead(failed)
+        .flatMap(_ ->
+            ReplicationHints.killedBeforeReplicating(
+                run, additions(run), run.serverMessages().map(Message::traced).toList()));
+  }
+
+  /**
+   * {@code c0 → n0 add 3; n0 → n1 sum 3; c1 → n1 add 4; n1 → n0 sum 7}. Applies only if every
+   * message between nodes carries a single number.
+   */
+  static Optional<String> exchangesTotals(FailedRun failed) {
+    RecordedRun run = failed.recorded();
+    if (wrongRead(failed).isEmpty() || !run.isComplete()) {
+      return Optional.empty();
+    }
+    List<Message> gossip = run.peerMessages().filter(one -> one.payload().size() > 1).toList();
+    if (!gossip.stream().allMatch(one -> onlyNumber(one).isPresent())) {
+      return Optional.empty();
+    }
+    Set<JsonNode> deltas = additions(run).map(Operation::input).collect(toSet());
+    Set<String> senders =
+        gossip.stream().filter(one -> !one.isReply()).map(Message::src).collect(toSet());
+    return gossip.stream()
+        // A node that forwards additions, or holds the only counter, does not merge totals.
+        .filter(one -> !one.isReply() && senders.contains(one.dest()))
+        .filter(one ->
+            onlyNumber(one).get() > 0 && !deltas.contains(Json.number(onlyNumber(one).get())))
+        .limit(MAX_COMPARED)
+        .filter(one -> onlyNumber(one).get() > requested(run, one.src(), one.sentNanos()))
+        .findFirst()
+        .map(one ->
+            format(
+                "%s sent %s %s at %s, when its own clients had added %d. No message between nodes holds more than one number. Hint: a single total does not show whose additions it includes; keep one count per node.",
+                one.src(),
+                one.dest(),
+                one.text(),
+                one.sentAt(),
+                requested(run, one.src(), one.sentNanos())));
+  }
+
+  private static Optional<Long> onlyNumber(Message message) {
+    JsonNode payload = message.payload();
+    return payload.size() == 2
+        ? payload
+            .valueStream()
+            .filter(JsonNode::isIntegralNumber)
+            .findFirst()
+            .map(one -> one.asLong(0))
+        : Optional.empty();
+  }
+
+  /** {@code n1 → n0 sum 3; c1 → n1 add 4; n1 → n0 sum 7, dropped; n1 sends n0 nothing more} */
+  static Optional<String> droppedUpdate(FailedRun failed) {
+    RecordedRun run = failed.recorded();
+    return lowRead(failed)
+        .flatMap(wrong -> {
+          Map<String, Message> lastBySender = new LinkedHashMap<>();
+          run.peerMessages()
+              .filter(one -> one.dest().equals(wrong.node()) && !one.isReply())
+              .forEach(one -> lastBySender.put(one.src(), one));
+          return lastBySender.values().stream()
+              .filter(last -> last.traced().fate().isMissed())
+              .findFirst()
+              .map(last ->
+                  format(
+                      "%s sent %s to %s at %s, but %s, and %s sent %s no update after that. Hint: retry until acknowledged, or gossip periodically.",
+                      last.src(),
+                      last.text(),
+                      last.dest(),
+                      last.sentAt(),
+                      ReplicationHints.loss(last.traced()),
+                      last.src(),
+                      last.dest()));
+        });
+  }
+}

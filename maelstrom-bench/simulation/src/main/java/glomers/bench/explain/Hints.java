@@ -1,0 +1,114 @@
+package glomers.bench.explain;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.history.Operation;
+import glomers.bench.run.Judgement;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.Validity;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds the evidence, and the cause if one is known, to a verdict. */
+public final class Hints {
+
+  /** Only the first matching hint is shown, so the most reliable come first. */
+  private static final List<Hint> CAUSES =
+      List.of(
+          ProtocolHints::missingType,
+          KafkaHints::pollStartsElsewhere,
+          IdHints::rounded,
+          IdHints::duplicate,
+          ProtocolHints::retryAppliedTwice,
+          Storm::cycle,
+          KvHints::stuckCas,
+          Storm::rapidRetries,
+          KvHints::readsAlwaysEmpty,
+          CounterHints::lostUpdate,
+          CounterHints::staleRead,
+          CounterHints::storedTotalDiffers,
+          KafkaHints::duplicateOffset,
+          ReplicationHints::noMessages,
+          ReplicationHints::missingValue,
+          CounterHints::killedBeforeReplicating,
+          CounterHints::exchangesTotals,
+          CounterHints::droppedUpdate,
+          Causality::valueWithoutPath);
+
+  /** An aborted run has no final reads, so its anomalies say nothing about why it was aborted. */
+  private static final List<Hint> CAUSES_OF_ABORT =
+      List.of(
+          ProtocolHints::misdirectedInit,
+          Storm::cycle,
+          Storm::rapidRetries,
+          Storm::ofAbortedRun,
+          ProtocolHints::missingType);
+
+  /** Problems that are worth reporting although the run is valid. */
+  private static final List<Hint> WARNINGS =
+      List.of(
+          Storm::cycle,
+          Storm::rapidRetries,
+          Storm::resentAfterReply,
+          Causality::valueWithoutPath,
+          ProtocolHints::typeNeverAnswered,
+          BroadcastCost::tooHigh,
+          KafkaHints::unrequestedKeys);
+
+  private Hints() {}
+
+  /**
+   * Returns the judgement with the evidence and cause of a failure, or a warning if it is valid.
+   */
+  public static Judgement explained(Judgement judgement, RunResult result) {
+    FailedRun run = new FailedRun(result, judgement.anomalies());
+    if (judgement.validity() == Validity.VALID) {
+      return warning(run).map(text -> judgement.because(text, Optional.empty())).orElse(judgement);
+    }
+    Judgement explained =
+        shownBy(run)
+            .map(hint -> judgement.because(hint.in(run).orElseThrow(), anomalyOf(hint, run)))
+            .orElse(judgement);
+    var involved = explained.decisiveAnomaly().map(Hints::involved).orElse(List.of());
+    return explained.withEvidence(Digest.of(run.recorded(), involved));
+  }
+
+  /** Returns an anomaly's operations; of a non-linearizable history, those up to the violation. */
+  private static List<Operation> involved(Anomaly anomaly) {
+    long endNanos =
+        anomaly.operations().stream()
+            .filter(one ->
+                anomaly.noOrder().filter(order -> order.unplaced() == one.index()).isPresent())
+            .mapToLong(Operation::completedNanos)
+            .max()
+            .orElse(Long.MAX_VALUE);
+    return anomaly.operations().stream()
+        .filter(
+            one -> anomaly.noOrder().isEmpty() || one.isOk() && one.completedNanos() <= endNanos)
+        .toList();
+  }
+
+  /** Returns the first hint that applies to a failed run. */
+  public static Optional<Hint> shownBy(FailedRun run) {
+    boolean isAborted = run.recorded().result().failure().isPresent();
+    return (isAborted ? CAUSES_OF_ABORT : CAUSES)
+        .stream().filter(hint -> hint.in(run).isPresent()).findFirst();
+  }
+
+  /** Returns the anomaly that a hint is about: the first that gives the same text on its own. */
+  static Optional<Anomaly> anomalyOf(Hint hint, FailedRun run) {
+    Optional<String> text = hint.in(run);
+    return run.anomalies().stream()
+        .filter(anomaly -> hint.in(new FailedRun(run.recorded(), List.of(anomaly))).equals(text))
+        .findFirst();
+  }
+
+  static Optional<String> warning(FailedRun run) {
+    for (Hint hint : WARNINGS) {
+      Optional<String> text = hint.in(run);
+      if (text.isPresent()) {
+        return text;
+      }
+    }
+    return Optional.empty();
+  }
+}

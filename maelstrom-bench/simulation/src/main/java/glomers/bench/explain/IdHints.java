@@ -1,0 +1,117 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.history.Operation;
+import glomers.bench.text.Seconds;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Duplicate IDs, and large integers that lost precision. */
+final class IdHints {
+
+  /** A 64-bit float represents every integer up to here. */
+  private static final double MAX_EXACT = 0x1p53;
+
+  private static final long MILLISECOND_NANOS = 1_000_000;
+
+  /** Two operations that returned the same ID. */
+  private record Collision(Operation first, Operation second) {
+    boolean isAcrossNodes() {
+      return !first.node().equals(second.node());
+    }
+
+    boolean isWithinAMillisecond() {
+      return second.invokedNanos() - first.completedNanos() < MILLISECOND_NANOS;
+    }
+
+    Optional<Long> killedNanos(RecordedRun run) {
+      return run.killedNanos(second.node(), first.completedNanos(), second.completedNanos());
+    }
+  }
+
+  private IdHints() {}
+
+  /** {@code n0 returns 9007199254740992; n0 returns 9007199254740992} */
+  static Optional<String> rounded(FailedRun run) {
+    return run.first("duplicate-id", "wrong-echo", "invented", "inconsistent-offsets")
+        .flatMap(anomaly -> largeNumbers(anomaly.operations()).findFirst())
+        .filter(_ -> largeNumbers(run.recorded().result().history()).allMatch(IdHints::isRounded))
+        .map(number ->
+            format(
+                "%s is above 2^53, and every such number in the replies has only the precision of a 64-bit float. Hint: floats round large integers, so use strings.",
+                number));
+  }
+
+  private static Stream<JsonNode> largeNumbers(List<Operation> operations) {
+    return operations.stream()
+        .flatMap(operation -> scalars(operation.output()))
+        .filter(
+            value -> value.isNumber() && Math.abs(value.numberValue().doubleValue()) >= MAX_EXACT);
+  }
+
+  /** Returns whether a number is written as a float prints: the shortest of its neighbors. */
+  private static boolean isRounded(JsonNode number) {
+    double value = number.numberValue().doubleValue();
+    return !Double.isInfinite(value)
+        && new BigDecimal(Double.toString(value)).compareTo(number.decimalValue()) == 0;
+  }
+
+  private static Stream<JsonNode> scalars(JsonNode json) {
+    return json.isContainer() ? json.valueStream().flatMap(IdHints::scalars) : Stream.of(json);
+  }
+
+  /** Reports what all duplicate IDs of the run have in common. */
+  static Optional<String> duplicate(FailedRun failed) {
+    RecordedRun run = failed.recorded();
+    List<Collision> all = failed.first("duplicate-id").isPresent() ? collisions(run) : List.of();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    Collision one = all.getFirst();
+    JsonNode id = one.first.output();
+    if (all.stream().allMatch(Collision::isAcrossNodes)) {
+      return Optional.of(
+          format(
+              "%s and %s both generated %s, and no node repeated an ID of its own. Hint: include the whole node ID, which is known after init, in each ID.",
+              one.first.node(), one.second.node(), id));
+    }
+    if (all.stream().noneMatch(Collision::isAcrossNodes)
+        && all.stream().allMatch(each -> each.killedNanos(run).isPresent())) {
+      return Optional.of(
+          format(
+              "%s generated %s again after it was killed at %s, and every duplicate follows a restart. Hint: include something in each ID that changes with every restart.",
+              one.second.node(), id, Seconds.of(one.killedNanos(run).orElseThrow())));
+    }
+    long acrossNodes = all.stream().filter(Collision::isAcrossNodes).count();
+    long close =
+        all.stream().filter(each -> !each.isAcrossNodes() && each.isWithinAMillisecond()).count();
+    return Optional.of(
+        format(
+            "Duplicate IDs: %,d from two different nodes, %,d from one node for requests that overlapped or were less than 1 ms apart, and %,d from one node at different times.",
+            acrossNodes, close, all.size() - acrossNodes - close));
+  }
+
+  /** Pairs each repeated ID with its previous use, by the same node if there is one. */
+  private static List<Collision> collisions(RecordedRun run) {
+    Map<JsonNode, Map<String, Operation>> uses = new HashMap<>();
+    List<Collision> collisions = new ArrayList<>();
+    for (Operation operation : run.succeeded("generate").toList()) {
+      Map<String, Operation> byNode =
+          uses.computeIfAbsent(operation.output(), _ -> new TreeMap<>());
+      if (!byNode.isEmpty()) {
+        Operation other = byNode.values().iterator().next();
+        collisions.add(new Collision(byNode.getOrDefault(operation.node(), other), operation));
+      }
+      byNode.put(operation.node(), operation);
+    }
+    return collisions;
+  }
+}

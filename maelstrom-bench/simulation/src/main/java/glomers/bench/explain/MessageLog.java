@@ -1,0 +1,56 @@
+package glomers.bench.explain;
+
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Matches replies to requests by {@code in_reply_to}. */
+public final class MessageLog {
+
+  private MessageLog() {}
+
+  /**
+   * Parses messages, and links each reply to the oldest delivered request with its ID that has no
+   * reply yet.
+   *
+   * @param messages in the order of sending
+   */
+  public static List<Message> link(List<TracedMessage> messages) {
+    Map<String, Deque<Message>> open = new HashMap<>();
+    List<Message> all = new ArrayList<>(messages.size());
+    for (TracedMessage traced : messages) {
+      Message message = new Message(traced);
+      all.add(message);
+      if (!message.inReplyTo().isEmpty() && !traced.isCopy()) {
+        String key = key(message.dest(), message.src(), message.inReplyTo());
+        Deque<Message> requests = open.get(key);
+        if (requests != null && canAnswer(message, requests.peekFirst())) {
+          message.linkTo(requests.removeFirst());
+          if (requests.isEmpty()) {
+            open.remove(key);
+          }
+        }
+      }
+      if (!message.id().isEmpty() && message.hasArrived() && !Packet.isClient(message.dest())) {
+        String key = key(message.src(), message.dest(), message.id());
+        open.computeIfAbsent(key, _ -> new ArrayDeque<>(1)).addLast(message);
+      }
+    }
+    return all;
+  }
+
+  /** Two requests of one type, both with the unset ID 0, do not answer each other. */
+  private static boolean canAnswer(Message message, Message request) {
+    return message.isReply() || !message.type().equals(request.type());
+  }
+
+  /** A client accepts its reply from any node, because a node may forward the request. */
+  private static String key(String requester, String responder, String id) {
+    return requester + " " + (Packet.isClient(requester) ? "" : responder) + " " + id;
+  }
+}

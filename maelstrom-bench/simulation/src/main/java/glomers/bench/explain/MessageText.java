@@ -1,0 +1,113 @@
+package glomers.bench.explain;
+
+import static java.util.stream.Collectors.joining;
+
+import glomers.bench.json.Json;
+import glomers.bench.json.JsonWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Formats a message body for one line of a trace, for example {@code gossip [… 7 …]}. Long
+ * collections are abbreviated to the elements that the anomaly is about.
+ */
+final class MessageText {
+
+  private static final Set<String> OMITTED =
+      Set.of("type", "msg_id", "in_reply_to", "create_if_not_exists");
+
+  private static final int MAX_FIELDS = 8;
+  private static final int MAX_ERROR_CHARS = 80;
+  private static final int MAX_CHARS = 180;
+
+  /** A collection whose JSON is longer than this is abbreviated. */
+  private static final int MAX_WHOLE_CHARS = 40;
+
+  private static final int MAX_RELEVANT_ELEMENTS = 2;
+
+  private final Predicate<JsonNode> isRelevant;
+
+  private MessageText(Predicate<JsonNode> isRelevant) {
+    this.isRelevant = isRelevant;
+  }
+
+  /**
+   * Returns the type and the fields. The name of a single field is left out.
+   *
+   * @param isRelevant tests whether a part of the body contains what the anomaly is about
+   */
+  static String of(JsonNode body, Predicate<JsonNode> isRelevant) {
+    String type = JsonWords.type(body);
+    if (type.equals("error")) {
+      String text = body.has("text") ? ": " + JsonWords.bare(body.path("text")) : "";
+      return JsonWords.cut("error " + body.path("code") + text, MAX_ERROR_CHARS);
+    }
+    List<Map.Entry<String, JsonNode>> fields =
+        body.properties().stream().filter(field -> !OMITTED.contains(field.getKey())).toList();
+    MessageText text = new MessageText(isRelevant);
+    String content =
+        fields.size() == 1
+            ? text.value(fields.getFirst().getValue())
+            : fields.stream()
+                .limit(MAX_FIELDS)
+                .map(text::field)
+                .collect(joining(" ", "", fields.size() > MAX_FIELDS ? " …" : ""));
+    return JsonWords.cut((type + " " + content).strip(), MAX_CHARS);
+  }
+
+  private String field(Map.Entry<String, JsonNode> field) {
+    return JsonWords.cut(field.getKey()) + "=" + value(field.getValue());
+  }
+
+  private String value(JsonNode json) {
+    if (!json.isContainer()) {
+      return JsonWords.brief(json);
+    }
+    List<Map.Entry<String, JsonNode>> fields = List.copyOf(json.properties());
+    List<String> parts = new ArrayList<>();
+    int next = 0;
+    for (int index : shownIndexes(json, fields)) {
+      if (index > next) {
+        parts.add("…");
+      }
+      parts.add(json.isArray() ? value(json.get(index)) : field(fields.get(index)));
+      next = index + 1;
+    }
+    if (next < json.size()) {
+      parts.add("…");
+    }
+    return json.isArray()
+        ? "[" + String.join(" ", parts) + "]"
+        : "{" + String.join(" ", parts) + "}";
+  }
+
+  private List<Integer> shownIndexes(JsonNode json, List<Map.Entry<String, JsonNode>> fields) {
+    List<Integer> all = IntStream.range(0, json.size()).boxed().toList();
+    // A small object or a tuple is one record, whose other parts explain the relevant one.
+    boolean isRecord =
+        json.size() <= (json.isObject() ? MAX_FIELDS : 3) && !hasOnlyContainers(json);
+    if (isRecord || json.toString().length() <= MAX_WHOLE_CHARS) {
+      return all;
+    }
+    List<Integer> relevant =
+        all.stream()
+            .filter(index ->
+                isRelevant.test(json.isArray() ? json.get(index) : single(fields.get(index))))
+            .limit(MAX_RELEVANT_ELEMENTS)
+            .toList();
+    return relevant.isEmpty() ? List.of(json.size() - 1) : relevant;
+  }
+
+  private static boolean hasOnlyContainers(JsonNode json) {
+    return json.valueStream().allMatch(JsonNode::isContainer);
+  }
+
+  private static JsonNode single(Map.Entry<String, JsonNode> field) {
+    return Json.object().set(field.getKey(), field.getValue());
+  }
+}

@@ -1,0 +1,178 @@
+package glomers.bench.explain;
+
+import static glomers.bench.json.JsonWords.bare;
+import static glomers.bench.json.JsonWords.brief;
+import static java.util.stream.Collectors.joining;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Subject;
+import glomers.bench.history.Operation;
+import glomers.bench.history.Operation.Outcome;
+import glomers.bench.json.JsonWords;
+import glomers.bench.text.PlainText;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Formats an operation and its result for a trace, reduced to the keys of an anomaly. */
+final class OperationText {
+
+  private static final int MAX_LISTED = 5;
+  private static final int MAX_VALUES = 8;
+  private static final Set<String> KEY_VALUE = Set.of("read", "write", "cas");
+
+  private final Set<String> keys;
+  private final List<ValuePattern> patterns;
+
+  private static final int MAX_ERROR_CHARS = 80;
+
+  /** The offsets of the anomaly's sends. A poll is shown around them. */
+  private final List<Long> offsets;
+
+  OperationText(Anomaly anomaly) {
+    Subject subject = anomaly.subject();
+    this.offsets =
+        anomaly.operations().stream()
+            .filter(one -> one.function().equals("send") && one.isOk())
+            .map(one -> one.output().path("offset").asLong(0))
+            .toList();
+    // Keys are compared as strings, because checkers canonicalize numbers.
+    this.keys =
+        subject.items().stream()
+            .flatMap(item -> item.key().stream())
+            .map(JsonWords::bare)
+            .collect(Collectors.toSet());
+    this.patterns = ValuePattern.of(subject);
+  }
+
+  String of(Operation operation) {
+    JsonNode input = operation.input();
+    JsonNode output = operation.output();
+    return switch (operation.function()) {
+      case "txn" -> {
+        JsonNode accesses = operation.isOk() ? output : input;
+        yield "T%d: ".formatted(operation.index())
+            + some(
+                accesses.valueStream(),
+                access -> bare(access.path(1)),
+                access -> access(access, operation.isOk()))
+            + end(operation, "");
+      }
+      case "send" ->
+          "send %s to %s".formatted(brief(input.path("msg")), log(bare(input.path("key"))))
+              + end(operation, ", acknowledged at offset " + output.path("offset"));
+      case "poll" ->
+          "poll "
+              + some(
+                  input.path("offsets").propertyNames().stream(),
+                  key -> key,
+                  key ->
+                      "%s from %s".formatted(log(key), input.path("offsets").path(key))
+                          + end(operation, " → " + entries(output.path("msgs").path(key))));
+      default -> {
+        boolean hasKey = KEY_VALUE.contains(operation.function()) && input.size() == 2;
+        String key = hasKey ? " " + log(bare(input.path(0))) : "";
+        JsonNode value = hasKey ? input.path(1) : input;
+        yield operation.function()
+            + key
+            + (value.isNull() ? "" : (hasKey ? "=" : " ") + brief(value))
+            + end(operation, answer(operation, value, hasKey ? output.path(1) : output));
+      }
+    };
+  }
+
+  /** Lists a few of the elements that are about the anomaly's keys, and counts the rest. */
+  private <E> String some(Stream<E> all, Function<E, String> key, Function<E, String> words) {
+    List<E> own = all.filter(one -> keys.isEmpty() || keys.contains(key.apply(one))).toList();
+    return own.isEmpty() ? "other keys" : firsts(own, words, own.size());
+  }
+
+  private static <E> String firsts(List<E> some, Function<E, String> words, int count) {
+    int more = count - Math.min(some.size(), MAX_LISTED);
+    return some.stream()
+        .limit(MAX_LISTED)
+        .map(words)
+        .collect(joining(", ", "", more > 0 ? " and " + more + " more" : ""));
+  }
+
+  /** Returns the result of a successful operation, or the reason why it failed. */
+  private static String end(Operation operation, String answer) {
+    return operation.isOk()
+        ? answer
+        : switch (operation.errorKind()) {
+          case NONE, OTHER ->
+              operation.outcome() == Outcome.FAIL ? ", failed" : ", outcome unknown";
+          case REFUSED, CRASHED -> ", " + JsonWords.cut(operation.error(), MAX_ERROR_CHARS);
+          default -> ", " + PlainText.label(operation.errorKind()).replace('-', ' ');
+        };
+  }
+
+  private String answer(Operation operation, JsonNode asked, JsonNode answered) {
+    if (!operation.function().equals("read") && (answered.isNull() || answered.equals(asked))) {
+      return ", acknowledged";
+    }
+    if (answered.size() > MAX_VALUES) {
+      boolean isAmong = patterns.stream().anyMatch(one -> one.isIn(answered));
+      String among = isAmong ? ", " + patterns.getFirst().name() + " among them" : "";
+      return " → " + answered.size() + " values" + among;
+    }
+    return " → "
+        + (answered.isArray() ? "[" + JsonWords.list(answered) + "]" : orNothing(answered));
+  }
+
+  private static String orNothing(JsonNode value) {
+    return value.isNull() ? "nothing" : brief(value);
+  }
+
+  /** Names a key. A bare number would look like a value. */
+  private static String log(String key) {
+    return key.chars().allMatch(Character::isDigit) ? "key " + key : key;
+  }
+
+  /**
+   * Lists the entries that the anomaly is about or, if they are absent, those nearest their
+   * offsets.
+   */
+  private String entries(JsonNode log) {
+    List<JsonNode> all = log.valueStream().toList();
+    List<JsonNode> wanted =
+        all.stream()
+            .filter(entry -> patterns.stream().anyMatch(one -> one.isValue(entry.path(1))))
+            .toList();
+    return all.isEmpty()
+        ? "nothing"
+        : firsts(
+            wanted.isEmpty() ? nearest(all) : wanted,
+            entry -> brief(entry.path(1)) + " at " + brief(entry.path(0)),
+            all.size());
+  }
+
+  private List<JsonNode> nearest(List<JsonNode> entries) {
+    List<JsonNode> near =
+        entries.stream()
+            .sorted(Comparator.comparingLong(this::distance))
+            .limit(MAX_LISTED)
+            .toList();
+    return entries.stream().filter(near::contains).toList();
+  }
+
+  private long distance(JsonNode entry) {
+    return offsets.stream()
+        .mapToLong(offset -> Math.abs(entry.path(0).asLong(0) - offset))
+        .min()
+        .orElse(0);
+  }
+
+  private static String access(JsonNode access, boolean isDone) {
+    String key = JsonWords.name(access.path(1));
+    return switch (access.path(0).asString("")) {
+      case "w" -> "write " + key + "=" + brief(access.path(2));
+      case "append" -> "append " + brief(access.path(2)) + " to " + key;
+      default -> "read " + key + (isDone ? " → " + orNothing(access.path(2)) : "");
+    };
+  }
+}

@@ -1,0 +1,403 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.format;
+import static java.util.Collections.disjoint;
+import static java.util.function.Predicate.not;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Anomaly.NoOrder;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.explain.Trace.Arrow;
+import glomers.bench.explain.Trace.Line;
+import glomers.bench.history.Operation;
+import glomers.bench.json.JsonWords;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.run.FaultEvent;
+import glomers.bench.run.RunResult;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Builds the trace of an anomaly: the operations that show it, the messages that carried its value,
+ * the messages that its nodes exchanged while they handled those operations, and the faults at that
+ * time. The trace of a tiny run shows nearly everything.
+ */
+public final class Tracer {
+
+  private static final int MAX_OF_A_TYPE = 3;
+  private static final int MAX_TINY_OPERATIONS = 8;
+  private static final int MAX_TINY_MESSAGES = 5_000;
+  private static final int MAX_WRITES = 3;
+  private static final int MAX_OPERATIONS = 10;
+  private static final int MAX_FAILED_OPERATIONS = 2;
+  private static final int MAX_EXPANDED_OPERATIONS = 2;
+  private static final int MAX_MESSAGES = 6;
+  private static final int MAX_MESSAGES_PER_OPERATION = 4;
+  private static final int MAX_COMMITS = 2;
+  private static final int MAX_FAULTS = 6;
+  private static final int MAX_NEAR_GAP = 5;
+
+  private static final long MAX_REJECTED_AGE_NANOS = 5_000_000_000L;
+
+  /** Bounds the messages that are parsed for one operation. */
+  private static final int MAX_WINDOW = 500;
+
+  private final Anomaly anomaly;
+  private final RunResult run;
+  private final boolean isTiny;
+  private final Trail trail;
+  private final OperationText operationText;
+  private final TraceBuilder builder = new TraceBuilder();
+
+  /** When the last operation that shows the anomaly completed. */
+  private final long endNanos;
+
+  private Tracer(Anomaly anomaly, RunResult run) {
+    this.anomaly = anomaly;
+    this.run = run;
+    this.isTiny =
+        run.history().stream().filter(not(Operation::isFinal)).count() <= MAX_TINY_OPERATIONS
+            && run.messages().size() <= MAX_TINY_MESSAGES;
+    this.trail = new Trail(anomaly.subject(), run);
+    this.operationText = new OperationText(anomaly);
+    this.endNanos =
+        unplaced()
+            .map(Operation::completedNanos)
+            .orElse(
+                anomaly.operations().stream()
+                    .mapToLong(Operation::completedNanos)
+                    .max()
+                    .orElse(Long.MAX_VALUE));
+  }
+
+  /** Returns a trace for each anomaly, in order. Only the first few of each type have lines. */
+  public static List<Trace> of(List<Anomaly> anomalies, RunResult run) {
+    Map<AnomalyType, Integer> counts = new HashMap<>();
+    return anomalies.stream()
+        .map(anomaly ->
+            counts.merge(anomaly.kind(), 1, Integer::sum) <= MAX_OF_A_TYPE
+                ? of(anomaly, run)
+                : Trace.empty(anomaly))
+        .toList();
+  }
+
+  public static Trace of(Anomaly anomaly, RunResult run) {
+    return new Tracer(anomaly, run).build();
+  }
+
+  private Trace build() {
+    List<Operation> operations = selectOperations().distinct().toList();
+    operations.forEach(this::add);
+    List<TracedMessage> messages = selectMessages();
+    messages.forEach(this::add);
+    (isTiny ? run.faults().stream() : selectFaults(operations, messages))
+        .toList()
+        .forEach(this::add);
+    Set<TracedMessage> shown = new HashSet<>(messages);
+    long more = trail.carriers().stream().filter(not(shown::contains)).count();
+    String remark =
+        format(
+            "Not shown: %,d more message%s that contain%s %s.",
+            more,
+            more == 1 ? "" : "s",
+            more == 1 ? "s" : "",
+            (trail.hasValues() ? "" : "key ") + trail.names());
+    return new Trace(
+        anomaly.description(), builder.lines(), more > 0 ? List.of(remark) : List.of());
+  }
+
+  /** Returns the operation that fits no linearization, if the anomaly has one. */
+  private Optional<Operation> unplaced() {
+    return anomaly
+        .noOrder()
+        .flatMap(order ->
+            anomaly.operations().stream()
+                .filter(one -> one.index() == order.unplaced())
+                .findFirst());
+  }
+
+  private boolean isAboutFailedOperations() {
+    return !anomaly.operations().isEmpty()
+        && anomaly.operations().stream().noneMatch(Operation::isOk);
+  }
+
+  /** Selects the last writes before the anomaly, its own operations, and the final reads. */
+  private Stream<Operation> selectOperations() {
+    if (anomaly.noOrder().isPresent() && !isTiny) {
+      return Stream.concat(nearTheGap(anomaly.noOrder().get()), rejectedWrites());
+    }
+    Map<String, Operation> lacking = new LinkedHashMap<>();
+    run.history().stream()
+        .filter(one -> one.isFinal() && trail.isMissingFrom(one))
+        .forEach(one -> lacking.put(one.node(), one));
+    List<Operation> writes =
+        trail.writes().stream().filter(one -> one.invokedNanos() <= endNanos).toList();
+    Stream<Operation> selected =
+        Stream.of(
+                last(writes.isEmpty() ? trail.writes() : writes, MAX_WRITES).stream(),
+                anomaly.operations().stream()
+                    .filter(not(trail::isWriteOfAnother))
+                    .limit(isAboutFailedOperations() ? MAX_FAILED_OPERATIONS : MAX_OPERATIONS),
+                lacking.values().stream())
+            .flatMap(some -> some)
+            .distinct()
+            .limit(MAX_OPERATIONS);
+    return isTiny
+        ? Stream.concat(run.history().stream().filter(not(Operation::isFinal)), selected)
+        : selected;
+  }
+
+  private static <T> List<T> last(List<T> all, int count) {
+    return all.subList(Math.max(0, all.size() - count), all.size());
+  }
+
+  /** Selects the unplaced operation, the last ones ordered before it, and the concurrent ones. */
+  private Stream<Operation> nearTheGap(NoOrder order) {
+    List<Integer> near =
+        Stream.of(List.of(order.unplaced()), order.prefix().reversed(), order.concurrent())
+            .flatMap(some -> some.stream().limit(MAX_NEAR_GAP))
+            .toList();
+    return anomaly.operations().stream().filter(one -> near.contains(one.index()));
+  }
+
+  /**
+   * Selects the last rejected writes of the value that the unplaced operation observed. The checker
+   * ignores them, because a definite error means that a write did not happen.
+   */
+  private Stream<Operation> rejectedWrites() {
+    return unplaced().stream()
+        .flatMap(unplaced -> {
+          JsonNode observed =
+              unplaced.function().equals("cas")
+                  ? unplaced.input().path(1).path(0)
+                  : unplaced.output().path(1);
+          List<Operation> rejected =
+              run.history().stream()
+                  .filter(one ->
+                      one.outcome() == Operation.Outcome.FAIL
+                          && one.errorKind() == Operation.ErrorKind.REFUSED)
+                  .filter(one -> one.invokedNanos() >= endNanos - MAX_REJECTED_AGE_NANOS)
+                  .filter(one ->
+                      one.invokedNanos() <= endNanos
+                          && one.input().path(0).equals(unplaced.input().path(0)))
+                  .filter(one ->
+                      observed.isValueNode()
+                          && !observed.isNull()
+                          && observed.equals(
+                              one.function().equals("cas")
+                                  ? one.input().path(1).path(1)
+                                  : one.input().path(1)))
+                  .toList();
+          return last(rejected, MAX_FAILED_OPERATIONS).stream();
+        });
+  }
+
+  private void add(Operation operation) {
+    String flaw = "";
+    if (anomaly.noOrder().filter(order -> order.unplaced() == operation.index()).isPresent()) {
+      flaw = "fits no order";
+    } else if (trail.isMissingFrom(operation)) {
+      flaw = (operation.isFinal() ? "still lacks " : "lacks ") + trail.names();
+    }
+    Line line =
+        new Line(
+            operation.invokedNanos(),
+            "c" + operation.process(),
+            Arrow.TO,
+            operation.node(),
+            operationText.of(operation),
+            flaw,
+            !flaw.isEmpty(),
+            OptionalInt.of(operation.index()),
+            List.of());
+    builder.add(line, operation.isOk() ? operation.completedNanos() : operation.invokedNanos());
+  }
+
+  private Stream<TracedMessage> serverMessages() {
+    return run.messages().stream().filter(not(TracedMessage::involvesClient));
+  }
+
+  private List<TracedMessage> selectMessages() {
+    if (isTiny) {
+      Set<String> requests = new HashSet<>();
+      // A client's retry has no operation of its own.
+      Stream<TracedMessage> retries =
+          run.messages().stream()
+              .filter(message -> Packet.isClient(message.src()) && message.sentNanos() >= 0)
+              .filter(message ->
+                  !requests.add(message.src() + JsonWords.body(message.json()).path("msg_id")));
+      return Stream.concat(
+              trail.carriers().isEmpty() ? serverMessages() : trail.carriers().stream(), retries)
+          .toList();
+    }
+    if (anomaly.operations().isEmpty()) {
+      return spread();
+    }
+    if (isAboutFailedOperations()) {
+      return during(anomaly.operations().getFirst()).stream().limit(MAX_MESSAGES).toList();
+    }
+    Operation lastOperation = anomaly.operations().getLast();
+    if (!anomaly.subject().hasItems()) {
+      return last(
+          serverMessages()
+              .filter(one ->
+                  one.sentNanos() <= lastOperation.completedNanos()
+                      && involves(one, lastOperation.node()))
+              .toList(),
+          MAX_MESSAGES);
+    }
+    List<TracedMessage> handling =
+        unplaced().map(List::of).orElse(anomaly.operations()).stream()
+            .filter(one -> trail.hasKeys() && !one.isFinal())
+            .map(one -> last(aboutTheKey(during(one)), MAX_MESSAGES_PER_OPERATION))
+            .filter(not(List::isEmpty))
+            .limit(MAX_EXPANDED_OPERATIONS)
+            .flatMap(List::stream)
+            .toList();
+    List<TracedMessage> carriers =
+        trail.hasValues()
+            ? spread()
+            : last(
+                trail.carriers().stream().filter(one -> one.sentNanos() <= endNanos).toList(),
+                MAX_MESSAGES);
+    int room = handling.isEmpty() ? MAX_MESSAGES : MAX_MESSAGES_PER_OPERATION;
+    return Stream.of(handling.stream(), carriers.stream().limit(room), commits().stream())
+        .flatMap(some -> some)
+        .distinct()
+        .toList();
+  }
+
+  /** Selects the last commits of the anomaly's key in its time span. They have no operation. */
+  private List<TracedMessage> commits() {
+    long startNanos =
+        anomaly.operations().stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
+    return last(
+        run.messages().stream()
+            .filter(one ->
+                Packet.isClient(one.src())
+                    && one.sentNanos() >= startNanos
+                    && one.sentNanos() <= endNanos)
+            .filter(one -> isCommit(one) && trail.namesKey(JsonWords.body(one.json())))
+            .toList(),
+        MAX_COMMITS);
+  }
+
+  private static boolean isCommit(TracedMessage message) {
+    return message.json().contains("\"type\":\"commit_offsets\"");
+  }
+
+  private static boolean involves(TracedMessage message, String node) {
+    return message.src().equals(node) || message.dest().equals(node);
+  }
+
+  /** Returns the messages that an operation's node exchanged with servers while it was open. */
+  private List<TracedMessage> during(Operation operation) {
+    return serverMessages()
+        .filter(one ->
+            one.sentNanos() >= operation.invokedNanos()
+                && one.sentNanos() <= operation.completedNanos())
+        .filter(one -> involves(one, operation.node()))
+        .limit(MAX_WINDOW)
+        .toList();
+  }
+
+  /** Keeps the messages that name one of the anomaly's keys, and the replies to them. */
+  private List<TracedMessage> aboutTheKey(List<TracedMessage> messages) {
+    return MessageLog.link(messages).stream()
+        .filter(one -> trail.namesKey(one.request().orElse(one).body()))
+        .map(Message::traced)
+        .toList();
+  }
+
+  /**
+   * Shows how the value spread: for each link the first carrier of each fate. Messages to nodes
+   * that the value never reached come first, then those by which it first reached a node.
+   */
+  private List<TracedMessage> spread() {
+    Set<String> links = new HashSet<>();
+    return trail.carriers().stream()
+        .filter(one -> links.add(one.src() + " " + one.dest() + " " + one.fate()))
+        .sorted(
+            Comparator.comparing((TracedMessage one) -> trail.hasReached(one.dest()))
+                .thenComparing(one -> !trail.firstDelivery(one.dest()).equals(Optional.of(one))))
+        .limit(MAX_MESSAGES)
+        .toList();
+  }
+
+  private void add(TracedMessage message) {
+    long sentNanos = message.isCopy() ? message.endNanos() : message.sentNanos();
+    String fate =
+        switch (message.fate()) {
+          case DELIVERED -> "";
+          case LOST -> "lost";
+          case CUT -> "dropped by partition";
+          case GONE -> "not delivered: " + message.dest() + " is down";
+          case PENDING -> "in flight at the end";
+        };
+    String text =
+        isTiny && Packet.isClient(message.src())
+            ? JsonWords.type(JsonWords.body(message.json())) + ", retried"
+            : MessageText.of(JsonWords.body(message.json()), trail::mentions)
+                + (message.isCopy() ? ", duplicate" : "");
+    Line line =
+        new Line(sentNanos, message.src(), Arrow.TO, message.dest(), text, List.of(message.id()));
+    builder.add(line.with(fate, !fate.isEmpty()), fate.isEmpty() ? message.endNanos() : sentNanos);
+  }
+
+  /**
+   * Selects the faults of the nodes involved, the partitions that dropped a selected message, and
+   * the partitions during which a failed or misordered operation began.
+   */
+  private Stream<FaultEvent> selectFaults(
+      List<Operation> operations, List<TracedMessage> messages) {
+    boolean isAboutOrder = !anomaly.dependencies().isEmpty() || anomaly.noOrder().isPresent();
+    Set<String> effects = new HashSet<>(); // a repeated fault is shown once
+    return run.faults().stream()
+        .filter(event ->
+            event.nodes().isEmpty()
+                ? messages.stream()
+                        .filter(message -> message.fate() == Fate.CUT)
+                        .anyMatch(message -> isAdjacent(event, message.endNanos()))
+                    || (isAboutOrder || isAboutFailedOperations())
+                        && operations.stream().anyMatch(one -> beganDuring(one, event))
+                : operations.stream()
+                        .filter(one -> event.nodes().contains(one.node()))
+                        .anyMatch(
+                            one -> builder.spans(event.timeNanos()) || beganDuring(one, event))
+                    && effects.add(event.effect()))
+        .limit(MAX_FAULTS);
+  }
+
+  private boolean beganDuring(Operation operation, FaultEvent event) {
+    return event.isStart()
+        && event.timeNanos() <= operation.invokedNanos()
+        && isAdjacent(event, operation.invokedNanos());
+  }
+
+  /** Returns whether no event of the same fault and nodes lies between an event and a moment. */
+  private boolean isAdjacent(FaultEvent event, long nanos) {
+    boolean isBefore = event.timeNanos() <= nanos;
+    return run.faults().stream()
+        .filter(other -> other.fault().equals(event.fault()))
+        .filter(other -> event.nodes().isEmpty() || !disjoint(event.nodes(), other.nodes()))
+        .filter(other -> other.timeNanos() <= nanos == isBefore)
+        .noneMatch(
+            other -> Math.abs(other.timeNanos() - nanos) < Math.abs(event.timeNanos() - nanos));
+  }
+
+  private void add(FaultEvent event) {
+    Line line = new Line(event.timeNanos(), "nemesis", Arrow.NONE, "", event.effect(), List.of());
+    builder.add(line, event.timeNanos());
+  }
+}

@@ -1,0 +1,2 @@
+/** Explains a failed run: the recorded facts, a trace of the relevant events, and a hint. */
+package glomers.bench.explain;

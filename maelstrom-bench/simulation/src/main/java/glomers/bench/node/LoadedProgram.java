@@ -1,0 +1,239 @@
+package glomers.bench.node;
+
+import glomers.core.node.NodeProgram;
+import glomers.core.runtime.MessageCodec;
+import glomers.core.runtime.NodeHost;
+import glomers.core.runtime.Nodes;
+import glomers.core.runtime.Nodes.Main;
+import java.io.IOException;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * A node's program, loaded for simulations. Every start of a node gets a program object of its own.
+ * The classes are shared by all, which lets the compiler's work pay, unless they keep something in
+ * static fields that can change: then every start gets its own, as every process has. Thread-safe.
+ */
+public final class LoadedProgram implements ProgramSource {
+
+  private static final String MAIN = "main";
+
+  private final Classes classes;
+
+  /** A second set of classes. All repetitions share it, so that the JIT compiles it once. */
+  private final Classes others;
+
+  private final Optional<String> changingField;
+  private final List<String> arguments;
+
+  private LoadedProgram(
+      Classes classes, Classes others, Optional<String> changingField, List<String> arguments) {
+    this.classes = classes;
+    this.others = others;
+    this.changingField = changingField;
+    this.arguments = arguments;
+  }
+
+  private static LoadedProgram load(
+      ClassLoader all, String mainClass, String method, List<String> arguments)
+      throws ReflectiveOperationException {
+    var own = new OwnClasses(all);
+    Classes classes = Classes.load(own, mainClass, method);
+    ClassLoader loader = classes.main.getDeclaringClass().getClassLoader();
+    Optional<String> changingField =
+        StaticFields.changing(own.usedBy(mainClass), loader).findFirst();
+    return new LoadedProgram(classes, classes.again(), changingField, arguments).tried();
+  }
+
+  /** Makes the program once, so that a failure is reported before any run begins. */
+  private LoadedProgram tried() throws ReflectiveOperationException {
+    classes.codecFor(classes.program(arguments));
+    return this;
+  }
+
+  /**
+   * Loads a program from a jar or a folder.
+   *
+   * @param mainClass the class whose {@code main} runs it
+   * @throws IllegalArgumentException if there is no such {@code main}, if it runs no node, or if
+   *     the command line makes no sense to it
+   * @throws LinkageError if it was built against something else than the bench has
+   */
+  public static LoadedProgram load(Path bin, String mainClass, List<String> arguments)
+      throws IOException, ReflectiveOperationException {
+    // Stays open: a program may ask for its resources at any time.
+    URL[] places = {bin.toUri().toURL()};
+    ClassLoader all = new URLClassLoader(places, NodeProgram.class.getClassLoader());
+    return load(all, mainClass, MAIN, arguments);
+  }
+
+  /**
+   * Loads a program that is on the class path, as tests are.
+   *
+   * @param main runs it
+   * @return nothing if that cannot be called in other classes than those that it is from: it is no
+   *     static method, or refers to something from outside of it
+   * @throws IllegalArgumentException if it runs no node, or if the command line makes no sense to
+   *     it
+   */
+  public static Optional<LoadedProgram> load(Main<?> main, List<String> arguments)
+      throws ReflectiveOperationException {
+    if (serialized(main) instanceof SerializedLambda reference
+        && reference.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic
+        && reference.getImplMethodSignature().equals("([Ljava/lang/String;)V")) {
+      String mainClass = reference.getImplClass().replace('/', '.');
+      String method = reference.getImplMethodName();
+      return Optional.of(load(main.getClass().getClassLoader(), mainClass, method, arguments));
+    }
+    return Optional.empty();
+  }
+
+  /** What Java would serialize in its place: of a lambda, which method it calls. */
+  private static Object serialized(Main<?> main) {
+    try {
+      Method writeReplace = main.getClass().getDeclaredMethod("writeReplace");
+      writeReplace.setAccessible(true);
+      return writeReplace.invoke(main);
+    } catch (ReflectiveOperationException e) {
+      return main; // it is no lambda, or was compiled against an older core
+    }
+  }
+
+  /**
+   * The same program with another command line. Its classes are the same too, and what the compiler
+   * has made of them.
+   *
+   * @throws IllegalArgumentException if the command line makes no sense to it
+   */
+  public LoadedProgram with(List<String> otherArguments) throws ReflectiveOperationException {
+    return otherArguments.equals(arguments)
+        ? this
+        : new LoadedProgram(classes, others, changingField, otherArguments).tried();
+  }
+
+  /** Whether a class has a {@code main} that can be called. */
+  public static boolean hasMain(Class<?> type) {
+    return findMain(type, MAIN).isPresent();
+  }
+
+  /** As Java's own launcher takes it (JLS 12.1.4): with the command line or without it. */
+  private static Optional<Method> findMain(Class<?> type, String name) {
+    return Arrays.stream(type.getDeclaredMethods())
+        .filter(method -> method.getName().equals(name))
+        .filter(method -> method.getReturnType() == void.class)
+        .filter(method -> !Modifier.isPrivate(method.getModifiers()) || !name.equals(MAIN))
+        .filter(method ->
+            method.getParameterCount() == 0
+                || Arrays.equals(method.getParameterTypes(), new Class<?>[] {String[].class}))
+        .max(Comparator.comparing(Method::getParameterCount));
+  }
+
+  @Override
+  public LoadedProgram withFreshClasses() {
+    return new LoadedProgram(others, others, changingField, arguments);
+  }
+
+  @Override
+  public Optional<NodeProgram<?, ?>> program() {
+    return Optional.of(newProgram(classes));
+  }
+
+  @Override
+  public Optional<String> remark() {
+    return changingField.map(field ->
+        field
+            + " is static and can change, so each start of a node reloads the program's classes,"
+            + " which takes longer.");
+  }
+
+  /** Each guest is made for the command line with which the program was loaded. */
+  @Override
+  public Function<Guest.World, Guest> starter(List<String> arguments) {
+    return world -> {
+      Classes own = changingField.isPresent() ? classes.again() : classes;
+      NodeProgram<?, ?> program = newProgram(own);
+      return new JavaGuest(program, own.codecFor(program), arguments, world);
+    };
+  }
+
+  private NodeProgram<?, ?> newProgram(Classes own) {
+    try {
+      return own.program(arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the node program could not be made once more", e);
+    }
+  }
+
+  /**
+   * A program's classes, loaded once.
+   *
+   * @param codecs a codec for each pair of families of verbs that some command line's program has
+   */
+  private record Classes(OwnClasses own, Method main, Map<List<Class<?>>, MessageCodec> codecs) {
+
+    static Classes load(OwnClasses own, String mainClass, String method)
+        throws ClassNotFoundException {
+      Method main =
+          findMain(own.newLoader().loadClass(mainClass), method)
+              .orElseThrow(() -> new IllegalArgumentException(mainClass + " has no main"));
+      main.setAccessible(true);
+      return new Classes(own, main, new ConcurrentHashMap<>());
+    }
+
+    Classes again() {
+      try {
+        return load(own, main.getDeclaringClass().getName(), main.getName());
+      } catch (ClassNotFoundException e) {
+        throw new IllegalStateException("it was there before", e);
+      }
+    }
+
+    /** The program that {@code main} runs. */
+    NodeProgram<?, ?> program(List<String> commandLine) throws ReflectiveOperationException {
+      try {
+        return Nodes.programOf(this::callMain, commandLine.toArray(String[]::new));
+      } catch (InvocationTargetException e) {
+        switch (e.getCause()) {
+          case IllegalArgumentException nonsense -> throw nonsense;
+          case Guest.Breakdown end ->
+              throw new IllegalArgumentException("its main " + end.getMessage(), end);
+          default -> throw e;
+        }
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            main.getDeclaringClass().getName() + "." + e.getMessage(), e);
+      }
+    }
+
+    private void callMain(String[] commandLine) throws ReflectiveOperationException {
+      Object receiver = null;
+      if (!Modifier.isStatic(main.getModifiers())) {
+        Constructor<?> constructor = main.getDeclaringClass().getDeclaredConstructor();
+        constructor.setAccessible(true);
+        receiver = constructor.newInstance();
+      }
+      main.invoke(
+          receiver, main.getParameterCount() == 0 ? new Object[0] : new Object[] {commandLine});
+    }
+
+    MessageCodec codecFor(NodeProgram<?, ?> program) {
+      return codecs.computeIfAbsent(
+          List.of(program.requestType(), program.peerMessageType()),
+          unused -> NodeHost.codecFor(program));
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package glomers.bench.node;
+
+import java.lang.constant.Constable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * Looks for static fields whose content can change. What cannot be shown to stay the same counts as
+ * changing: the price of a wrong guess that way is time, and the other way it is the truth.
+ */
+final class StaticFields {
+
+  /** Classes and packages of the platform whose objects never change. */
+  private static final List<String> FIXED =
+      List.of(
+          "java.lang.Object",
+          "java.lang.ScopedValue",
+          "java.math.",
+          "java.net.URI",
+          "java.time.",
+          "java.util.HexFormat",
+          "java.util.Locale",
+          "java.util.OptionalDouble",
+          "java.util.OptionalInt",
+          "java.util.OptionalLong",
+          "java.util.UUID",
+          "java.util.regex.Pattern");
+
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private StaticFields() {}
+
+  /** Such fields, with their classes. No class is looked at before its turn comes. */
+  static Stream<String> changing(Collection<String> classes, ClassLoader loader) {
+    var look = new StaticFields();
+    return classes.stream()
+        .flatMap(name -> look.changingOf(name, loader).stream())
+        .map(field ->
+            field.getDeclaringClass().getName().replaceFirst(".*\\.", "").replace('$', '.')
+                + "."
+                + field.getName());
+  }
+
+  private List<Field> changingOf(String name, ClassLoader loader) {
+    try {
+      // Synthetic are the compiler's own, for enums and for switches over them: nobody writes to
+      // them.
+      return Arrays.stream(Class.forName(name, false, loader).getDeclaredFields())
+          .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
+          .filter(field -> !isFixed(field, null))
+          .toList();
+    } catch (ClassNotFoundException | LinkageError e) {
+      return List.of(); // the program cannot use this class either
+    }
+  }
+
+  private boolean isFixed(Field field, Object owner) {
+    if (!Modifier.isFinal(field.getModifiers())) {
+      return false;
+    }
+    if (field.getType().isPrimitive() || field.getType() == String.class) {
+      return true;
+    }
+    field.setAccessible(true);
+    try {
+      return isFixed(field.get(owner));
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private boolean isFixed(Object value) {
+    if (value == null || !seen.add(value)) {
+      return true; // what refers to itself may still be fixed
+    }
+    Class<?> type = value.getClass();
+    String name = type.getName();
+    boolean isCollection =
+        name.startsWith("java.util.ImmutableCollections")
+            || name.startsWith("java.util.Collections$Empty");
+    return switch (value) {
+      case Map<?, ?> map when isCollection ->
+          areFixed(map.keySet().toArray()) && areFixed(map.values().toArray());
+      case Collection<?> elements when isCollection -> areFixed(elements.toArray());
+      case Optional<?> optional -> isFixed(optional.orElse(null));
+      case ObjectMapper _, Charset _, System.Logger _, java.util.logging.Logger _ -> true;
+      case JsonNode node when node.isValueNode() -> true;
+      case Object _ when type.isArray() -> false;
+      // Texts, numbers, enums, classes; and what the platform's own lambdas are.
+      case Object _ when type.getClassLoader() == null ->
+          value instanceof Constable
+              || value instanceof Comparator
+              || type.isHidden()
+              || FIXED.stream().anyMatch(name::startsWith);
+      default -> hasFixedFields(value);
+    };
+  }
+
+  private boolean areFixed(Object... values) {
+    return Arrays.stream(values).allMatch(this::isFixed);
+  }
+
+  private boolean hasFixedFields(Object value) {
+    Class<?> type = value.getClass();
+    while (type.getClassLoader() != null) {
+      for (Field field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers()) && !isFixed(field, value)) {
+          return false;
+        }
+      }
+      type = type.getSuperclass();
+    }
+    return type == Object.class || type == Record.class || type == Enum.class;
+  }
+}

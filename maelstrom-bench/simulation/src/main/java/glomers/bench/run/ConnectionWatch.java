@@ -1,0 +1,49 @@
+package glomers.bench.run;
+
+import glomers.bench.history.ConnectedPeriod;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Keeps account of which groups of nodes were connected, and from when to when. Not thread-safe.
+ */
+final class ConnectionWatch {
+
+  private final LongSupplier elapsedNanos;
+  private final UnaryOperator<Set<Set<String>>> grouping;
+  private final List<ConnectedPeriod> past = new ArrayList<>();
+  private final Map<Set<String>, Long> sinceNanosByGroup = new LinkedHashMap<>();
+
+  /** Groups by one of {@link Connections}' methods, given the groups that there were before. */
+  ConnectionWatch(LongSupplier elapsedNanos, UnaryOperator<Set<Set<String>>> grouping) {
+    this.elapsedNanos = elapsedNanos;
+    this.grouping = grouping;
+  }
+
+  /** To be called whenever a node or the network has changed. */
+  void update() {
+    changeTo(grouping.apply(Set.copyOf(sinceNanosByGroup.keySet())));
+  }
+
+  /** All such times, in the order of their ends; those that still last end now. */
+  List<ConnectedPeriod> periods() {
+    changeTo(Set.of());
+    return List.copyOf(past);
+  }
+
+  private void changeTo(Set<Set<String>> groups) {
+    long now = elapsedNanos.getAsLong();
+    sinceNanosByGroup.forEach((group, since) -> {
+      if (!groups.contains(group)) {
+        past.add(new ConnectedPeriod(group, since, now));
+      }
+    });
+    sinceNanosByGroup.keySet().retainAll(groups);
+    groups.forEach(group -> sinceNanosByGroup.putIfAbsent(group, now));
+  }
+}

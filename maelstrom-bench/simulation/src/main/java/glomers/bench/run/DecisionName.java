@@ -1,0 +1,33 @@
+package glomers.bench.run;
+
+import glomers.bench.engine.Decisions.Kind;
+import java.util.Comparator;
+
+/**
+ * Which decision of a run is meant.
+ *
+ * @param kind its kind
+ * @param subject what it is about: a link such as {@code n0>n1}, a node, an incarnation of one such
+ *     as {@code n0/1}, a service
+ * @param number which of its kind it is there, counted from 0
+ * @param copy 1 for what the network adds to a message, else 0
+ */
+public record DecisionName(Kind kind, String subject, long number, int copy)
+    implements Comparable<DecisionName> {
+
+  private static final Comparator<DecisionName> ORDER =
+      Comparator.comparing(DecisionName::subject)
+          .thenComparingLong(DecisionName::number)
+          .thenComparingInt(DecisionName::copy)
+          .thenComparing(DecisionName::kind);
+
+  /** One of the same kind about something else. */
+  public DecisionName at(String otherSubject, long otherNumber) {
+    return new DecisionName(kind, otherSubject, otherNumber, copy);
+  }
+
+  @Override
+  public int compareTo(DecisionName other) {
+    return ORDER.compare(this, other);
+  }
+}

@@ -1,0 +1,38 @@
+package glomers.bench.run;
+
+import java.util.List;
+
+/**
+ * A fault that began or ended.
+ *
+ * @param timeNanos when, since the start of the run
+ * @param fault its name
+ * @param isStart whether it began
+ * @param description what was done, for people
+ * @param nodes the nodes that it hit or put right; none for a partition
+ */
+public record FaultEvent(
+    long timeNanos, String fault, boolean isStart, String description, List<String> nodes) {
+
+  /** What it does to whom, for somebody who has never met it. */
+  public String effect() {
+    String who = String.join(" ", nodes);
+    if (fault.equals("partition")) {
+      return isStart ? "partition: " + PartitionKind.withoutLabel(description) : "partition healed";
+    }
+    if (who.isEmpty()) {
+      return fault + ": " + description;
+    }
+    return switch (fault) {
+      case "kill" -> who + (isStart ? " killed" + losses() : " restarted with empty memory");
+      case "pause" -> who + (isStart ? " paused" : " resumed");
+      default -> description;
+    };
+  }
+
+  /** What killed nodes have lost of their disks: it follows who they are. */
+  private String losses() {
+    int end = description.indexOf(';');
+    return end < 0 ? "" : description.substring(end);
+  }
+}

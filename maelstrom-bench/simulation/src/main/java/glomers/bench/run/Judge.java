@@ -1,0 +1,263 @@
+package glomers.bench.run;
+
+import static java.util.Comparator.naturalOrder;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AvailabilityChecker;
+import glomers.bench.checker.Checker;
+import glomers.bench.checker.ExceptionChecker;
+import glomers.bench.checker.PerformanceChecker;
+import glomers.bench.checker.ReplyFormatChecker;
+import glomers.bench.checker.RestChecker;
+import glomers.bench.checker.Rule;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.StallChecker;
+import glomers.bench.checker.StatisticsChecker;
+import glomers.bench.checker.Verdict;
+import glomers.bench.checker.Verdict.Outcome;
+import glomers.bench.checker.Verdict.Undecided;
+import glomers.bench.checker.stale.Freshness;
+import glomers.bench.history.Deaths;
+import glomers.bench.history.Operation;
+import glomers.bench.network.NetworkStatistics;
+import glomers.bench.network.NetworkStatistics.Counts;
+import glomers.bench.network.NetworkStatistics.ProtocolError;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.text.PlainText;
+import glomers.bench.workload.Workload;
+import glomers.bench.workload.Workloads;
+import glomers.core.node.Promises.Durability;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Puts a run before all checkers and sums up what they say. */
+public final class Judge {
+
+  private final TestOptions options;
+  private final Workload workload;
+  private final RunResult run;
+  private final Consumer<String> progress;
+  private final Map<String, Map<String, Object>> results = new LinkedHashMap<>();
+  private final List<Remark> remarks = new ArrayList<>();
+  private final List<Anomaly> anomalies = new ArrayList<>();
+  private final Map<String, Long> anomalyCounts = new LinkedHashMap<>();
+  private final Map<RuleSet, Validity> validities = new EnumMap<>(RuleSet.class);
+
+  private Judge(TestOptions options, RunResult run, Consumer<String> progress) {
+    this.options = options;
+    this.workload = Workloads.create(options);
+    this.run = run;
+    this.progress = progress;
+  }
+
+  public static Judgement judge(TestOptions options, RunResult run) {
+    return judge(options, run, false, checker -> {});
+  }
+
+  /**
+   * The same.
+   *
+   * @param isBrief whether figures that take long are left out, as of one of thousands of runs
+   * @param progress told the name of each checker as it begins
+   */
+  public static Judgement judge(
+      TestOptions options, RunResult run, boolean isBrief, Consumer<String> progress) {
+    return new Judge(options, run, progress).judge(isBrief);
+  }
+
+  private Judgement judge(boolean isBrief) {
+    List<Operation> history = run.history();
+    Predicate<Operation> isMaelstroms = this::isMaelstroms;
+    results.put("net", networkFigures((int) history.stream().filter(isMaelstroms).count()));
+    remarkOnProtocolErrors();
+    check("performance", new PerformanceChecker());
+    // Before those that see what came of it.
+    boolean isQuiet = run.faults().isEmpty() && run.network().missedCount(Fate.LOST) == 0;
+    check("exceptions", new ExceptionChecker(run.exceptions(), isQuiet));
+    Demands demands = options.demands();
+    boolean mayAllFail =
+        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
+    Set<String> mayFail =
+        mayAllFail
+            ? history.stream().map(Operation::function).collect(Collectors.toSet())
+            : workload.functionsThatMayAlwaysFail();
+    check("stats", new StatisticsChecker(mayFail, isMaelstroms));
+    check("availability", new AvailabilityChecker(demands.okFraction(), isMaelstroms));
+    if (!isBrief || demands.maxStallSeconds().isPresent()) {
+      Set<String> mayStall = workload.functionsThatMayAlwaysFail();
+      check("stall", new StallChecker(run.majorities(), mayStall, demands.maxStallSeconds()));
+    }
+    check("format", new ReplyFormatChecker());
+    Deaths excuses =
+        options.adversity().durability() == Durability.SURVIVORS
+            ? Deaths.of(run.memoryLosses())
+            : Deaths.NONE;
+    check("workload", isBrief ? workload.briefChecker(excuses) : workload.checker(excuses));
+    check("rest", new RestChecker(run.waiting()));
+    demands.maxStaleSeconds().stream()
+        .mapToObj(
+            seconds -> new Freshness(run.sides(), run.majorities(), run.memoryLosses(), seconds))
+        .flatMap(freshness -> workload.staleChecker(freshness).stream())
+        .forEach(checker -> check("stale", checker));
+    return summedUp(SmallMachine.remark(options.nodes().size(), run));
+  }
+
+  private void check(String name, Checker checker) {
+    progress.accept(name);
+    Verdict verdict;
+    Remark.Kind doubt = Remark.Kind.UNDECIDED;
+    try {
+      verdict = checker.check(run.history());
+    } catch (RuntimeException e) {
+      // With the former a checker says which history it cannot take.
+      String flaw =
+          e instanceof IllegalArgumentException
+              ? "cannot judge this: " + e.getMessage()
+              : "crashed: " + e;
+      var undecided =
+          new Undecided("the " + name + " checker " + PlainText.line(flaw), Rule.MAELSTROM);
+      verdict = new Verdict(Map.of(), List.of(), Map.of(), Optional.of(undecided));
+      doubt = Remark.Kind.CHECKER_BROKE_DOWN;
+    }
+    if (verdict.undecided().isPresent()) {
+      remark(doubt, verdict.undecided().get().reason());
+    }
+    anomalies.addAll(verdict.anomalies());
+    verdict.anomalyCounts().forEach((type, count) -> anomalyCounts.merge(type, count, Long::sum));
+    for (RuleSet rules : RuleSet.values()) {
+      Validity validity = Validity.of(verdict.outcome(rules));
+      validities.merge(rules, validity, BinaryOperator.maxBy(naturalOrder()));
+    }
+    Map<String, Object> figures = new LinkedHashMap<>();
+    Outcome outcome = verdict.outcome(options.demands().rules());
+    figures.put("valid", outcome == Outcome.UNKNOWN ? "unknown" : outcome == Outcome.VALID);
+    figures.putAll(verdict.figures());
+    if (!verdict.anomalyCounts().isEmpty()) {
+      figures.putIfAbsent("anomaly-counts", verdict.anomalyCounts());
+    }
+    results.put(name, figures);
+  }
+
+  /**
+   * A crash ends a run of Maelstrom, too. From a node that breaks the rules of its output it reads
+   * nothing more and goes on; what would have come of that nobody knows.
+   */
+  private Judgement summedUp(Optional<Remark> smallMachine) {
+    if (run.failure().isPresent()) {
+      boolean isCrash = run.failure().get().isCrash();
+      validities.put(RuleSet.ALL, isCrash ? Validity.CRASHED : Validity.INVALID);
+      validities.put(RuleSet.MAELSTROM, isCrash ? Validity.CRASHED : Validity.UNKNOWN);
+      remarks.clear();
+      remark(Remark.Kind.BROKEN_OFF, run.failure().get().sentence());
+    }
+    smallMachine.ifPresent(remarks::add);
+    return new Judgement(
+        options.demands().rules(),
+        validities,
+        List.copyOf(remarks),
+        anomalies,
+        anomalyCounts,
+        results);
+  }
+
+  // -------------------------------------------------------------------------------------- messages
+
+  private void remark(Remark.Kind kind, String sentence) {
+    remarks.add(new Remark(kind, sentence));
+  }
+
+  /** On what breaks a run of Maelstrom's, and none of this bench. */
+  private void remarkOnProtocolErrors() {
+    // As on Maelstrom every request comes once, so that each answer is the only one.
+    boolean canBeLate =
+        !workload.keepsClients()
+            && options.adversity().linkFaults().retryProbability() == 0
+            && options.load().patienceSeconds().isEmpty();
+    for (ProtocolError.Kind kind : ProtocolError.Kind.values()) {
+      if (kind != ProtocolError.Kind.LATE || canBeLate) {
+        run.network()
+            .error(kind)
+            .ifPresent(error -> remark(Remark.Kind.RISKY_ON_MAELSTROM, sentence(kind, error)));
+      }
+    }
+  }
+
+  private String sentence(ProtocolError.Kind kind, ProtocolError error) {
+    String node = error.node();
+    String stops = "Maelstrom stops reading " + node + " then. ";
+    return switch (kind) {
+      case EARLY ->
+          "%s sent %s a message before all nodes had answered init. Maelstrom may stop reading %s then. Wait for the first request or message"
+              .formatted(node, error.object(), node);
+      case LATE -> {
+        String count = error.count() == 1 ? "" : " (" + error.count() + " late answers)";
+        String mend =
+            options.adversity().nemeses().contains(NemesisKind.PAUSE)
+                ? "Any pause of more than 5 s causes this"
+                : "Answer within 5 s or not at all";
+        yield node
+            + " answered "
+            + error.object()
+            + " after its timeout"
+            + count
+            + ". "
+            + stops
+            + mend;
+      }
+      case TWICE ->
+          "%s answered init, or topology, more than once. %sSend only one reply; some libraries answer init themselves"
+              .formatted(node, stops);
+      case UNREAD ->
+          "%s wrote text after a message on the same line. It is ignored, by Maelstrom too: %s"
+              .formatted(node, error.object());
+      case SHARED_FILE ->
+          "%s both wrote %s. Simulated nodes have files of their own, but processes share them and may get another verdict. Put the node's name into the file's name"
+              .formatted(node, error.object());
+    };
+  }
+
+  /** Whether the real Maelstrom would have asked for an operation, too. */
+  private boolean isMaelstroms(Operation operation) {
+    return operation.finalRound() == 0
+        || operation.finalRound() == 1 && workload.isFinalPhaseMaelstroms();
+  }
+
+  private Map<String, Object> networkFigures(int operations) {
+    NetworkStatistics network = run.network();
+    Map<String, Object> figures = new LinkedHashMap<>();
+    figures.put("valid", true);
+    figures.put("all", counts(network.all(), operations));
+    figures.put("clients", counts(network.clients(), 0));
+    figures.put("servers", counts(network.servers(), operations));
+    figures.put("dropped-by-partition-count", network.missedCount(Fate.CUT));
+    figures.put("lost-count", network.missedCount(Fate.LOST));
+    figures.put("undeliverable-count", network.missedCount(Fate.GONE));
+    return figures;
+  }
+
+  private static Map<String, Object> counts(Counts counts, int operations) {
+    Map<String, Object> figures = new LinkedHashMap<>();
+    figures.put("send-count", counts.sendCount());
+    figures.put("recv-count", counts.receiveCount());
+    figures.put("msg-count", counts.sendCount());
+    figures.put("byte-count", counts.byteCount());
+    if (operations > 0) {
+      figures.put("msgs-per-op", (double) counts.sendCount() / operations);
+      figures.put("bytes-per-op", (double) counts.byteCount() / operations);
+    }
+    return figures;
+  }
+}

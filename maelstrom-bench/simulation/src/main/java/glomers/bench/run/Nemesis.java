@@ -1,0 +1,237 @@
+package glomers.bench.run;
+
+import glomers.bench.engine.Chance;
+import glomers.bench.engine.EventLoop;
+import glomers.bench.history.ConnectedPeriod;
+import glomers.bench.network.Network;
+import glomers.bench.network.Partition;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.text.PlainText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * Injects faults, planned ones or others that it draws, puts right what is wrong, and keeps account
+ * of both.
+ */
+public final class Nemesis {
+
+  private final TestOptions options;
+  private final EventLoop loop;
+  private final LongSupplier elapsedNanos;
+  private final Network network;
+  private final Map<NemesisKind, NodeFault> nodeFaults;
+  private final Consumer<FaultEvent> observer;
+  private final DownBudget budget;
+  private final ConnectionWatch majorities;
+  private final ConnectionWatch sides;
+  private final List<FaultSpan> spans = new ArrayList<>();
+  private final List<FaultEvent> events = new ArrayList<>();
+
+  /** What is wrong, each with its beginning. */
+  private final Map<FaultSpan, FaultEvent> present = new LinkedHashMap<>();
+
+  private boolean isOver;
+
+  /**
+   * A nemesis.
+   *
+   * @param elapsedNanos the time since the start of the run
+   * @param nodeFaults the faults of nodes; partitions are the network's
+   * @param observer sees what is done, as it is done
+   */
+  public Nemesis(
+      TestOptions options,
+      EventLoop loop,
+      LongSupplier elapsedNanos,
+      Network network,
+      Map<NemesisKind, NodeFault> nodeFaults,
+      Consumer<FaultEvent> observer) {
+    this.options = options;
+    this.loop = loop;
+    this.elapsedNanos = elapsedNanos;
+    this.network = network;
+    this.nodeFaults = nodeFaults;
+    this.observer = observer;
+    this.budget =
+        new DownBudget(
+            options.nodes(), options.maxDownOrMinority(), loop, network::isWhole, this::watch);
+    var sound = new Connections(options.nodes(), budget::isSound, network::hears);
+    var up = new Connections(options.nodes(), budget::isUp, network::hears);
+    this.majorities = new ConnectionWatch(elapsedNanos, sound::majority);
+    this.sides = new ConnectionWatch(elapsedNanos, before -> up.sides());
+  }
+
+  private void watch() {
+    majorities.update();
+    sides.update();
+  }
+
+  /** Begins to inject faults as planned. */
+  public void start(List<FaultSpan> plan) {
+    watch();
+    for (FaultSpan span : plan) {
+      later(span.startNanos(), () -> start(span, budget.take(span.nodes())));
+    }
+  }
+
+  private void later(long delayNanos, Runnable action) {
+    loop.after(
+        delayNanos,
+        () -> {
+          if (!isOver) {
+            action.run();
+          }
+        });
+  }
+
+  /** Begins to inject faults by chance. */
+  public void start(Chance chance) {
+    watch();
+    long delayNanos = (long) (1e9 * options.adversity().nemesisDelaySeconds());
+    for (NemesisKind kind : NemesisKind.values()) {
+      if (options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind)) {
+        // On Maelstrom all begin at once. But a node that is killed before it has answered anybody
+        // has nothing to forget, and shows nothing.
+        int step = kind == NemesisKind.PARTITION ? 0 : 1;
+        later(
+            delayNanos + (step == 0 ? 0 : gapNanos(kind, chance, 0)),
+            () -> next(kind, chance, step));
+      }
+    }
+  }
+
+  /**
+   * Faults of one kind start and stop in turn, the next step after an even draw from 0 to twice the
+   * interval. A delay moves all of them back, and changes no draw.
+   */
+  private void next(NemesisKind kind, Chance chance, long step) {
+    long now = elapsedNanos.getAsLong();
+    long stop = now + gapNanos(kind, chance, step);
+    FaultSpan span = draw(kind, now, stop, chance.series("harm of " + kind).at(step + 1));
+    start(span, span.nodes());
+    later(stop - now + gapNanos(kind, chance, step + 1), () -> next(kind, chance, step + 2));
+  }
+
+  private long gapNanos(NemesisKind kind, Chance chance, long step) {
+    double maxNanos = 2e9 * options.adversity().nemesisIntervalSeconds();
+    return chance.series("times of " + kind).at(step).nextLong(Math.max(1, (long) maxNanos));
+  }
+
+  private FaultSpan draw(NemesisKind kind, long now, long stop, RandomGenerator random) {
+    if (kind != NemesisKind.PARTITION) {
+      List<String> nodes = budget.take(random);
+      String how = kind != NemesisKind.DISK ? "" : random.nextBoolean() ? "full" : "failing";
+      return new FaultSpan(kind, now, stop, nodes, Partition.NONE, how);
+    }
+    List<String> nodes = options.nodes();
+    List<PartitionKind> ways = PartitionKind.thatCut(nodes, options.adversity().nemeses());
+    if (ways.isEmpty()) {
+      return new FaultSpan(now, stop, Partition.NONE, "");
+    }
+    PartitionKind way = ways.get(random.nextInt(ways.size()));
+    return new FaultSpan(now, stop, way.draw(nodes, random), way.label());
+  }
+
+  /** Injects a fault; of the nodes that it is for, those are harmed that may be. */
+  private void start(FaultSpan span, List<String> harmed) {
+    spans.add(span);
+    String what = span.kind() == NemesisKind.PARTITION ? cut(span) : harm(span, harmed);
+    budget.disturbed();
+    present.put(span, note(span.kind(), true, what, harmed));
+    later(span.stopNanos() - span.startNanos(), () -> stop(span));
+  }
+
+  private String cut(FaultSpan span) {
+    if (!span.partition().cutsAnything()) {
+      return "no nodes to cut off";
+    }
+    network.setPartition(span.partition());
+    return (span.label() + " " + span.partition().describe(options.nodes())).strip();
+  }
+
+  private String harm(FaultSpan span, List<String> nodes) {
+    String how = span.label().isEmpty() ? "" : " " + span.label() + ":";
+    String whom =
+        nodes.isEmpty() ? "nobody: enough nodes are down or recovering" : String.join(" ", nodes);
+    StringBuilder words = new StringBuilder(PlainText.label(span.kind()) + how + " " + whom);
+    for (String node : nodes) {
+      String more = nodeFaults.get(span.kind()).harm().apply(node, span);
+      words.append(more.isEmpty() ? "" : "; " + node + more);
+    }
+    return words.toString();
+  }
+
+  private void stop(FaultSpan span) {
+    NemesisKind kind = span.kind();
+    List<String> nodes = present.remove(span).nodes();
+    if (kind == NemesisKind.PARTITION) {
+      network.setPartition(Partition.NONE);
+      budget.disturbed();
+      note(kind, false, "healed", nodes);
+      return;
+    }
+    for (String node : nodes) {
+      nodeFaults.get(kind).undo().accept(node, () -> budget.giveBack(node, kind.takesMemory()));
+    }
+    String what =
+        switch (kind) {
+          case KILL -> "restarted ";
+          case PAUSE -> "resumed ";
+          case DISK -> "disk well again: ";
+          default -> PlainText.label(kind) + " over: ";
+        };
+    note(kind, false, what + (nodes.isEmpty() ? "nobody" : String.join(" ", nodes)), nodes);
+  }
+
+  /** Writes down what has happened; what comes of a fault later counts as a start, too. */
+  public FaultEvent note(NemesisKind kind, boolean isStart, String what, List<String> nodes) {
+    var event =
+        new FaultEvent(elapsedNanos.getAsLong(), PlainText.label(kind), isStart, what, nodes);
+    events.add(event);
+    observer.accept(event);
+    return event;
+  }
+
+  /** Injects nothing more, and leaves what is broken as it is. */
+  public void end() {
+    isOver = true;
+  }
+
+  /** Injects nothing more, and puts right whatever is wrong. */
+  public void heal() {
+    end();
+    List.copyOf(present.keySet()).forEach(this::stop);
+  }
+
+  /** What is wrong at present, for people; empty if nothing is. */
+  public String present() {
+    return present.values().stream().map(FaultEvent::description).collect(Collectors.joining("; "));
+  }
+
+  /** All that it has injected, so that it can be planned. */
+  public List<FaultSpan> spans() {
+    return List.copyOf(spans);
+  }
+
+  public List<FaultEvent> events() {
+    return List.copyOf(events);
+  }
+
+  /** When a majority of the nodes was up, remembered what it had known, and was connected. */
+  public List<ConnectedPeriod> majorities() {
+    return majorities.periods();
+  }
+
+  /** When the nodes of one side of a partition, or all nodes, were up and connected. */
+  public List<ConnectedPeriod> sides() {
+    return sides.periods();
+  }
+}

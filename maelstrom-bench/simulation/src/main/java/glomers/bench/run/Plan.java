@@ -1,0 +1,147 @@
+package glomers.bench.run;
+
+import glomers.bench.engine.Clock;
+import glomers.bench.engine.Decisions;
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.options.TestOptions;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * All that is decided in a run. What it does not say is as usual: nothing is lost, late or broken.
+ * On virtual time nodes draw their own random numbers from the options' seed, and a plan says all
+ * that a run is; on real time processes have a say, too.
+ *
+ * @param clock what time the run goes by
+ * @param options what is tested, and how it is judged
+ * @param arguments the nodes' command line
+ * @param clients which clients there are, and whom each asks
+ * @param operations what they ask, in the order of time
+ * @param faults what goes wrong with nodes and the network, in the order of their starts
+ * @param decisions whatever else is not as usual; nobody may change it any more
+ * @param endNanos when faults end, since the start of the run; later if operations are still open
+ * @param hasFinalPhase whether all nodes are asked for what they have in the end
+ */
+public record Plan(
+    Clock clock,
+    TestOptions options,
+    List<String> arguments,
+    Map<Integer, String> clients,
+    List<PlannedOperation> operations,
+    List<FaultSpan> faults,
+    SortedMap<DecisionName, Long> decisions,
+    long endNanos,
+    boolean hasFinalPhase) {
+
+  public Plan {
+    arguments = List.copyOf(arguments);
+    clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
+    operations = List.copyOf(operations);
+    faults = List.copyOf(faults);
+  }
+
+  /** Decides as planned; where the plan says nothing, as usual. Chance is never asked. */
+  public Decisions toDecisions() {
+    Map<DecisionName, Long> planned = new HashMap<>(decisions);
+    return subject ->
+        (kind, number, copy, usual, draw) ->
+            planned.getOrDefault(new DecisionName(kind, subject, number, copy), usual);
+  }
+
+  /** Decides as another one does, and writes down what is not as usual. */
+  public static Decisions recording(Decisions decider, Map<DecisionName, Long> decisions) {
+    return name -> {
+      Decisions.Subject subject = decider.about(name);
+      return (kind, number, copy, usual, draw) -> {
+        long decided = subject.decide(kind, number, copy, usual, draw);
+        if (decided != usual) {
+          decisions.put(new DecisionName(kind, name, number, copy), decided);
+        }
+        return decided;
+      };
+    };
+  }
+
+  public Plan withOperations(List<PlannedOperation> others) {
+    return new Plan(
+        clock, options, arguments, clients, others, faults, decisions, endNanos, hasFinalPhase);
+  }
+
+  public Plan withFaults(List<FaultSpan> others) {
+    return new Plan(
+        clock, options, arguments, clients, operations, others, decisions, endNanos, hasFinalPhase);
+  }
+
+  public Plan withOptions(TestOptions others) {
+    return new Plan(
+        clock, others, arguments, clients, operations, faults, decisions, endNanos, hasFinalPhase);
+  }
+
+  public Plan withDecisions(SortedMap<DecisionName, Long> others) {
+    return new Plan(
+        clock, options, arguments, clients, operations, faults, others, endNanos, hasFinalPhase);
+  }
+
+  public Plan withEnd(long nanos) {
+    return new Plan(
+        clock, options, arguments, clients, operations, faults, decisions, nanos, hasFinalPhase);
+  }
+
+  /** The same without the questions at the end. */
+  public Plan withoutFinalPhase() {
+    return new Plan(
+        clock, options, arguments, clients, operations, faults, decisions, endNanos, false);
+  }
+
+  /** The names of what is not as usual, of some kinds. */
+  public List<DecisionName> named(Collection<Kind> kinds) {
+    return decisions.keySet().stream().filter(name -> kinds.contains(name.kind())).toList();
+  }
+
+  /** The same after a change to a copy of its decisions. */
+  public Plan deciding(Consumer<SortedMap<DecisionName, Long>> change) {
+    var changed = new TreeMap<>(decisions);
+    change.accept(changed);
+    return withDecisions(changed);
+  }
+
+  public Plan without(Collection<DecisionName> some) {
+    return deciding(all -> some.forEach(all::remove));
+  }
+
+  public Plan withClients(Predicate<Integer> isKept) {
+    Map<Integer, String> rest = new LinkedHashMap<>(clients);
+    rest.keySet().removeIf(isKept.negate());
+    List<PlannedOperation> asked =
+        operations.stream().filter(operation -> isKept.test(operation.client())).toList();
+    return new Plan(
+        clock, options, arguments, rest, asked, faults, decisions, endNanos, hasFinalPhase);
+  }
+
+  /** The same with some of its nodes only, without the others' clients. */
+  public Plan withNodes(List<String> some) {
+    List<FaultSpan> left =
+        faults.stream().map(fault -> fault.among(some)).filter(fault -> !fault.isEmpty()).toList();
+    return withClients(client -> some.contains(clients.get(client)))
+        .withOptions(optionsAmong(some))
+        .withFaults(left);
+  }
+
+  /** Where no more than a minority may be down it is a minority of those that are left. */
+  private TestOptions optionsAmong(List<String> some) {
+    TestOptions fewer = options.withNodes(some);
+    int minority = (options.nodes().size() - 1) / 2;
+    int minorityOfFewer = (some.size() - 1) / 2;
+    return options.maxDownOrMinority() <= minority && options.maxDownOrMinority() > minorityOfFewer
+        ? fewer.withAdversity(fewer.adversity().withMaxDown(minorityOfFewer))
+        : fewer;
+  }
+}

@@ -1,0 +1,367 @@
+package glomers.bench.run;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
+import glomers.bench.client.Invocation;
+import glomers.bench.engine.Clock;
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.history.Deaths;
+import glomers.bench.json.Json;
+import glomers.bench.network.Packet;
+import glomers.bench.network.Partition;
+import glomers.bench.network.Services;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.workload.Workload;
+import glomers.bench.workload.Workloads;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Plans as JSON that people can read and edit: one thing that happens a line. Of a wrong one it is
+ * said where it is wrong.
+ */
+public final class PlanFile {
+
+  private static final int VERSION = 1;
+
+  /** Strict, since people write plans, too: it takes no text for a number, and no unknown key. */
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+          .changeDefaultPropertyInclusion(
+              all -> all.withValueInclusion(JsonInclude.Include.NON_ABSENT))
+          .build();
+
+  private record Content(
+      Integer version,
+      Optional<Clock> clock,
+      JsonNode options,
+      List<String> arguments,
+      Map<Integer, String> nodesByClient,
+      Seconds endSeconds,
+      Boolean hasFinalPhase,
+      List<Asked> operations,
+      List<Fault> faults,
+      Collection<Decided> decisions) {}
+
+  private record Asked(Seconds atSeconds, Integer client, String ask, Optional<JsonNode> with) {}
+
+  /** A partition says who does not hear whom, any other fault whom it hits; some have a name. */
+  private record Fault(
+      NemesisKind fault,
+      Seconds fromSeconds,
+      Seconds untilSeconds,
+      Optional<String> called,
+      Optional<Map<String, ? extends Collection<String>>> unheard,
+      Optional<List<String>> nodes) {}
+
+  /** All that is decided about one message, timer or request. */
+  private record Decided(
+      String about,
+      Long number,
+      Optional<Boolean> isCopy,
+      @JsonAnySetter @JsonAnyGetter Map<String, JsonNode> values) {}
+
+  private record Seconds(long nanos) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Seconds of(BigDecimal seconds) {
+      return new Seconds(exactly(seconds, 9));
+    }
+
+    @JsonValue
+    BigDecimal toDecimal() {
+      return decimal(nanos, 9);
+    }
+  }
+
+  /** Decisions that are true or false. */
+  private static final Set<Kind> TRUTHS = EnumSet.of(Kind.LOSS, Kind.COPY, Kind.SETUP);
+
+  private PlanFile() {}
+
+  /** Nanoseconds in a larger unit. */
+  private static BigDecimal decimal(long nanos, int digits) {
+    BigDecimal exact = BigDecimal.valueOf(nanos, digits).stripTrailingZeros();
+    return exact.scale() < 0 ? exact.setScale(0) : exact;
+  }
+
+  /**
+   * A number in a smaller unit.
+   *
+   * @throws ArithmeticException if that is no whole number of 64 bits and at least 0
+   */
+  private static long exactly(BigDecimal number, int digits) {
+    long exact = number.movePointRight(digits).longValueExact();
+    if (exact < 0) {
+      throw new ArithmeticException("negative");
+    }
+    return exact;
+  }
+
+  // --------------------------------------------------------------------------------------- writing
+
+  public static String write(Plan plan) {
+    Content content =
+        new Content(
+            VERSION,
+            Optional.of(plan.clock()),
+            Json.tree(plan.options()),
+            plan.arguments(),
+            plan.clients(),
+            new Seconds(plan.endNanos()),
+            plan.hasFinalPhase(),
+            plan.operations().stream().map(PlanFile::asked).toList(),
+            plan.faults().stream().map(PlanFile::fault).toList(),
+            decided(plan.decisions()));
+    StringJoiner members = new StringJoiner(",\n", "{\n", "\n}\n");
+    MAPPER
+        .<JsonNode>valueToTree(content)
+        .forEachEntry((key, value) -> members.add("  \"" + key + "\": " + text(value)));
+    return members.toString();
+  }
+
+  /** Lists of what happens have a line for each thing. */
+  private static String text(JsonNode value) {
+    return value.isArray() && value.path(0).isObject()
+        ? value
+            .valueStream()
+            .map(Json::line)
+            .collect(Collectors.joining(",\n    ", "[\n    ", "\n  ]"))
+        : Json.line(value);
+  }
+
+  private static Asked asked(PlannedOperation operation) {
+    Invocation invocation = operation.invocation();
+    Optional<JsonNode> with = Optional.of(invocation.input()).filter(input -> !input.isNull());
+    Seconds at = new Seconds(operation.atNanos());
+    return new Asked(at, operation.client(), invocation.function(), with);
+  }
+
+  private static Fault fault(FaultSpan fault) {
+    Optional<FaultSpan> cut = Optional.of(fault).filter(one -> one.partition().cutsAnything());
+    boolean isNamed = cut.isPresent() || !fault.label().isEmpty();
+    return new Fault(
+        fault.kind(),
+        new Seconds(fault.startNanos()),
+        new Seconds(fault.stopNanos()),
+        isNamed ? Optional.of(fault.label()) : Optional.empty(),
+        cut.map(one -> one.partition().unheard()),
+        cut.isPresent() ? Optional.empty() : Optional.of(fault.nodes()));
+  }
+
+  private static Collection<Decided> decided(SortedMap<DecisionName, Long> decisions) {
+    Map<List<Object>, Decided> lines = new LinkedHashMap<>();
+    decisions.forEach((name, value) -> {
+      Kind kind = name.kind();
+      Optional<Boolean> isCopy = name.copy() == 0 ? Optional.empty() : Optional.of(true);
+      Decided line =
+          lines.computeIfAbsent(
+              List.of(name.subject(), name.number(), isCopy),
+              _ -> new Decided(name.subject(), name.number(), isCopy, new LinkedHashMap<>()));
+      JsonNode written =
+          TRUTHS.contains(kind)
+              ? Json.tree(value != 0)
+              : Json.decimal(decimal(value, digits(kind)));
+      line.values().put(kind.key, written);
+    });
+    return lines.values();
+  }
+
+  /** How many digits the unit in the file is larger. */
+  private static int digits(Kind kind) {
+    return kind.key.endsWith("Millis") ? 6 : 0;
+  }
+
+  // --------------------------------------------------------------------------------------- reading
+
+  /**
+   * Reads a plan.
+   *
+   * @throws PlanFormatException if the text is none
+   */
+  public static Plan read(String text) {
+    require(!text.isBlank(), "it is empty");
+    JsonNode json;
+    try {
+      json = Json.parse(text);
+    } catch (JacksonException e) {
+      String place = e.getLocation() == null ? "the plan" : "line " + e.getLocation().getLineNr();
+      throw new PlanFormatException(place + ": " + Json.flaw(e));
+    }
+    try {
+      return plan(MAPPER.treeToValue(json, Content.class));
+    } catch (UnrecognizedPropertyException e) {
+      throw new PlanFormatException(
+          Json.flaw(e, json) + "; known are " + new TreeSet<>(e.getKnownPropertyIds()));
+    } catch (JacksonException e) {
+      throw new PlanFormatException(Json.flaw(e, json));
+    } catch (ArithmeticException e) {
+      throw new PlanFormatException("decisions: a time or count is impossible: " + e.getMessage());
+    }
+  }
+
+  private static Plan plan(Content content) {
+    require(content.version() == VERSION, "version: only %s is known", VERSION);
+    TestOptions options = options(content.options());
+    requireNodes("nodesByClient", options, content.nodesByClient().values());
+    List<PlannedOperation> operations = new ArrayList<>();
+    for (Asked asked : content.operations()) {
+      int client = asked.client();
+      require(
+          content.nodesByClient().containsKey(client),
+          "operations[%s].client: there is no client %s in nodesByClient",
+          operations.size(),
+          client);
+      Invocation invocation = new Invocation(asked.ask(), asked.with().orElse(Json.nothing()));
+      operations.add(new PlannedOperation(asked.atSeconds().nanos(), client, invocation));
+    }
+    operations.sort(Comparator.comparingLong(PlannedOperation::atNanos)); // stable
+    SortedMap<DecisionName, Long> decisions = new TreeMap<>();
+    int line = 0;
+    for (Decided decided : content.decisions()) {
+      read(decided, "decisions[" + line++ + "].", decisions);
+    }
+    return new Plan(
+        content.clock().orElse(Clock.VIRTUAL), // plans from before processes had any
+        options,
+        content.arguments(),
+        content.nodesByClient(),
+        operations,
+        faults(content.faults(), options),
+        decisions,
+        content.endSeconds().nanos(),
+        content.hasFinalPhase());
+  }
+
+  /** Options with which a test can begin. */
+  private static TestOptions options(JsonNode json) {
+    try {
+      TestOptions options = Json.convert(json, TestOptions.class);
+      requireFreeNames(options.nodes());
+      requireWithin("load.recoverySeconds", options.load().recoverySeconds(), 1e6);
+      requireWithin("data.valueBytes", options.data().valueBytes(), Integer.MAX_VALUE);
+      requireWithin("demands.okFraction", options.demands().okFraction().orElse(0), 1);
+      String name = options.workload();
+      require(Workloads.names().contains(name), "unknown workload '%s'", name);
+      Workload workload = Workloads.create(options);
+      workload.setupCalls();
+      workload.checker(Deaths.NONE);
+      return options;
+    } catch (JacksonException e) {
+      throw new PlanFormatException("options: " + Json.flaw(e, json));
+    } catch (RuntimeException e) {
+      throw new PlanFormatException("options: they are not valid: " + e.getMessage());
+    }
+  }
+
+  private static void requireFreeNames(List<String> nodes) {
+    require(Set.copyOf(nodes).size() == nodes.size(), "two nodes have the same name");
+    for (String node : nodes) {
+      require(
+          !Packet.isClient(node) && !Services.NAMES.contains(node),
+          "a node must not be called '%s', like a client or a service",
+          node);
+    }
+  }
+
+  private static void requireWithin(String name, double number, double limit) {
+    require(number >= 0 && number <= limit, "%s must not be %s", name, number);
+  }
+
+  private static List<FaultSpan> faults(List<Fault> faults, TestOptions options) {
+    List<FaultSpan> spans = new ArrayList<>();
+    Map<List<Object>, Long> latestStops = new HashMap<>();
+    for (Fault fault : faults) {
+      String place = "faults[" + spans.size() + "]";
+      NemesisKind kind = fault.fault();
+      long start = fault.fromSeconds().nanos();
+      long stop = fault.untilSeconds().nanos();
+      require(
+          options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind),
+          "%s.fault: the options' adversity.nemeses have no %s",
+          place,
+          kind);
+      require(start <= stop, "%s.untilSeconds: it ends before it begins", place);
+      List<String> victims = fault.nodes().orElse(List.of());
+      // Several nodes may be down, each for a time of its own; but there is one network.
+      for (String victim : victims.isEmpty() ? List.of("") : victims) {
+        Long latestStop = latestStops.put(List.of(kind, victim), stop);
+        require(
+            latestStop == null || start > latestStop,
+            "%s.fromSeconds: it overlaps the previous fault of its kind",
+            place);
+      }
+      Map<String, Set<String>> unheard = new LinkedHashMap<>();
+      Map<String, ? extends Collection<String>> cut = fault.unheard().orElse(Map.of());
+      cut.forEach((receiver, senders) -> unheard.put(receiver, new LinkedHashSet<>(senders)));
+      requireNodes(place, options, victims);
+      requireNodes(place, options, unheard.keySet());
+      unheard.values().forEach(senders -> requireNodes(place, options, senders));
+      String label = fault.called().orElse("");
+      spans.add(new FaultSpan(kind, start, stop, victims, new Partition(unheard), label));
+    }
+    spans.sort(Comparator.comparingLong(FaultSpan::startNanos));
+    return spans;
+  }
+
+  private static void read(Decided line, String place, Map<DecisionName, Long> decisions) {
+    int copy = line.isCopy().orElse(false) ? 1 : 0;
+    for (String key : line.values().keySet()) {
+      JsonNode value = line.values().get(key);
+      Optional<Kind> kind = Stream.of(Kind.values()).filter(one -> one.key.equals(key)).findFirst();
+      require(kind.isPresent(), "%s: unknown key '%s'", place + key, key);
+      require(value.isBoolean() || value.isNumber(), "%s must not be %s", place + key, value);
+      long decided =
+          value.isNumber()
+              ? exactly(value.decimalValue(), digits(kind.get()))
+              : value.booleanValue() ? 1 : 0;
+      decisions.put(new DecisionName(kind.get(), line.about(), line.number(), copy), decided);
+    }
+  }
+
+  private static void requireNodes(String place, TestOptions options, Collection<String> nodes) {
+    String known = String.join(", ", options.nodes());
+    for (String node : nodes) {
+      require(
+          options.nodes().contains(node), "%s: unknown node '%s'; known: %s", place, node, known);
+    }
+  }
+
+  private static void require(boolean condition, String flaw, Object... parts) {
+    if (!condition) {
+      throw new PlanFormatException(flaw.formatted(parts));
+    }
+  }
+}

@@ -1,0 +1,559 @@
+package glomers.bench.search;
+
+import glomers.bench.engine.Chance;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.workload.Workloads;
+import glomers.core.node.Hardship;
+import glomers.core.node.Journal;
+import glomers.core.node.Promises;
+import glomers.core.node.Promises.Durability;
+import glomers.core.node.Tunable;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Generates a test configuration from a seed: the cluster size, the load and the faults. Each fault
+ * is enabled independently and with its own intensity, because one fault can mask another. Only
+ * faults that the program guarantees to tolerate are enabled, and only its guarantees are checked.
+ *
+ * <p>A seed always yields the same configuration. A given option is not sampled and does not shift
+ * the other samples, although it may rule some of them out.
+ *
+ * @param given fixed options of {@code test}
+ * @param givenArguments fixed options of the node, each followed by its value
+ */
+public record ConfigurationSource(
+    String workload,
+    ProgramSource program,
+    Map<String, String> given,
+    List<String> givenArguments) {
+
+  /** Of 100 seeds, 9 have one node, 13 have two, and so on up to nine nodes; one has 25 nodes. */
+  private static final List<Integer> NODE_COUNTS = new ArrayList<>();
+
+  static {
+    for (int seeds : new int[] {9, 13, 25, 11, 20, 7, 6, 4, 4}) {
+      int nodes = NODE_COUNTS.isEmpty() ? 1 : NODE_COUNTS.getLast() + 1;
+      NODE_COUNTS.addAll(Collections.nCopies(seeds, nodes));
+    }
+    NODE_COUNTS.add(25);
+  }
+
+  private static final List<String> TOPOLOGIES =
+      List.of("grid", "line", "tree", "tree2", "tree3", "tree4", "total");
+  private static final List<String> DISTRIBUTIONS = List.of("constant", "uniform", "exponential");
+
+  /** Options that every test has, so coverage reports their magnitude instead of their presence. */
+  private static final Set<String> ALWAYS_SET =
+      Set.of("--node-count", "--concurrency", "--rate", "--time-limit");
+
+  /** The node option that limits the size of a message between nodes. */
+  private static final String MAX_MESSAGE = "--max-message-bytes";
+
+  private static final long KILOBYTE = 1_000;
+  private static final long MEGABYTE = 1_000 * KILOBYTE;
+
+  /** Limits workloads whose replies include earlier writes, because their cost is superlinear. */
+  private static final int MAX_ANSWERED_OPERATIONS = 2_000;
+
+  /**
+   * The factor by which late messages exceed the guaranteed latency of a totally available node.
+   */
+  private static final int LATE = 5;
+
+  /** The number of clients, and the minimum request rate, when messages are late. */
+  private static final int LATE_RATE = 10;
+
+  /** Extra recovery time for chunks that each wait for a late acknowledgement. */
+  private static final int LATE_RECOVERY_SECONDS = 100;
+
+  /** How many mean latencies are added to each guaranteed time span. */
+  private static final int LATENCIES_PER_SPAN = 30;
+
+  /**
+   * The factor by which high latency exceeds the guaranteed latency of a totally available node.
+   */
+  private static final int HIGH_LATENCY_FACTOR = 10;
+
+  /** Requests per second in the scenarios that need a steady load. */
+  private static final int STEADY_RATE = 50;
+
+  /** How long a scenario's load outlasts the guaranteed time spans, so that violations show. */
+  private static final int OBSERVATION_SECONDS = 6;
+
+  /** Returns the configuration of a seed. */
+  public Configuration draw(long seed) {
+    return new Drawing(seed).draw();
+  }
+
+  private final class Drawing {
+
+    private final long seed;
+    private final Chance chance;
+    private final List<String> arguments;
+    private final Promises promises;
+
+    private final Scenario scenario;
+
+    private final Map<String, String> options = new LinkedHashMap<>();
+
+    /** Whether each read returns every value that was ever added. */
+    private final boolean isSet = workload.equals("broadcast") || workload.equals("g-set");
+
+    private int nodes;
+    private double latencyMillis;
+    private long valueBytes;
+
+    Drawing(long seed) {
+      this.seed = seed;
+      this.chance = new Chance(seed);
+      this.scenario = scenario();
+      this.arguments = arguments();
+      this.promises = program.promises(arguments);
+      options.put("--workload", workload);
+      options.putAll(given);
+    }
+
+    Configuration draw() {
+      nodes = (int) set("--node-count", oneOf("nodes", NODE_COUNTS));
+      data();
+      network();
+      double seconds = load();
+      faults(seconds);
+      demands();
+      return new Configuration(seed, options, arguments);
+    }
+
+    /** Chooses among the scenarios that stay within the program's guarantees. */
+    private Scenario scenario() {
+      Promises guaranteed = program.promises(givenArguments);
+      if (guaranteed.tolerates(Hardship.KILL) && happens("the dead are heard late", 0.1)) {
+        return Scenario.LATE_MESSAGES;
+      }
+      if (hasValues() && smallestMessageBytes() > 0 && happens("sustained writes", 0.04)) {
+        return Scenario.SUSTAINED_WRITES;
+      }
+      if (highestLatencyMillis(guaranteed) > Promises.DEFAULTS.longestLatency().toMillis()
+          && happens("high latency", 0.05)) {
+        return Scenario.HIGH_LATENCY;
+      }
+      if (deduplicatesAcrossRestarts() && happens("retries across restarts", 0.08)) {
+        return Scenario.RETRIES_ACROSS_RESTARTS;
+      }
+      return Scenario.NONE;
+    }
+
+    private boolean hasValues() {
+      return !workload.contains("counter") && !workload.equals("unique-ids");
+    }
+
+    /** Returns the lowest message size that the node supports, or 0 if it has no such option. */
+    private long smallestMessageBytes() {
+      for (Tunable tunable : program.tunables()) {
+        if (tunable instanceof Tunable.Number number && number.name().equals(MAX_MESSAGE)) {
+          return number.min();
+        }
+      }
+      return 0;
+    }
+
+    /** A totally available node never waits for its peers, so latency must not make it fail. */
+    private static long highestLatencyMillis(Promises guaranteed) {
+      long factor = guaranteed.isTotallyAvailable() ? HIGH_LATENCY_FACTOR : 1;
+      return factor * guaranteed.longestLatency().toMillis();
+    }
+
+    /** A program uses a disk if one was given, or if having one changes its guarantees. */
+    private boolean deduplicatesAcrossRestarts() {
+      Promises withDisk = program.promises(withDisk(givenArguments));
+      boolean usesDisk =
+          givenArguments.contains(Journal.OPTION)
+              || !withDisk.equals(program.promises(givenArguments));
+      return usesDisk
+          && withDisk.tolerates(Hardship.KILL)
+          && withDisk.tolerates(Hardship.REPETITION)
+          && withDisk.durability() == Durability.CLUSTER;
+    }
+
+    private static List<String> withDisk(List<String> arguments) {
+      return arguments.contains(Journal.OPTION)
+          ? arguments
+          : Stream.concat(arguments.stream(), Stream.of(Journal.OPTION, "data")).toList();
+    }
+
+    // ----------------------------------------------------------------------------------- sampling
+
+    /**
+     * Returns true with the given probability. Every sample has its own named random source, so
+     * adding or skipping one sample does not change the others.
+     */
+    private boolean happens(String name, double probability) {
+      return chance.source("swarm: whether " + name).nextDouble() < probability;
+    }
+
+    /** Samples a log-uniform number, rounded to two significant digits. */
+    private double magnitude(String name, double min, double max) {
+      double even = chance.source("swarm: magnitude of " + name).nextDouble();
+      return rounded(min * Math.pow(max / min, even), 2).doubleValue();
+    }
+
+    /** Samples a log-uniform integer from an inclusive range. */
+    private long count(String name, long min, long max) {
+      double even = chance.source("swarm: count of " + name).nextDouble();
+      double drawn = (min + 1) * Math.pow((max + 2.0) / (min + 1), even) - 1;
+      return Math.clamp((long) drawn, min, max);
+    }
+
+    /** Samples one of the values uniformly. */
+    private <T> T oneOf(String name, List<T> values) {
+      return values.get(chance.source("swarm: choice of " + name).nextInt(values.size()));
+    }
+
+    // ------------------------------------------------------------------------------------ options
+
+    /** Sets an option unless it is already set, and returns its effective value. */
+    private String set(String name, String value) {
+      options.putIfAbsent(name, value);
+      return options.get(name);
+    }
+
+    private double set(String name, double value) {
+      return Double.parseDouble(set(name, rounded(value, 3).stripTrailingZeros().toPlainString()));
+    }
+
+    private static BigDecimal rounded(double number, int digits) {
+      return new BigDecimal(number).round(new MathContext(digits, RoundingMode.HALF_UP));
+    }
+
+    private long set(String name, long value) {
+      return Long.parseLong(set(name, "" + value));
+    }
+
+    private List<String> arguments() {
+      List<String> drawn = new ArrayList<>(givenArguments);
+      for (Tunable tunable : program.tunables()) {
+        String name = tunable.name();
+        boolean isSmallest =
+            name.equals(MAX_MESSAGE)
+                && (scenario == Scenario.LATE_MESSAGES || scenario == Scenario.SUSTAINED_WRITES);
+        if (!drawn.contains(name) && (isSmallest || happens(name, 0.3))) {
+          drawn.add(name);
+          drawn.add(
+              switch (tunable) {
+                case Tunable.Number(_, long min, long max) ->
+                    "" + (isSmallest ? min : count(name, min, max));
+                case Tunable.Choice(_, List<String> values) -> oneOf(name, values);
+              });
+        }
+      }
+      return List.copyOf(scenario == Scenario.RETRIES_ACROSS_RESTARTS ? withDisk(drawn) : drawn);
+    }
+
+    private void data() {
+      long drawnBytes = 0;
+      if (scenario == Scenario.LATE_MESSAGES) {
+        drawnBytes = 20 * KILOBYTE;
+      } else if (scenario == Scenario.SUSTAINED_WRITES) {
+        drawnBytes = smallestMessageBytes() * 2 / 5;
+      } else if (scenario != Scenario.RETRIES_ACROSS_RESTARTS && happens("big values", 0.025)) {
+        // With quick restarts, replaying a journal of big values hundreds of times takes minutes.
+        drawnBytes =
+            happens("huge values", 0.5) ? MEGABYTE : count("value bytes", KILOBYTE, 20 * KILOBYTE);
+      }
+      if (isSet && given.containsKey("--rate") && given.containsKey("--time-limit")) {
+        // The load cannot shrink to let all values fit into one read, so the values must.
+        double rate = Double.parseDouble(given.get("--rate"));
+        double operations = rate * Double.parseDouble(given.get("--time-limit"));
+        drawnBytes = Math.min(drawnBytes, (long) (12 * MEGABYTE / operations));
+      }
+      if (drawnBytes > 0 && hasValues()) {
+        set("--value-bytes", drawnBytes);
+      }
+      valueBytes = Long.parseLong(options.getOrDefault("--value-bytes", "0"));
+      switch (workload) {
+        case "broadcast" -> set("--topology", oneOf("topology", TOPOLOGIES));
+        case "kafka" -> keys();
+        case "txn-rw-register", "txn-list-append" -> {
+          keys();
+          set("--max-txn-length", count("transaction length", 1, 8));
+        }
+        default -> {}
+      }
+    }
+
+    private void keys() {
+      if (scenario == Scenario.LATE_MESSAGES || scenario == Scenario.SUSTAINED_WRITES) {
+        // The state then takes several chunks, but not hundreds.
+        set("--key-count", 12);
+        set("--max-writes-per-key", 10_000);
+      }
+      set("--key-count", count("keys", 1, 50));
+      set("--max-writes-per-key", oneOf("writes per key", List.of(1, 2, 4, 16, 100, 10_000)));
+    }
+
+    private void network() {
+      long longest = promises.longestLatency().toMillis();
+      if (nodes > 1 && scenario == Scenario.LATE_MESSAGES) {
+        long late = promises.isTotallyAvailable() ? LATE * longest : longest;
+        latencyMillis = Double.parseDouble(set("--latency", "" + late));
+        set("--latency-dist", "exponential");
+      } else if (nodes > 1 && scenario == Scenario.SUSTAINED_WRITES) {
+        long latency = Math.min(longest, Promises.DEFAULTS.longestLatency().toMillis());
+        latencyMillis = Double.parseDouble(set("--latency", "" + latency));
+      } else if (nodes > 1 && scenario == Scenario.HIGH_LATENCY) {
+        long highest = highestLatencyMillis(promises);
+        long latency = count("high latency", highest / 4, highest);
+        latencyMillis = Double.parseDouble(set("--latency", "" + latency));
+        set("--latency-dist", oneOf("latency's distribution", DISTRIBUTIONS));
+      } else if (nodes > 1 && happens("latency", 0.5)) {
+        latencyMillis = Double.parseDouble(set("--latency", "" + count("latency", 1, longest)));
+        set("--latency-dist", oneOf("latency's distribution", DISTRIBUTIONS));
+      }
+      if (happens("harm to messages", 0.6)) {
+        probability("--loss", Hardship.LOSS, 0.3);
+        probability("--duplicate", Hardship.DUPLICATION, 0.5);
+        probability("--reorder", Hardship.REORDERING, 0.5);
+      }
+    }
+
+    private void probability(String option, Hardship hardship, double max) {
+      boolean matters = nodes > 1 || hardship == Hardship.REPETITION;
+      if (matters && promises.tolerates(hardship) && happens(option, 0.4)) {
+        set(option, magnitude(option, 0.001, max));
+      }
+    }
+
+    /** Sets the load, and returns its duration in seconds. */
+    private double load() {
+      long most = mostOperations();
+      double drawn = Math.min(most, magnitude("rate", 0.5, 1_000));
+      long seconds = count("seconds", 2, 40);
+      if (valueBytes > 0 && !isSet && happens("all bytes", 0.5)) {
+        // Spread the writes over the whole run, so that they overlap with the faults.
+        drawn = (double) Math.min(most, MAX_ANSWERED_OPERATIONS) / seconds;
+      }
+      if (scenario == Scenario.LATE_MESSAGES) {
+        drawn = Math.max(drawn, LATE_RATE); // requests to a crashed node only time out
+      } else if (scenario == Scenario.SUSTAINED_WRITES) {
+        drawn = STEADY_RATE;
+        seconds = observableSeconds();
+        most = isSet ? most : STEADY_RATE * seconds;
+      } else if (scenario == Scenario.HIGH_LATENCY) {
+        seconds = Math.max(seconds, observableSeconds());
+        drawn = Math.min(drawn, (double) most / seconds);
+      } else if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
+        drawn = Math.max(drawn, Math.min(most, STEADY_RATE));
+      }
+      double rate = set("--rate", drawn);
+      if (rate * seconds > most) {
+        seconds = Math.max(1, (long) (most / rate));
+      }
+      seconds = set("--time-limit", Math.max(seconds, (long) givenDelaySeconds() + 1));
+      long clients =
+          scenario == Scenario.LATE_MESSAGES
+              ? LATE_RATE
+              : count("concurrency", 1, valueBytes > 0 ? 5 : 60);
+      if (scenario == Scenario.SUSTAINED_WRITES || scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
+        clients = STEADY_RATE; // keeps up the rate while some clients wait for a timeout
+      }
+      long unit = Workloads.concurrencyUnit(workload, nodes);
+      set("--concurrency", "" + Math.ceilDiv(clients, unit) * unit);
+      if (scenario != Scenario.SUSTAINED_WRITES && happens("idle stretches", 0.3)) {
+        set("--idle", magnitude("idle stretches", 0.3, Math.max(0.4, seconds)));
+      }
+      double recovery = spanSeconds(promises.recovery());
+      if (happens("long recovery", 0.2)) {
+        recovery += count("recovery", 1, 60);
+      }
+      if (scenario == Scenario.LATE_MESSAGES) {
+        recovery += LATE_RECOVERY_SECONDS;
+      }
+      set("--recovery", recovery);
+      return seconds;
+    }
+
+    /** Returns how long the load must last for a stale read or a stall to become a violation. */
+    private long observableSeconds() {
+      Duration staleness = promises.staleness().orElse(Duration.ZERO);
+      Duration stall = promises.stall().orElse(Duration.ZERO);
+      return (long) Math.max(spanSeconds(staleness), spanSeconds(stall)) + OBSERVATION_SECONDS;
+    }
+
+    /** Returns the given delay before the first fault, or 0. */
+    private double givenDelaySeconds() {
+      return Double.parseDouble(given.getOrDefault("--nemesis-delay", "0"));
+    }
+
+    /** Returns the limit on operations that keeps a seed cheap. It is lower for large values. */
+    private long mostOperations() {
+      boolean isHistoryAnswered =
+          isSet || Set.of("kafka", "txn-rw-register", "txn-list-append").contains(workload);
+      long most = isHistoryAnswered ? count("operations", 10, MAX_ANSWERED_OPERATIONS) : 20_000;
+      if (valueBytes == 0) {
+        return most;
+      }
+      // A read of a set returns all values in one line of at most 16 MiB. Other workloads may store
+      // more than a line holds, if the cluster is small. Half of the operations write a value.
+      long largestLogBytes = Math.clamp(160 / nodes, 8, 40) * MEGABYTE;
+      if (workload.equals("txn-rw-register")) {
+        // A transaction writes several values. Together they must fit into a node's memory.
+        long length = Long.parseLong(options.get("--max-txn-length"));
+        largestLogBytes = Math.clamp(40 / (length + 1), 4, largestLogBytes / MEGABYTE) * MEGABYTE;
+      }
+      return isSet
+          ? Math.max(2, count("bytes", MEGABYTE, 12 * MEGABYTE) / valueBytes)
+          : Math.max(2, 2 * count("bytes", 4 * MEGABYTE, largestLogBytes) / valueBytes);
+    }
+
+    private double spanSeconds(Duration promised) {
+      return promised.toMillis() / 1e3 + LATENCIES_PER_SPAN * latencyMillis / 1e3;
+    }
+
+    private void faults(double seconds) {
+      int mostDown =
+          switch (promises.down()) {
+            case MINORITY -> (nodes - 1) / 2;
+            case ALL_BUT_ONE -> nodes - 1;
+            case ALL -> nodes;
+          };
+      boolean isKilled =
+          mostDown > 0
+              && (scenario == Scenario.LATE_MESSAGES
+                  || scenario == Scenario.RETRIES_ACROSS_RESTARTS);
+      boolean isHarmed = mostDown > 0 && (isKilled || happens("harm to nodes", 0.7));
+      boolean hasDisk = arguments.contains(Journal.OPTION) && promises.tolerates(Hardship.KILL);
+      Map<String, Boolean> isDrawn = new LinkedHashMap<>();
+      isDrawn.put("partition", nodes > 1 && isIn(Hardship.PARTITION, 0.5));
+      isDrawn.put("one-way", nodes > 1 && isIn(Hardship.ONE_WAY, 0.3));
+      isDrawn.put("kill", isKilled || isHarmed && isIn(Hardship.KILL, 0.5));
+      isDrawn.put("pause", isHarmed && isIn(Hardship.PAUSE, 0.4));
+      isDrawn.put("disk", isHarmed && hasDisk && happens("disk", 0.4));
+      isDrawn.values().removeIf(isIn -> !isIn);
+      if (!isDrawn.isEmpty()) {
+        set("--nemesis", String.join(",", isDrawn.keySet()));
+      }
+      if (!nemeses().isEmpty()) {
+        schedule(seconds);
+      }
+      if (takesNodesDown()) {
+        set("--max-down", count("nodes down", 1, Math.max(1, mostDown)));
+      }
+      if (hasKills() && promises.durability() == Durability.SURVIVORS) {
+        // Such a node also forgets which requests it has executed, so clients do not retry.
+        set("--durability", "survivors");
+      } else {
+        if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
+          set("--retry", 0.5);
+        }
+        probability("--retry", Hardship.REPETITION, 0.5);
+        if (nodes > 1 && isIn(Hardship.REPETITION_ELSEWHERE, 0.3)) {
+          set("--patience", magnitude("patience", 0.01, 4));
+        }
+      }
+    }
+
+    private boolean isIn(Hardship hardship, double probability) {
+      return promises.tolerates(hardship) && happens(hardship.name(), probability);
+    }
+
+    private String nemeses() {
+      return options.getOrDefault("--nemesis", "");
+    }
+
+    private boolean hasKills() {
+      return nemeses().contains("kill") || nemeses().contains("disk");
+    }
+
+    private boolean takesNodesDown() {
+      return hasKills() || nemeses().contains("pause");
+    }
+
+    private void schedule(double seconds) {
+      if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
+        // A retry follows its request within 200 ms, and the restart must fall between the two.
+        set("--nemesis-interval", magnitude("quick restarts", 0.03, 0.15));
+      }
+      set(
+          "--nemesis-interval",
+          magnitude("nemesis interval", 0.2, scenario == Scenario.LATE_MESSAGES ? 2 : 10));
+      double delay = givenDelaySeconds();
+      if (happens("first fault late", 0.3)) {
+        delay = set("--nemesis-delay", seconds / 3);
+      }
+      if (happens("last fault early", 0.4)) {
+        set("--nemesis-end", delay + (seconds - delay) * magnitude("last fault", 0.1, 0.9));
+      }
+    }
+
+    /** Sets the checks beyond the workload's own rules. */
+    private void demands() {
+      boolean isTotal = promises.isTotallyAvailable() && !takesNodesDown();
+      set("--availability", isTotal ? "total" : "0");
+      List<String> models =
+          hasKills() ? promises.consistencyModelsAfterKills() : promises.consistencyModels();
+      if (!models.isEmpty()) {
+        set("--consistency-models", String.join(",", models));
+      }
+      promises.stall().ifPresent(stall -> set("--max-stall", spanSeconds(stall)));
+      // Under random loss or delay, no bound on staleness can be guaranteed.
+      boolean isPunctual = !options.containsKey("--loss") && !options.containsKey("--reorder");
+      promises
+          .staleness()
+          .filter(unused -> isPunctual)
+          .ifPresent(staleness -> set("--max-stale", spanSeconds(staleness)));
+    }
+  }
+
+  /**
+   * One test, as the options of {@code test} and of the node.
+   *
+   * @param seed the seed of all its randomness
+   * @param options the options of {@code test}, each with its value
+   * @param nodeArguments the node's own options, each followed by its value
+   */
+  public record Configuration(long seed, Map<String, String> options, List<String> nodeArguments) {
+
+    /** Returns its features for the coverage table, such as {@code --node-count 2 to 9}. */
+    public List<String> features() {
+      List<String> features = new ArrayList<>();
+      options.forEach((name, value) ->
+          Stream.of(value.split(",")).map(part -> feature(name, part)).forEach(features::add));
+      nodeArguments.stream().filter(word -> word.startsWith("--")).forEach(features::add);
+      return features;
+    }
+
+    private static String feature(String name, String value) {
+      if (!value.matches("[0-9.]+")) {
+        return name + " " + value;
+      }
+      if (!ALWAYS_SET.contains(name)) {
+        return name;
+      }
+      String whole = value.replaceFirst("[.].*", "");
+      int digits = whole.length();
+      String least = digits == 1 ? "2" : "1" + "0".repeat(digits - 1);
+      return name + (whole.matches("[01]") ? " 1" : " " + least + " to " + "9".repeat(digits));
+    }
+
+    /** Returns the command line, with the node's own options after {@code --}. */
+    public List<String> words() {
+      List<String> words = new ArrayList<>();
+      options.forEach((name, value) -> Collections.addAll(words, name, value));
+      words.add("--simulate");
+      if (!nodeArguments.isEmpty()) {
+        words.add("--");
+        words.addAll(nodeArguments);
+      }
+      return words;
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package glomers.bench.search;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.history.Operation;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.run.HistoryWriter;
+import glomers.bench.run.RunResult;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where two runs of one seed part: the first thing that was not the same.
+ *
+ * @param first what happened in the first run, in words, with its time
+ * @param second what happened in its repetition instead
+ */
+public record Difference(String first, String second) {
+
+  public static final String NOT_REPEATABLE = "not-repeatable";
+
+  private static final int MAX_TEXT_CHARS = 160;
+
+  /** What two texts have in common and is shown of them, before the place where they part. */
+  private static final int COMMON_CHARS = 60;
+
+  private static final String NOTHING = "nothing more happened";
+
+  /** Compares two runs, each with what had been written down of its messages. */
+  static Optional<Difference> between(
+      RunResult first,
+      MessageJournal firstMessages,
+      RunResult second,
+      MessageJournal secondMessages) {
+    if (!firstMessages.isSame(secondMessages)) {
+      int place = 0;
+      while (firstMessages.event(place).isPresent()
+          && firstMessages.event(place).equals(secondMessages.event(place))) {
+        place++;
+      }
+      Optional<String> one = firstMessages.event(place).map(TracedMessage::json);
+      Optional<String> other = secondMessages.event(place).map(TracedMessage::json);
+      if (one.isEmpty() && other.isEmpty()) {
+        String after = format("something after %,d equal message events", place);
+        return Optional.of(new Difference(after, "something else"));
+      }
+      int parting = parting(one.orElse(""), other.orElse(""));
+      return Optional.of(
+          new Difference(
+              words(first, firstMessages, place, parting),
+              words(second, secondMessages, place, parting)));
+    }
+    if (!first.history().equals(second.history())) {
+      return Optional.of(ofOperations(first.history(), second.history()));
+    }
+    return Optional.of(new Difference(end(first), end(second)))
+        .filter(_ -> !first.failure().equals(second.failure()));
+  }
+
+  private static String words(RunResult run, MessageJournal messages, int place, int parting) {
+    if (!(messages.event(place).orElse(null) instanceof TracedMessage event)) {
+      return messages.omittedCount() == 0 ? NOTHING : "something that was not kept";
+    }
+    String dest = event.dest();
+    String text = excerpt(event.json(), parting);
+    String what =
+        switch (event.fate()) {
+          case PENDING -> event.src() + " sent " + dest + " " + text;
+          case DELIVERED -> dest + " received " + text;
+          case LOST -> text + " was lost";
+          case CUT -> text + " was dropped by the partition";
+          case GONE -> text + " came after " + dest + " had gone";
+        };
+    // To the nanosecond: a node that reads a clock may be off by very little.
+    return format("%s at %.9f s", what, (event.endNanos() - run.beganNanos()) / 1e9);
+  }
+
+  private static Difference ofOperations(List<Operation> first, List<Operation> second) {
+    int place = Arrays.mismatch(first.toArray(), second.toArray());
+    String one = text(first, place);
+    String other = text(second, place);
+    int parting = parting(one, other);
+    return new Difference(excerpt(one, parting), excerpt(other, parting));
+  }
+
+  private static String text(List<Operation> history, int place) {
+    return place < history.size()
+        ? "the operation " + HistoryWriter.toJson(history.get(place))
+        : NOTHING;
+  }
+
+  private static String end(RunResult run) {
+    return run.failure().map(RunResult.Failure::sentence).orElse("the run ended");
+  }
+
+  /** The place of the first character that is not the same. */
+  private static int parting(String one, String other) {
+    return Arrays.mismatch(one.toCharArray(), other.toCharArray());
+  }
+
+  private static String excerpt(String text, int parting) {
+    if (text.length() <= MAX_TEXT_CHARS) {
+      return text;
+    }
+    int latest = text.length() - MAX_TEXT_CHARS;
+    int start = Math.clamp(parting - COMMON_CHARS, 0, latest);
+    return (start == 0 ? "" : "…")
+        + text.substring(start, start + MAX_TEXT_CHARS)
+        + (start == latest ? "" : "…");
+  }
+
+  String sentence() {
+    return "two runs of the same seed differ (take time and chance from the node's Context): first "
+        + first
+        + "; then "
+        + second;
+  }
+
+  Anomaly toAnomaly() {
+    return new Anomaly(AnomalyType.ours(NOT_REPEATABLE), sentence(), List.of());
+  }
+}

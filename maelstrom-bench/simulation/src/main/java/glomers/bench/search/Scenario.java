@@ -1,0 +1,22 @@
+package glomers.bench.search;
+
+/**
+ * A combination of conditions that independent sampling would almost never produce. Each seed has
+ * at most one scenario, which overrides some of its random choices.
+ */
+enum Scenario {
+  /** Messages are slow and chunked, and their senders restart while they are in transit. */
+  LATE_MESSAGES,
+
+  /** Clients keep writing more per round trip than one message between nodes can carry. */
+  SUSTAINED_WRITES,
+
+  /** Messages take longer than typical timeouts. */
+  HIGH_LATENCY,
+
+  /** Nodes with a disk restart between a request and its retry. */
+  RETRIES_ACROSS_RESTARTS,
+
+  /** All conditions are sampled independently. */
+  NONE
+}

@@ -1,0 +1,112 @@
+package glomers.bench.search;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.node.Guest;
+import glomers.bench.run.Judgement;
+import glomers.bench.run.Remark;
+import glomers.bench.run.RunFigures;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.text.PlainText;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+
+/**
+ * What a seed came to: what is worth keeping of a {@link SeedRun} among thousands.
+ *
+ * @param validity by the rules that it is judged by
+ * @param isValidByOtherRules whether it is valid by the others
+ * @param findings what is wrong by the rules that it is judged by, by type; nothing if nothing is
+ * @param reason what is to be said against it first, and that it cannot be repeated; empty if
+ *     nothing is
+ */
+public record SeedOutcome(
+    long seed,
+    @JsonProperty("verdict") Validity validity,
+    @JsonProperty("validByOtherRules") boolean isValidByOtherRules,
+    Set<String> findings,
+    String reason,
+    RunFigures figures) {
+
+  /** Runs a test, without figures that take long; if that goes wrong, so does the seed. */
+  public static SeedOutcome of(SeedTest test, Repetition repetition) {
+    long seed = test.options().seed();
+    try {
+      return of(SeedRun.briefly(test, repetition));
+    } catch (CancellationException e) {
+      return unjudged(seed, "out-of-time", e.getMessage());
+    } catch (Guest.Unsupported e) {
+      throw e; // it concerns the program, not this seed
+    } catch (RuntimeException e) {
+      return unjudged(seed, "broke-down", "the bench crashed: " + e);
+    }
+  }
+
+  private static SeedOutcome of(SeedRun run) {
+    Judgement checked = run.checked();
+    RuleSet rules = checked.rules();
+    RuleSet others = rules == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
+    Judgement whole = run.judgement();
+    Set<String> findings = new LinkedHashSet<>();
+    if (run.result().failure().isPresent()) {
+      findings.add(run.result().failure().get().type());
+    } else if (checked.validity() == Validity.INVALID) {
+      checked.anomalies().stream().map(Anomaly::type).forEach(findings::add);
+    } else if (checked.validity() == Validity.UNKNOWN && !checked.has(Remark.Kind.UNDECIDED)) {
+      findings.add("broke-down");
+    }
+    List<String> reasons = new ArrayList<>(checked.reasons().stream().limit(1).toList());
+    run.difference()
+        .map(Difference::toAnomaly)
+        .ifPresent(anomaly -> {
+          findings.add(anomaly.type());
+          reasons.add(anomaly.reason());
+        });
+    return new SeedOutcome(
+        run.options().seed(),
+        whole.validity(),
+        whole.validity(others) == Validity.VALID,
+        findings,
+        String.join("; ", reasons),
+        RunFigures.of(whole.validity() == Validity.VALID, checked.results()));
+  }
+
+  /**
+   * A seed on which there is no verdict.
+   *
+   * @param finding why, as a type
+   * @param reason why, in a sentence
+   */
+  public static SeedOutcome unjudged(long seed, String finding, String reason) {
+    return new SeedOutcome(
+        seed, Validity.UNKNOWN, false, Set.of(finding), PlainText.line(reason), RunFigures.NONE);
+  }
+
+  /** Whether it keeps the rules that it is judged by. */
+  @JsonIgnore
+  public boolean isValid() {
+    return validity == Validity.VALID;
+  }
+
+  /** Whether it can be repeated, as far as that was tried. */
+  public boolean isRepeatable() {
+    return !findings.contains(Difference.NOT_REPEATABLE);
+  }
+
+  /** Whether nothing is wrong with it but that it cannot be repeated. */
+  @JsonIgnore
+  public boolean isOnlyNotRepeatable() {
+    return findings.equals(Set.of(Difference.NOT_REPEATABLE));
+  }
+
+  /** Whether nothing can be said, because nothing much happened. */
+  public boolean isUndecided() {
+    return validity == Validity.UNKNOWN && (findings.isEmpty() || isOnlyNotRepeatable());
+  }
+}

@@ -1,0 +1,102 @@
+package glomers.bench.search;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Simulates seeds on all cores, and hands out what they came to in the order in which they were
+ * given, whichever core was faster. What breaks a seed breaks the stream when it is its turn.
+ */
+public final class SeedPool<T> {
+
+  private final ExecutorService cores =
+      Executors.newFixedThreadPool(
+          cores(), Thread.ofPlatform().daemon().name("seed ", 0).factory());
+
+  /** What came of seeds, or will, in their order; behind the last one stands nothing. */
+  private final BlockingQueue<Future<Optional<T>>> begun = new LinkedBlockingQueue<>();
+
+  private Iterator<? extends Supplier<T>> seeds;
+
+  private SeedPool(Iterator<? extends Supplier<T>> seeds) {
+    this.seeds = seeds;
+  }
+
+  public static int cores() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
+  /**
+   * Simulates seeds.
+   *
+   * @param seeds what simulates each; asked for the next one when a core is free
+   * @return what they came to; close it if it is not read to its end
+   */
+  public static <T> Stream<T> inOrder(Iterator<? extends Supplier<T>> seeds) {
+    SeedPool<T> pool = new SeedPool<>(seeds);
+    for (int i = 0; i < cores(); i++) {
+      pool.cores.execute(pool::work);
+    }
+    pool.cores.shutdown(); // once there is no more to do
+    return Stream.generate(pool::next)
+        .takeWhile(Optional::isPresent)
+        .map(Optional::get)
+        .onClose(pool::stop);
+  }
+
+  private void work() {
+    while (begin() instanceof FutureTask<?> seed) {
+      seed.run();
+    }
+  }
+
+  private synchronized Future<Optional<T>> begin() {
+    Future<Optional<T>> seed;
+    try {
+      if (seeds.hasNext()) {
+        Supplier<T> next = seeds.next();
+        seed = new FutureTask<>(() -> Optional.of(next.get()));
+      } else {
+        seed = CompletableFuture.completedFuture(Optional.empty());
+      }
+    } catch (RuntimeException e) {
+      seed = CompletableFuture.failedFuture(e);
+    }
+    begun.add(seed);
+    return seed;
+  }
+
+  private Optional<T> next() {
+    try {
+      return begun.take().get();
+    } catch (InterruptedException e) {
+      stop();
+      Thread.currentThread().interrupt();
+      throw new CancellationException("nobody waits for the seeds any more");
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case Error error -> throw error;
+        case RuntimeException exception -> throw exception;
+        default -> throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  /** Ends what is under way, and begins no more. */
+  private synchronized void stop() {
+    seeds = Collections.emptyIterator();
+    cores.shutdownNow();
+  }
+}

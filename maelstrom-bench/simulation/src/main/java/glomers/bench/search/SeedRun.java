@@ -1,0 +1,101 @@
+package glomers.bench.search;
+
+import glomers.bench.explain.Hints;
+import glomers.bench.explain.Trace;
+import glomers.bench.explain.Tracer;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.node.Guest;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.Judge;
+import glomers.bench.run.Judgement;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.SeedTest;
+import java.util.Optional;
+
+/**
+ * What came of a test, on either clock. It holds all that happened: a sweep keeps the {@link
+ * SeedOutcome} alone.
+ *
+ * @param checked what the checkers say
+ * @param difference where its repetition went another way, if it was repeated and did
+ */
+public record SeedRun(
+    TestOptions options, RunResult result, Judgement checked, Optional<Difference> difference) {
+
+  /** A run that is not repeated, with the hint that it shows. */
+  public SeedRun(TestOptions options, RunResult result, Judgement judgement) {
+    this(options, result, Hints.explained(judgement, result), Optional.empty());
+  }
+
+  /** Runs a test, judges it, and repeats it if that is due. */
+  public static SeedRun of(SeedTest test, Repetition repetition) {
+    return of(test, repetition, RunObserver.NONE, false, false);
+  }
+
+  /** The same without figures that take long. */
+  public static SeedRun briefly(SeedTest test, Repetition repetition) {
+    return of(test, repetition, RunObserver.NONE, false, true);
+  }
+
+  /** Runs a test once without the slow metrics, and keeps its messages if a hint needs them. */
+  public static SeedRun briefly(SeedTest test, boolean hasMessages, RunObserver observer) {
+    return of(test, Repetition.NEVER, observer, hasMessages, true);
+  }
+
+  /** The same with its messages, all figures and its hint. The observer sees no repetition. */
+  public static SeedRun of(SeedTest test, Repetition repetition, RunObserver observer) {
+    return of(test, repetition, observer, true, false);
+  }
+
+  private static SeedRun of(
+      SeedTest test,
+      Repetition repetition,
+      RunObserver observer,
+      boolean hasMessages,
+      boolean isBrief) {
+    MessageJournal messages = hasMessages ? new MessageJournal() : new MessageJournal(0);
+    RunResult result = test.run(observer, messages);
+    int operations = result.history().size();
+    Judgement judgement =
+        Judge.judge(
+            test.options(), result, isBrief, checker -> observer.checks(checker, operations));
+
+    return new SeedRun(
+        test.options(),
+        result,
+        hasMessages && !isBrief ? Hints.explained(judgement, result) : judgement,
+        repetition.isDue(judgement, messages) ? repeat(test, result, messages) : Optional.empty());
+  }
+
+  /** Simulates it once more, with classes of its own; empty if the runs are the same. */
+  private static Optional<Difference> repeat(
+      SeedTest test, RunResult first, MessageJournal firstMessages) {
+    MessageJournal secondMessages = new MessageJournal();
+    RunResult second = test.withFreshClasses().run(secondMessages::saw);
+    Optional<Difference> difference =
+        Difference.between(first, firstMessages, second, secondMessages);
+    if (difference.isEmpty()) {
+      return difference;
+    }
+    Optional<String> inputs = test.program().uncontrolledInputs();
+    if (inputs.isPresent()) {
+      throw new Guest.Unsupported(
+          "Two runs of seed " + test.options().seed() + " differ. " + inputs.get());
+    }
+    // The first run may have kept only a hash of its messages. A third shows where they differ.
+    MessageJournal thirdMessages = new MessageJournal();
+    RunResult third = test.run(thirdMessages::saw);
+    return Difference.between(third, thirdMessages, second, secondMessages).or(() -> difference);
+  }
+
+  /** The verdict. A run that cannot be repeated is not valid, whatever the checkers say. */
+  public Judgement judgement() {
+    return difference.map(found -> checked.with(found.toAnomaly())).orElse(checked);
+  }
+
+  /** How the anomaly that decides the verdict came about; empty if none does. */
+  public Optional<Trace> trace() {
+    return judgement().decisiveAnomaly().map(anomaly -> Tracer.of(anomaly, result));
+  }
+}

@@ -1,0 +1,160 @@
+package glomers.bench.search;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.explain.Trace;
+import glomers.bench.explain.Tracer;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.run.DecisionName;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The smallest run that was found.
+ *
+ * @param plan how it goes
+ * @param run it, judged
+ * @param anomaly what it shows, as the whole run did
+ * @param attempts how many smaller runs were tried
+ * @param seconds how long that took
+ * @param isMinimal whether it was checked that no single thing can be taken away from it; there was
+ *     no time for that if not
+ * @param passesWithoutFaults whether a simulation of the same plan without its faults, losses and
+ *     duplicates was valid
+ */
+public record Shrunk(
+    Plan plan,
+    SeedRun run,
+    Anomaly anomaly,
+    int attempts,
+    double seconds,
+    boolean isMinimal,
+    boolean passesWithoutFaults) {
+
+  private static final int MAX_LAST_MESSAGES = 12;
+  private static final int MAX_PREEMPTIONS = 10;
+
+  /** Of a run that was broken off only the last messages among the nodes are told. */
+  Trace trace() {
+    RunResult result = run.result();
+    if (result.failure().isEmpty()) {
+      return Tracer.of(anomaly, result);
+    }
+    List<TracedMessage> among =
+        result.messages().stream().filter(message -> !message.involvesClient()).toList();
+    List<TracedMessage> last =
+        among.subList(Math.max(0, among.size() - MAX_LAST_MESSAGES), among.size());
+    return Tracer.of(
+        anomaly, RunResult.written(result.history(), result.faults(), last, result.failure()));
+  }
+
+  /** Returns the report: the size of the run, its anomaly and trace, and the evidence. */
+  public List<String> text() {
+    return text(true);
+  }
+
+  /** Returns the report, which may omit the evidence if that of the whole run was just printed. */
+  public List<String> text(boolean hasEvidence) {
+    List<String> text = new ArrayList<>();
+    text.add("Smallest failing run: " + size());
+    run.judgement().cause().ifPresent(cause -> text.add("  " + cause));
+    anomaly.reason().lines().forEach(line -> text.add("  " + line));
+    preemptions().forEach(line -> text.add("  " + line));
+    text.add("");
+    trace().text(Trace.MAX_PRINTED).forEach(line -> text.add("  " + line));
+    text.add("");
+    if (hasEvidence && !run.judgement().evidence().isEmpty()) {
+      run.judgement().evidence().forEach(line -> text.add("  " + line));
+      text.add("");
+    }
+    if (passesWithoutFaults) {
+      text.add("  Without " + faults() + ", the same run passes.");
+    }
+    text.add("  " + effort());
+    return text;
+  }
+
+  private String faults() {
+    int losses = plan.named(Set.of(Kind.LOSS)).size();
+    int copies = plan.named(Set.of(Kind.COPY)).size();
+    if (plan.faults().size() + losses + copies > 1) {
+      return "these faults";
+    }
+    return losses == 1 ? "the lost message" : copies == 1 ? "the duplicate message" : "this fault";
+  }
+
+  /** What was taken away to get there, a sentence each. */
+  public List<String> takenAway() {
+    return Stream.of(List.of(size()), preemptions(), List.of(effort()))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Describes the first points at which threads are preempted. The plan has all of them. */
+  private List<String> preemptions() {
+    List<DecisionName> points = plan.named(Set.of(Kind.PREEMPTION));
+    return points.stream()
+        .limit(MAX_PREEMPTIONS)
+        .map(point ->
+            format(
+                "preemption: a thread of %s pauses for %.1f ms",
+                point.subject(), plan.decisions().get(point) / 1e6))
+        .toList();
+  }
+
+  /** How much happens in it, as in {@code 2 nodes, 2 operations}. */
+  private String size() {
+    int losses = plan.named(Set.of(Kind.LOSS)).size();
+    int copies = plan.named(Set.of(Kind.COPY)).size();
+    int files = plan.named(Set.of(Kind.UNSYNCED)).size();
+    int pieces = plan.named(Set.of(Kind.TORN)).size();
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    counts.put("node", plan.options().nodes().size());
+    counts.put("operation", plan.operations().size() + finalOperations());
+    counts.put("fault", plan.faults().size());
+    counts.put("lost message", losses);
+    counts.put("duplicate message", copies);
+    counts.put("incomplete file", files);
+    counts.put("preemption", plan.named(Set.of(Kind.PREEMPTION)).size());
+    int scheduling =
+        plan.named(Set.of(Kind.THREAD_ORDER, Kind.PREEMPTION, Kind.PREEMPTION_STEPS)).size();
+    counts.put("random thread order", plan.named(Set.of(Kind.THREAD_ORDER)).size());
+    counts.put("delay", plan.decisions().size() - losses - copies - files - pieces - scheduling);
+    counts.values().removeIf(count -> count == 0);
+    return counts.entrySet().stream()
+        .map(each ->
+            format("%,d %s%s", each.getValue(), each.getKey(), each.getValue() == 1 ? "" : "s"))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** How many of the questions that end the run its story tells. */
+  private int finalOperations() {
+    List<OptionalInt> told = trace().lines().stream().map(Trace.Line::operation).toList();
+    return (int)
+        run.result().history().stream()
+            .filter(one -> one.isFinal() && told.contains(OptionalInt.of(one.index())))
+            .count();
+  }
+
+  private String effort() {
+    if (attempts == 0 && !isMinimal) {
+      return "Not shrunk: time ran out before the first attempt, so this is the whole run.";
+    }
+    return format(
+        "Shrunk in %.1f s (%,d attempt%s); %s.",
+        seconds,
+        attempts,
+        attempts == 1 ? "" : "s",
+        isMinimal ? "nothing more can be removed" : "time ran out, so a smaller run may fail too");
+  }
+}

@@ -1,0 +1,193 @@
+package glomers.bench.search;
+
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.json.Json;
+import glomers.bench.network.Latency;
+import glomers.bench.network.Partition;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.DecisionName;
+import glomers.bench.run.FaultSpan;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlannedOperation;
+import glomers.bench.workload.Padding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Plans that may show the same as another one, and are shorter or easier to read. */
+final class Simplifications {
+
+  private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final List<Long> ROUND_GAPS_MILLIS =
+      List.of(1L, 2L, 5L, 10L, 20L, 50L, 100L, 200L, 500L, 1_000L, 2_000L, 5_000L);
+
+  private static final int MAX_EARLIER = 16;
+  private static final int MAX_PREEMPTIONS = 30;
+
+  private Simplifications() {}
+
+  /** The run up to one of its operations. */
+  static Plan firstOf(Plan plan, int count) {
+    List<PlannedOperation> operations = plan.operations().subList(0, count);
+    long end = operations.isEmpty() ? 0 : operations.getLast().atNanos() + MILLISECOND;
+    return plan.withOperations(operations)
+        .withFaults(plan.faults().stream().filter(fault -> fault.startNanos() < end).toList())
+        .withEnd(Math.min(end, plan.endNanos()));
+  }
+
+  static Plan accessing(Plan plan, int place, List<JsonNode> accesses) {
+    List<PlannedOperation> operations = new ArrayList<>(plan.operations());
+    operations.set(place, operations.get(place).with(Json.array().addAll(accesses)));
+    return plan.withOperations(operations);
+  }
+
+  /** From each node that clients ask to each other one. */
+  private static Stream<String> links(Plan plan) {
+    return plan.clients().values().stream()
+        .distinct()
+        .flatMap(asked ->
+            plan.options().nodes().stream()
+                .filter(other -> !other.equals(asked))
+                .map(other -> asked + ">" + other));
+  }
+
+  /**
+   * With the same happening to another message: to the first that somebody whom a client asks sends
+   * to anybody, or to an earlier one on the same link.
+   */
+  static List<Plan> earlier(Plan plan, DecisionName name) {
+    return Stream.concat(
+            links(plan).map(link -> name.at(link, 0)),
+            LongStream.range(0, Math.min(name.number(), MAX_EARLIER))
+                .mapToObj(number -> name.at(name.subject(), number)))
+        .filter(other -> other.number() < name.number() && !plan.decisions().containsKey(other))
+        .map(other -> plan.deciding(decisions -> decisions.put(other, decisions.remove(name))))
+        .toList();
+  }
+
+  /** With one such first message lost instead of a cut, if there is one. */
+  static List<Plan> withLoss(Plan plan) {
+    Plan whole = plan.withFaults(withoutCuts(plan));
+    return links(plan)
+        .filter(unused -> !whole.equals(plan))
+        .map(link -> new DecisionName(Kind.LOSS, link, 0, 0))
+        .map(name -> whole.deciding(decisions -> decisions.put(name, 1L)))
+        .toList();
+  }
+
+  private static List<FaultSpan> withoutCuts(Plan plan) {
+    return plan.faults().stream().filter(fault -> fault.kind() != NemesisKind.PARTITION).toList();
+  }
+
+  /**
+   * With one node cut off for the whole run instead of many single losses. A loss is named by its
+   * number on a link: take an operation away, and another message bears that number.
+   */
+  static List<Plan> withCut(Plan plan) {
+    TestOptions options = plan.options();
+    Set<NemesisKind> nemeses = EnumSet.of(NemesisKind.PARTITION);
+    nemeses.addAll(options.adversity().nemeses());
+    Plan whole =
+        plan.without(plan.named(Set.of(Kind.LOSS)))
+            .withOptions(options.withAdversity(options.adversity().withNemeses(nemeses)));
+    return options.nodes().stream()
+        .map(alone -> {
+          List<String> nodes = new ArrayList<>(options.nodes());
+          nodes.sort(Comparator.comparing(node -> !node.equals(alone))); // it is named first
+          Partition cut =
+              Partition.of(nodes, (one, other) -> one.equals(alone) || other.equals(alone));
+          List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan)); // there is one at a time
+          faults.addFirst(new FaultSpan(0, plan.endNanos(), cut, ""));
+          return whole.withFaults(faults);
+        })
+        .toList();
+  }
+
+  // ------------------------------------------------------------------------------- easier to read
+
+  /**
+   * Returns plans that keep one of a few preemptions, and start all operations during its pause.
+   * The other preemptions often serve only to make the operations overlap.
+   */
+  static List<Plan> withOnePreemption(Plan plan) {
+    List<DecisionName> points = plan.named(Set.of(Kind.PREEMPTION));
+    if (points.size() < 2 || points.size() > MAX_PREEMPTIONS) {
+      return List.of();
+    }
+    Plan together = plan.withOperations(plan.operations().stream().map(one -> one.at(0)).toList());
+    return points.stream()
+        .map(kept ->
+            together.deciding(all ->
+                all.keySet()
+                    .removeIf(name ->
+                        !name.subject().equals(kept.subject()) || name.number() != kept.number())))
+        .toList();
+  }
+
+  static Plan withShortValues(Plan plan) {
+    TestOptions options = plan.options();
+    return plan.withOptions(options.withData(options.data().withValueBytes(0)));
+  }
+
+  static Plan withoutLatency(Plan plan) {
+    TestOptions options = plan.options();
+    return plan.withOptions(options.withAdversity(options.adversity().withLatency(Latency.NONE)))
+        .without(plan.named(Set.of(Kind.LATENCY)));
+  }
+
+  /** With 1, 2, 3 and so on for keys and values, in the order in which they are asked for first. */
+  static Plan renumbered(Plan plan) {
+    Map<JsonNode, JsonNode> numbers = new HashMap<>();
+    UnaryOperator<JsonNode> renumber =
+        value ->
+            value.isNumber()
+                ? numbers.computeIfAbsent(value, _ -> Json.number(numbers.size() + 1))
+                : value;
+    return plan.withOperations(
+        plan.operations().stream()
+            .map(one -> one.with(Padding.withValues(one.invocation().input(), renumber)))
+            .toList());
+  }
+
+  /** With a shorter span of time before an event, the shortest first. */
+  static List<Plan> withGap(Plan plan, int place) {
+    List<Long> times = times(plan);
+    long after = times.get(place);
+    long gap = after - (place == 0 ? 0 : times.get(place - 1));
+    return ROUND_GAPS_MILLIS.stream()
+        .map(millis -> place == 0 ? 0 : millis * MILLISECOND)
+        .distinct()
+        .filter(other -> other < gap)
+        .map(other -> retimed(plan, nanos -> nanos < after ? nanos : nanos - gap + other))
+        .toList();
+  }
+
+  /** The times at which something begins or ends. */
+  static List<Long> times(Plan plan) {
+    Set<Long> times = new TreeSet<>(Set.of(plan.endNanos()));
+    plan.operations().forEach(operation -> times.add(operation.atNanos()));
+    plan.faults().forEach(fault -> times.addAll(List.of(fault.startNanos(), fault.stopNanos())));
+    return List.copyOf(times);
+  }
+
+  private static Plan retimed(Plan plan, UnaryOperator<Long> time) {
+    List<PlannedOperation> operations =
+        plan.operations().stream().map(one -> one.at(time.apply(one.atNanos()))).toList();
+    List<FaultSpan> faults =
+        plan.faults().stream()
+            .map(one -> one.at(time.apply(one.startNanos()), time.apply(one.stopNanos())))
+            .toList();
+    return plan.withOperations(operations).withFaults(faults).withEnd(time.apply(plan.endNanos()));
+  }
+}

@@ -1,0 +1,106 @@
+package glomers.bench.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.Scenes;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.SeedTest;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+final class DigestTest {
+
+  private final Scenes scenes = new Scenes();
+
+  private void sent(int millis, String src, String dest, String body) {
+    scenes.sent(millis, millis, src, dest, Fate.DELIVERED, body.replace('\'', '"'));
+  }
+
+  @Test
+  void every_request_is_counted_once_by_its_outcome() {
+    for (int id = 1; id <= 4; id++) {
+      sent(id, "c0", "n0", "{'type':'write','msg_id':" + id + "}");
+    }
+    sent(5, "n0", "c0", "{'type':'write_ok','in_reply_to':1}");
+    sent(6, "n0", "c0", "{'type':'error','code':11,'text':'no leader','in_reply_to':2}");
+    sent(7, "n0", "c0", "{'type':'error','code':11,'text':'no leader','in_reply_to':3}");
+    sent(9_000, "c0", "n0", "{'type':'write','msg_id':5}");
+    assertThat(scenes.evidence())
+        .contains(
+            "write 5 sent: 2 error 11 (no leader), 1 write_ok, 1 no reply, 1 open at the end");
+  }
+
+  @Test
+  void a_client_may_get_its_reply_from_another_node() {
+    sent(1, "c0", "n0", "{'type':'read','msg_id':1}");
+    sent(2, "n1", "c0", "{'type':'read_ok','value':3,'in_reply_to':1}");
+    assertThat(scenes.evidence()).contains("read 1 sent: 1 read_ok (value=3)");
+  }
+
+  @Test
+  void unset_ids_that_are_serialized_as_zero_or_null_do_not_make_a_reply() {
+    sent(1, "n0", "n1", "{'type':'gossip','msg_id':0,'in_reply_to':0}");
+    sent(2, "n1", "n0", "{'type':'gossip','msg_id':0,'in_reply_to':0}");
+    sent(3, "n1", "n0", "{'type':'gossip_ok','msg_id':null,'in_reply_to':0}");
+    sent(9_000, "n1", "n0", "{'type':'gossip','msg_id':null,'in_reply_to':null}");
+    assertThat(scenes.evidence())
+        .contains("gossip 3 sent: 1 gossip_ok, 1 no reply at n0, 1 delivered (no msg_id)");
+  }
+
+  @Test
+  void fields_are_summarized_so_that_constant_ones_stand_out() {
+    for (int term = 1; term <= 9; term++) {
+      sent(
+          term,
+          "n0",
+          "n1",
+          "{'type':'append','term':%d,'entries':[],'msg_id':%<d}".formatted(term));
+      sent(
+          term,
+          "n1",
+          "n0",
+          "{'type':'result','success':%b,'in_reply_to':%d}".formatted(term == 9, term));
+    }
+    assertThat(scenes.evidence())
+        .contains("append 9 sent: 9 result (success=false×8|true×1)\n with term=1..9 entries=[]");
+  }
+
+  private static String digest(Consumer<SmallNode> node, MessageJournal journal) {
+    TestOptions options = TestOptions.defaults("echo", 1).withSeed(1).with("--time-limit 20");
+    RunResult result =
+        new SeedTest(options, SmallNode.program(node), List.of()).run(RunObserver.NONE, journal);
+    return String.join("\n", Digest.of(new RecordedRun(result), List.of()));
+  }
+
+  @Test
+  void the_log_of_a_living_node_is_shown_without_the_messages_that_it_dumps() {
+    String digest =
+        digest(
+            node ->
+                node.on(
+                    "echo",
+                    echo -> {
+                      node.log("2026/01/01 12:00:00 Received {c1 n0 " + echo.body + "}");
+                      node.log("callback error: request " + echo.get("msg_id") + " was dropped");
+                    }),
+            new MessageJournal());
+    assertThat(digest)
+        .contains(
+            "STDERR (1 of 8 lines):",
+            "n0  callback error: request 1 was dropped  (4 similar lines)")
+        .doesNotContain("Received");
+  }
+
+  @Test
+  void nothing_is_said_to_have_never_happened_if_messages_were_not_recorded() {
+    assertThat(digest(node -> node.on("echo", _ -> {}), new MessageJournal(3)))
+        .startsWith("The first 3 messages by type")
+        .doesNotContain("never", "no reply");
+  }
+}

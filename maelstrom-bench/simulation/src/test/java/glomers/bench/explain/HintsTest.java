@@ -1,0 +1,681 @@
+package glomers.bench.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Subject;
+import glomers.bench.fixture.Scenes;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage.Fate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Each known bug in a tiny run, with its hint or its evidence. */
+final class HintsTest {
+
+  private static Scenes sent(Scenes scenes, int atMillis, String src, String dest, String body) {
+    return scenes.sent(atMillis, atMillis, src, dest, Fate.DELIVERED, body);
+  }
+
+  private static void assertHint(String sentence, Scenes scenes, Anomaly... anomalies) {
+    FailedRun run = scenes.failed(anomalies);
+    assertThat(Hints.shownBy(run).flatMap(hint -> hint.in(run))).contains(sentence);
+  }
+
+  /** Asserts that no cause is named, and that the digest has the facts. */
+  private static void assertEvident(Scenes scenes, String... facts) {
+    assertNoHint(scenes);
+    assertThat(scenes.evidence()).contains(facts);
+  }
+
+  private static void assertNoHint(Scenes scenes, Anomaly... anomalies) {
+    FailedRun run = scenes.failed(anomalies);
+    assertThat(Hints.shownBy(run).flatMap(hint -> hint.in(run))).isEmpty();
+  }
+
+  // --------------------------------------------------------------------------------------- talking
+
+  @Test
+  void a_message_without_a_type() {
+    assertHint(
+        "n0 sent n1 a message without a type: {\"message\":7}. Hint: give each body a \"type\".",
+        sent(new Scenes(), 1, "n0", "n1", "{\"message\":7}"));
+  }
+
+  @Test
+  void a_message_that_is_resent_without_a_pause() {
+    Scenes scenes = new Scenes().asked(0, 0, "n0", "broadcast", "7", "null");
+    for (int i = 0; i < 120; i++) {
+      sent(scenes, i, "n0", "n1", "{\"type\":\"gossip\",\"message\":7}");
+    }
+    assertHint(
+        "Message storm: n0 sent n1 the same message 120 times, typically 1.0 ms apart: "
+            + "{\"type\":\"gossip\",\"message\":7}. Delivered: 120. Replies: 0.",
+        scenes);
+  }
+
+  private static Scenes circulating(List<String> ring, int latencyMillis, int delayMillis) {
+    Scenes scenes = new Scenes().asked(0, 0, "n0", "broadcast", "7", "null");
+    for (int hop = 0; hop < 120; hop++) {
+      int at = hop * (latencyMillis + delayMillis);
+      String src = ring.get(hop % ring.size());
+      String dest = ring.get((hop + 1) % ring.size());
+      String body = "{\"type\":\"gossip\",\"message\":7,\"from\":\"%s\",\"msg_id\":%d}";
+      scenes.sent(at, at + latencyMillis, src, dest, Fate.DELIVERED, body.formatted(src, hop));
+    }
+    return scenes;
+  }
+
+  @Test
+  void a_message_that_is_forwarded_on_every_delivery_is_a_storm_with_its_cycle() {
+    FailedRun run = circulating(List.of("n0", "n1", "n2"), 100, 1).failed();
+    assertThat(Hints.warning(run).orElseThrow())
+        .startsWith(
+            "Message storm: gossip messages circulate endlessly in the cycle n0 → n1 → n2 → n0,")
+        .contains("sent 120 times");
+  }
+
+  @Test
+  void periodic_gossip_around_a_ring_is_not_a_forwarding_cycle() {
+    assertThat(Hints.warning(circulating(List.of("n0", "n1", "n2"), 0, 50).failed())).isEmpty();
+  }
+
+  @Test
+  void messages_that_go_round_slowly_on_a_busy_machine() {
+    Scenes scenes = new Scenes().asked(0, 0, "n0", "broadcast", "7", "null");
+    // The backlog grows, so each hop takes longer than the one before.
+    for (int hop = 0; hop < 100; hop++) {
+      for (int value = 0; value < 20; value++) {
+        String body = "{\"type\":\"gossip\",\"message\":" + value + "}";
+        sent(scenes, hop * (hop + 20) / 4, "n" + hop % 2, "n" + (hop + 1) % 2, body);
+      }
+    }
+    assertThat(Hints.warning(scenes.failed()).orElseThrow()).contains("in the cycle n0 → n1 → n0,");
+  }
+
+  @Test
+  void errors_that_are_answered_with_errors() {
+    Scenes scenes = sent(new Scenes(), 0, "n0", "n1", "{\"type\":\"hello\",\"msg_id\":1}");
+    for (int hop = 1; hop < 40; hop++) {
+      String body = "{\"type\":\"error\",\"code\":10,\"msg_id\":%d,\"in_reply_to\":%d}";
+      sent(scenes, hop, "n" + hop % 2, "n" + (hop + 1) % 2, body.formatted(hop + 1, hop));
+    }
+    assertThat(Hints.warning(scenes.failed()).orElseThrow())
+        .contains("error with error", "chain of 40 messages", "never reply to a reply");
+    assertThat(scenes.evidence()).contains("error (a reply) 38 sent: 38 error 10");
+  }
+
+  @Test
+  void a_value_that_no_message_could_have_carried() {
+    Scenes scenes =
+        new Scenes()
+            .fault(0, "partition", true, "one n0 | n1")
+            .sent(0, 1, "n0", "n1", Fate.DELIVERED, "{\"type\":\"batch\"}")
+            .asked(100, 0, "n0", "broadcast", "2", "null")
+            .asked(300, 1, "n1", "read", "null", "[2]");
+    assertThat(Hints.warning(scenes.failed()).orElseThrow())
+        .startsWith(
+            "n1 returned value 2 at 0.301 s, although no chain of messages had reached it from n0");
+    // Any encoding may travel along any path.
+    sent(scenes, 150, "n0", "n2", "{\"type\":\"bits\",\"set\":\"BA==\"}");
+    sent(scenes, 160, "n2", "n1", "{\"type\":\"bits\",\"set\":\"BA==\"}");
+    assertThat(Hints.warning(scenes.failed())).isEmpty();
+  }
+
+  @Test
+  void gossip_four_times_a_second_is_no_storm() {
+    Scenes scenes = new Scenes().asked(0, 0, "n0", "broadcast", "7", "null");
+    for (int i = 0; i < 120; i++) {
+      sent(scenes, 250 * i, "n0", "n1", "{\"type\":\"gossip\",\"message\":7}");
+    }
+    assertNoHint(scenes);
+  }
+
+  @Test
+  void a_request_that_is_repeated_though_it_was_answered() {
+    Scenes scenes = new Scenes();
+    for (int i = 0; i < 15; i++) {
+      sent(scenes, 500 * i, "n0", "n1", "{\"type\":\"gossip\",\"message\":7,\"msg_id\":5}");
+      sent(scenes, 500 * i + 1, "n1", "n0", "{\"type\":\"gossip_ok\",\"in_reply_to\":5}");
+    }
+    assertThat(Hints.warning(scenes.failed()))
+        .contains(
+            "n0 kept resending {\"type\":\"gossip\",\"message\":7} to n1 with msg_id 5, although the reply "
+                + "was delivered at 0.001 s.");
+  }
+
+  @Test
+  void a_node_that_waits_for_an_answer_on_the_thread_that_would_read_it() {
+    Scenes scenes =
+        new Scenes().unanswered(1, 0, "n0", "add", "1").unanswered(10, 1, "n0", "add", "1");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"add\",\"delta\":1,\"msg_id\":1}");
+    sent(scenes, 2, "n0", "seq-kv", "{\"type\":\"read\",\"key\":\"sum\",\"msg_id\":1}");
+    sent(scenes, 3, "seq-kv", "n0", "{\"type\":\"read_ok\",\"value\":4,\"in_reply_to\":1}");
+    sent(scenes, 10, "c1", "n0", "{\"type\":\"add\",\"delta\":1,\"msg_id\":1}");
+    assertEvident(
+        scenes,
+        "n0 never replied to {\"type\":\"add\",\"delta\":1} from c0, delivered at 0.001 s.",
+        "to seq-kv at 0.002 s, whose reply {\"type\":\"read_ok\",\"value\":4} was delivered at 0.003 s.",
+        "It sent nothing after 0.002 s, although 2 more messages were delivered to it.");
+  }
+
+  @Test
+  void a_silence_is_counted_where_a_request_has_another_name_than_its_operation() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 2, "n0", "assign", "{}", "{}")
+            .unanswered(1, 0, "n0", "assign", "{}")
+            .unanswered(10, 1, "n0", "assign", "{}");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"list_committed_offsets\",\"msg_id\":1}");
+    assertEvident(
+        scenes,
+        "n0 never replied to {\"type\":\"list_committed_offsets\"} from c0",
+        "list_committed_offsets 1 sent: 1 no reply");
+  }
+
+  @Test
+  void a_node_that_waits_for_another_one_that_waits_for_it() {
+    Scenes scenes = new Scenes().unanswered(1, 0, "n0", "add", "1");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"add\",\"delta\":1,\"msg_id\":1}");
+    sent(scenes, 2, "n0", "n1", "{\"type\":\"tell\",\"delta\":1,\"msg_id\":1}");
+    assertEvident(
+        scenes,
+        "Its next message was {\"type\":\"tell\",\"delta\":1} to n1 at 0.002 s, which got no reply.");
+  }
+
+  @Test
+  void a_message_that_another_node_does_not_know() {
+    Scenes scenes = new Scenes();
+    sent(scenes, 1, "n0", "n1", "{\"type\":\"gossip\",\"message\":7,\"msg_id\":1}");
+    sent(scenes, 2, "n1", "n0", "{\"type\":\"error\",\"code\":10,\"in_reply_to\":1}");
+    assertEvident(scenes, "n0 → n1 gossip 1 sent: 1 error 10");
+  }
+
+  @Test
+  void a_request_type_that_is_never_answered_is_reported_although_the_run_is_valid() {
+    Scenes scenes = new Scenes().unanswered(1, 0, "n0", "assign", "{}");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"list\",\"msg_id\":1}");
+    assertThat(Hints.warning(scenes.failed()).orElseThrow())
+        .startsWith("No list request got a reply (1 sent).");
+    sent(scenes, 2, "c1", "n0", "{\"type\":\"list\",\"msg_id\":1}");
+    sent(scenes, 3, "n0", "c1", "{\"type\":\"error\",\"code\":11,\"in_reply_to\":1}");
+    assertThat(Hints.warning(scenes.failed())).isEmpty();
+  }
+
+  @Test
+  void one_number_for_two_requests() {
+    Scenes scenes = new Scenes();
+    sent(scenes, 1, "n0", "seq-kv", "{\"type\":\"read\",\"key\":\"a\",\"msg_id\":1}");
+    sent(scenes, 2, "n0", "seq-kv", "{\"type\":\"read\",\"key\":\"b\",\"msg_id\":1}");
+    sent(scenes, 3, "seq-kv", "n0", "{\"type\":\"read_ok\",\"value\":1,\"in_reply_to\":1}");
+    assertEvident(
+        scenes,
+        "n0 sent seq-kv two requests with msg_id 1 before either was answered: "
+            + "{\"type\":\"read\",\"key\":\"a\"} and {\"type\":\"read\",\"key\":\"b\"}.");
+  }
+
+  // -------------------------------------------------------------------------------------- counters
+
+  private static Anomaly wrongSum(Scenes scenes) {
+    return scenes.anomaly("wrong-sum", "n0 ended with it.", scenes.history().size() - 1);
+  }
+
+  private static int ids;
+
+  private static void access(Scenes scenes, int atMillis, String node, String body, String answer) {
+    ids++;
+    String request = "{%s,\"key\":\"sum\",\"msg_id\":%d}".formatted(body, ids);
+    sent(scenes, atMillis, node, "seq-kv", request);
+    sent(scenes, atMillis, "seq-kv", node, "{%s,\"in_reply_to\":%d}".formatted(answer, ids));
+  }
+
+  private static final String READ = "\"type\":\"read\"";
+
+  private static String write(int value) {
+    return "\"type\":\"write\",\"value\":" + value;
+  }
+
+  private static String readOk(int value) {
+    return "\"type\":\"read_ok\",\"value\":" + value;
+  }
+
+  @Test
+  void a_write_over_what_another_node_had_written() {
+    Scenes scenes = new Scenes();
+    access(scenes, 1, "n0", READ, "\"type\":\"error\",\"code\":20");
+    access(scenes, 2, "n1", READ, "\"type\":\"error\",\"code\":20");
+    access(scenes, 3, "n0", write(5), "\"type\":\"write_ok\"");
+    access(scenes, 4, "n1", write(7), "\"type\":\"write_ok\"");
+    scenes.askedInTheEnd(100, 0, "n0", "read", "null", "7");
+    assertHint(
+        "n1 wrote 7 to key \"sum\" in seq-kv at 0.004 s, overwriting 5, which n0 wrote at 0.003 s "
+            + "and n1 had not read. Hint: use cas, and read the key again when the cas fails.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  @Test
+  void a_stale_read_from_seq_kv() {
+    Scenes scenes = new Scenes();
+    access(scenes, 1, "n1", write(5), "\"type\":\"write_ok\"");
+    access(scenes, 2, "n1", write(7), "\"type\":\"write_ok\"");
+    access(scenes, 100, "n0", READ, readOk(5));
+    scenes.askedInTheEnd(100, 0, "n0", "read", "null", "5");
+    assertHint(
+        "n0 read key \"sum\" in seq-kv at 0.1 s and got a stale result, 5; n1 had written 7 at "
+            + "0.002 s. Hint: seq-kv may return stale values until the reader itself changes a key.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  @Test
+  void a_refused_cas_that_is_not_repeated() {
+    Scenes scenes = new Scenes().asked(1, 0, "n0", "add", "5", "null");
+    access(
+        scenes, 1, "n0", "\"type\":\"cas\",\"from\":1,\"to\":6", "\"type\":\"error\",\"code\":22");
+    scenes.askedInTheEnd(100, 0, "n0", "read", "null", "2");
+    assertHint(
+        "n0 acknowledged additions that total 5, but its writes increased key \"sum\" in seq-kv by "
+            + "0. 1 of its cas requests failed.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  @Test
+  void nodes_that_never_talk() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "add", "5", "null")
+            .asked(1, 1, "n1", "add", "7", "null")
+            .askedInTheEnd(100, 0, "n0", "read", "null", "5");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"add\",\"delta\":5}");
+    assertHint(
+        "The nodes sent no messages to each other or to a service. Hint: node_ids in init lists "
+            + "all nodes; only the broadcast workload sends topology.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  @Test
+  void an_addition_that_was_not_replicated_before_a_kill() {
+    Scenes scenes =
+        new Scenes()
+            .sent(1, 1, "n1", "n0", Fate.DELIVERED, "{\"type\":\"sum\",\"sum\":0}")
+            .asked(2, 1, "n1", "add", "7", "null")
+            .fault(10, "kill", true, "kill n1", "n1")
+            .askedInTheEnd(100, 0, "n0", "read", "null", "0");
+    assertHint(
+        "n1 acknowledged add 7 at 0.003 s and was killed at 0.01 s, before any message with it "
+            + "was delivered. Hint: acknowledge only what another node or a disk has stored.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  @Test
+  void a_repeated_request_that_counts_twice() {
+    Scenes scenes = new Scenes().asked(1, 0, "n0", "add", "5", "null");
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"add\",\"delta\":5,\"msg_id\":1}");
+    sent(scenes, 2, "c0", "n0", "{\"type\":\"add\",\"delta\":5,\"msg_id\":1}");
+    scenes.asked(100, 0, "n0", "read", "null", "10");
+    assertHint(
+        "n0 received {\"type\":\"add\",\"delta\":5} from c0 twice, as happens when a client retries. "
+            + "Hint: recognize a retry by its src and msg_id, and apply it only once.",
+        scenes,
+        scenes.anomaly("overcount", "Too much.", 1));
+  }
+
+  @Test
+  void an_addition_that_was_sent_once_and_dropped() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 1, "n1", "add", "7", "null")
+            .sent(2, 3, "n1", "n0", Fate.DELIVERED, "{\"type\":\"sum\",\"sum\":7}")
+            .asked(50, 1, "n1", "add", "1", "null")
+            .sent(51, 52, "n1", "n0", Fate.CUT, "{\"type\":\"sum\",\"sum\":8}")
+            .askedInTheEnd(100, 0, "n0", "read", "null", "7");
+    assertHint(
+        "n1 sent {\"type\":\"sum\",\"sum\":8} to n0 at 0.051 s, but a partition dropped it, and n1 sent"
+            + " n0 no update after that. Hint: retry until acknowledged, or gossip periodically.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  private static Scenes stored(Scenes scenes, int atMillis, String node, String key, long value) {
+    String body = "{\"type\":\"write\",\"key\":\"%s\",\"value\":%d}".formatted(key, value);
+    return sent(scenes, atMillis, node, "seq-kv", body);
+  }
+
+  @Test
+  void an_addition_that_is_stored_twice() {
+    Scenes scenes = new Scenes().asked(1, 0, "n0", "add", "5", "null");
+    stored(scenes, 2, "n0", "clock", 1_700_000_000);
+    stored(scenes, 3, "n0", "sum", 5);
+    stored(scenes, 4, "n0", "sum", 10);
+    scenes.asked(100, 0, "n0", "read", "null", "10");
+    assertHint(
+        "n0 acknowledged additions that total 5, but its writes increased key \"sum\" in seq-kv by "
+            + "10.",
+        scenes,
+        scenes.anomaly("overcount", "Too much.", 1));
+  }
+
+  @Test
+  void a_first_addition_that_is_not_stored() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "add", "5", "null")
+            .asked(10, 0, "n0", "add", "7", "null")
+            .askedInTheEnd(100, 0, "n0", "read", "null", "7");
+    stored(scenes, 2, "n0", "n0", 0);
+    stored(scenes, 11, "n0", "n0", 7);
+    assertHint(
+        "n0 acknowledged additions that total 12, but its writes increased key \"n0\" in seq-kv by "
+            + "7.",
+        scenes,
+        wrongSum(scenes));
+  }
+
+  // ---------------------------------------------------------------------------------- transactions
+
+  private static void locked(Scenes scenes, int atMillis, String node, String key, String answer) {
+    sent(
+        scenes,
+        atMillis,
+        node,
+        "lin-kv",
+        "{\"type\":\"cas\",\"key\":\"%s\",\"from\":0,\"to\":1,\"msg_id\":%d}"
+            .formatted(key, atMillis));
+    sent(
+        scenes,
+        atMillis,
+        "lin-kv",
+        node,
+        "{\"type\":\"%s\",\"in_reply_to\":%d}".formatted(answer, atMillis));
+  }
+
+  @Test
+  void locks_that_wait_for_each_other() {
+    Scenes scenes = new Scenes().unanswered(0, 0, "n0", "txn", "[[\"w\",1,7]]");
+    locked(scenes, 1, "n0", "a", "cas_ok");
+    locked(scenes, 2, "n1", "b", "cas_ok");
+    for (int i = 1; i <= 5; i++) {
+      locked(scenes, 300 * i, "n0", "b", "error");
+      locked(scenes, 300 * i + 1, "n1", "a", "error");
+    }
+    assertHint(
+        "n0's last 5 cas requests on key \"b\" in lin-kv all failed, the last one from 0 to 1: n1 "
+            + "set that key to 1 at 0.002 s, and it never changed again. n1's last 5 cas requests on "
+            + "key \"a\" in lin-kv all failed, the last one from 0 to 1: n0 set that key to 1 at 0.001 s,"
+            + " and it never changed again.",
+        scenes);
+  }
+
+  @Test
+  void a_lock_that_is_taken_twice() {
+    Scenes scenes = new Scenes().unanswered(0, 0, "n0", "txn", "[[\"w\",1,7]]");
+    locked(scenes, 1, "n0", "a", "cas_ok");
+    for (int i = 1; i <= 5; i++) {
+      locked(scenes, 300 * i, "n0", "a", "error");
+    }
+    assertHint(
+        "n0's last 5 cas requests on key \"a\" in lin-kv all failed, the last one from 0 to 1: n0 "
+            + "set that key to 1 at 0.001 s, and it never changed again.",
+        scenes);
+  }
+
+  @Test
+  void a_lock_that_is_free_again_is_no_cause() {
+    Scenes scenes = new Scenes().unanswered(0, 0, "n0", "txn", "[[\"w\",1,7]]");
+    locked(scenes, 1, "n0", "a", "cas_ok");
+    for (int i = 1; i <= 5; i++) {
+      locked(scenes, 300 * i, "n0", "a", "error");
+    }
+    locked(scenes, 2000, "n0", "a", "cas_ok");
+    assertNoHint(scenes);
+  }
+
+  // ---------------------------------------------------------------------------------------- values
+
+  private static Anomaly lost(Scenes scenes, int... operations) {
+    return scenes.anomaly("lost", "7 is lost.", operations).about(Subject.ofValue(Json.number(7)));
+  }
+
+  @Test
+  void a_message_that_was_dropped_and_never_sent_again() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "broadcast", "7", "null")
+            .sent(2, 3, "n0", "n1", Fate.CUT, "{\"type\":\"gossip\",\"message\":7}")
+            .askedInTheEnd(100, 1, "n1", "read", "null", "[]");
+    assertHint(
+        "n0 sent value 7 to n1 at 0.002 s, but a partition dropped it and it was never resent. "
+            + "Hint: retry until acknowledged.",
+        scenes,
+        lost(scenes, 0, 1));
+  }
+
+  @Test
+  void a_lost_message_whose_sender_was_killed_before_it_could_repeat_it() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "broadcast", "7", "null")
+            .sent(2, 3, "n0", "n1", Fate.LOST, "{\"type\":\"gossip\",\"message\":7}")
+            .sent(2, 3, "n0", "n2", Fate.DELIVERED, "{\"type\":\"gossip\",\"message\":7}")
+            .fault(10, "kill", true, "kill n0", "n0")
+            .askedInTheEnd(100, 1, "n1", "read", "null", "[]");
+    assertHint(
+        "n0 sent value 7 to n1 at 0.002 s, but the network lost it and it was never resent. n0 "
+            + "was killed at 0.01 s. Hint: pending retries do not survive a restart unless they are on "
+            + "disk; anti-entropy repairs such gaps.",
+        scenes,
+        lost(scenes, 0, 1));
+  }
+
+  @Test
+  void a_value_that_a_killed_node_forgot() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "broadcast", "7", "null")
+            .sent(2, 3, "n0", "n1", Fate.DELIVERED, "{\"type\":\"gossip\",\"message\":7}")
+            .fault(10, "kill", true, "kill n1", "n1")
+            .fault(20, "kill", false, "restarted n1", "n1")
+            .askedInTheEnd(100, 1, "n1", "read", "null", "[]");
+    assertHint(
+        "n1 received value 7 at 0.003 s and was killed at 0.01 s. No message delivered to it "
+            + "after the restart contained that value.",
+        scenes,
+        lost(scenes, 0, 1));
+  }
+
+  @Test
+  void a_value_that_was_not_replicated_before_a_kill() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "broadcast", "7", "null")
+            .fault(10, "kill", true, "kill n0", "n0")
+            .fault(20, "kill", false, "restarted n0", "n0")
+            .askedInTheEnd(100, 1, "n1", "read", "null", "[]");
+    sent(scenes, 50, "n0", "n1", "{\"type\":\"gossip\",\"messages\":[],\"round\":7}");
+    assertHint(
+        "n0 acknowledged broadcast 7 at 0.002 s and was killed at 0.01 s, before any message with"
+            + " it was delivered. Hint: acknowledge only what another node or a disk has stored.",
+        scenes,
+        lost(scenes, 0, 1));
+  }
+
+  @Test
+  void a_value_that_nobody_passed_on() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "broadcast", "7", "null")
+            .sent(2, 3, "n0", "n1", Fate.DELIVERED, "{\"type\":\"gossip\",\"message\":7}")
+            .askedInTheEnd(100, 2, "n2", "read", "null", "[]");
+    sent(scenes, 50, "n1", "n2", "{\"type\":\"gossip\",\"message\":8}");
+    assertHint(
+        "No message delivered to n2 contained value 7, which a client sent to n0. Messages with "
+            + "that value reached n1.",
+        scenes,
+        lost(scenes, 0, 1));
+  }
+
+  @Test
+  void a_value_that_a_node_received_and_did_not_return() {
+    Scenes scenes =
+        new Scenes()
+            .asked(1, 0, "n0", "broadcast", "7", "null")
+            .sent(2, 3, "n0", "n1", Fate.DELIVERED, "{\"type\":\"gossip\",\"message\":7}")
+            .askedInTheEnd(100, 1, "n1", "read", "null", "[]");
+    assertHint(
+        "n1 received {\"type\":\"gossip\",\"message\":7} from n0 at 0.003 s, but its read at 0.1 s "
+            + "lacks 7.",
+        scenes,
+        lost(scenes, 0, 1));
+  }
+
+  // ----------------------------------------------------------------------------------- identifiers
+
+  private static Scenes made(String first, String second, String id) {
+    return new Scenes()
+        .asked(1, 0, first, "generate", "null", id)
+        .asked(50, 1, second, "generate", "null", id);
+  }
+
+  private static Anomaly twice(Scenes scenes) {
+    return scenes.anomaly("duplicate-id", "Twice.", 0, 1);
+  }
+
+  @Test
+  void an_identifier_that_does_not_name_its_node() {
+    Scenes scenes = made("n0", "n1", "5");
+    assertHint(
+        "n0 and n1 both generated 5, and no node repeated an ID of its own. Hint: include the "
+            + "whole node ID, which is known after init, in each ID.",
+        scenes,
+        twice(scenes));
+  }
+
+  @Test
+  void an_identifier_that_comes_again_after_a_restart() {
+    Scenes scenes =
+        made("n0", "n0", "5")
+            .fault(10, "kill", true, "kill n0", "n0")
+            .fault(20, "kill", false, "restarted n0", "n0");
+    assertHint(
+        "n0 generated 5 again after it was killed at 0.01 s, and every duplicate follows a "
+            + "restart. Hint: include something in each ID that changes with every restart.",
+        scenes,
+        twice(scenes));
+  }
+
+  @Test
+  void a_number_that_javascript_rounds() {
+    Scenes scenes = made("n0", "n0", "9007199254740992");
+    assertHint(
+        "9007199254740992 is above 2^53, and every such number in the replies has only the "
+            + "precision of a 64-bit float. Hint: floats round large integers, so use strings.",
+        scenes,
+        twice(scenes));
+  }
+
+  // ------------------------------------------------------------------------------------------ logs
+
+  private static Scenes send(Scenes scenes, int atMillis, String node, int message, int offset) {
+    return scenes.asked(
+        atMillis,
+        0,
+        node,
+        "send",
+        "{\"key\":\"k\",\"msg\":%d}".formatted(message),
+        "{\"offset\":%d}".formatted(offset));
+  }
+
+  private static Scenes poll(Scenes scenes, int atMillis, int from, String entries) {
+    return scenes.asked(
+        atMillis,
+        1,
+        "n0",
+        "poll",
+        "{\"offsets\":{\"k\":%d}}".formatted(from),
+        "{\"msgs\":{\"k\":%s}}".formatted(entries));
+  }
+
+  @Test
+  void pairs_with_the_message_first() {
+    Scenes scenes = new Scenes();
+    for (int i = 0; i < 3; i++) {
+      send(scenes, i, "n0", 10 + i, i);
+    }
+    poll(scenes, 50, 0, "[[10,0],[11,1],[12,2]]");
+    assertHint(
+        "n0 acknowledged message 10 of key k at offset 0, but returned it in a poll as [10,0]. "
+            + "Hint: each pair is [offset, message].",
+        scenes);
+  }
+
+  @Test
+  void a_poll_that_begins_behind_the_offset_that_was_asked_for() {
+    Scenes scenes = new Scenes();
+    send(scenes, 1, "n0", 10, 5);
+    send(scenes, 2, "n0", 11, 6);
+    poll(scenes, 50, 5, "[[6,11]]");
+    assertHint(
+        "n0 acknowledged message 10 of key k at offset 5, but its reply to a poll from that "
+            + "offset starts with [6,11]. Hint: a poll starts at the requested offset, and a message "
+            + "keeps the offset that send returned.",
+        scenes);
+  }
+
+  @Test
+  void an_offset_that_was_forgotten_by_a_killed_node() {
+    Scenes scenes = new Scenes();
+    send(scenes, 1, "n0", 10, 5);
+    scenes.fault(10, "kill", true, "kill n1", "n1");
+    send(scenes, 20, "n0", 11, 5);
+    assertHint(
+        "n0 assigned offset 5 of key k to two messages, 10 and 11, at 0.002 s and 0.021 s. In "
+            + "between, at 0.01 s, the nemesis killed n1.",
+        scenes,
+        scenes.anomaly("inconsistent-offsets", "Two at one offset.", 0, 1));
+  }
+
+  @Test
+  void the_anomaly_that_a_hint_speaks_of_need_not_be_the_first() {
+    Scenes scenes = new Scenes();
+    send(scenes, 1, "n0", 10, 5);
+    send(scenes, 2, "n0", 11, 6);
+    scenes.fault(10, "kill", true, "kill n0", "n0");
+    send(scenes, 20, "n0", 12, 6);
+    Anomaly other = scenes.anomaly("lost-write", "Nobody has 10.", 0);
+    Anomaly meant = scenes.anomaly("lost-write", "Nobody has 11.", 1);
+    FailedRun run = scenes.failed(other, meant);
+    assertThat(Hints.shownBy(run).flatMap(hint -> Hints.anomalyOf(hint, run))).contains(meant);
+  }
+
+  @Test
+  void offsets_that_are_milliseconds() {
+    Scenes scenes = new Scenes();
+    for (int i = 1; i < 20; i++) {
+      send(scenes, 100 * i, "n0", i, 100 * i);
+    }
+    send(scenes, 1900, "n0", 20, 1900);
+    assertHint(
+        "n0 assigned offset 1900 of key k to two messages, 19 and 20, at 1.901 s and 1.901 s. The"
+            + " two sends overlapped.",
+        scenes,
+        scenes.anomaly("inconsistent-offsets", "Two at one offset.", 18, 19));
+  }
+
+  @Test
+  void nodes_that_each_count_for_themselves() {
+    Scenes scenes = new Scenes();
+    send(scenes, 1, "n0", 10, 5);
+    send(scenes, 2, "n1", 11, 5);
+    sent(scenes, 1, "c0", "n0", "{\"type\":\"send\"}");
+    assertHint(
+        "n0 and n1 assigned offset 5 of key k to two messages, 10 and 11, at 0.002 s and 0.003 s."
+            + " The nodes sent no messages to each other or to a service. Hint: let one node, or "
+            + "lin-kv, assign the offsets of a key.",
+        scenes,
+        scenes.anomaly("inconsistent-offsets", "Two.", 0, 1));
+  }
+}

@@ -1,0 +1,945 @@
+package glomers.bench.explain;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.fixture.SmallNode.Incoming;
+import glomers.bench.json.Json;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Summary;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Small nodes with one bug each. The report must name the bug or show clear evidence of it, and
+ * must not name another.
+ */
+@Tag("thorough")
+final class PlantedBugsTest {
+
+  /**
+   * A planted bug.
+   *
+   * @param options what comes after the workload's name, as in a command line
+   * @param said what the report must contain
+   * @param unsaid what it must not contain: a plausible but wrong cause
+   */
+  record Bug(
+      String name, String options, Consumer<SmallNode> node, List<String> said, String unsaid) {
+
+    Bug says(String... words) {
+      return new Bug(name, options, node, List.of(words), unsaid);
+    }
+
+    Bug not(String words) {
+      return new Bug(name, options, node, said, words);
+    }
+
+    /** The summary's reasons and evidence, without the trace. */
+    String top() {
+      String[] words = options.split(" ", 2);
+      TestOptions test =
+          TestOptions.defaults(words[0], 3).withSeed(1).with("--recovery 2 " + words[1]);
+      SeedRun run =
+          SeedRun.of(
+              new SeedTest(test, SmallNode.program(node), List.of()),
+              Repetition.NEVER,
+              RunObserver.NONE);
+      return Summary.lines(name, run.judgement(), List.of(), false).stream()
+          .takeWhile(line -> !line.startsWith("  messages"))
+          .collect(joining("\n"));
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static Bug bug(String name, String options, Consumer<SmallNode> node) {
+    return new Bug(name, options, node, List.of(), "");
+  }
+
+  // ------------------------------------------------------------------------------- what nodes
+  // share
+
+  /** A broadcast node: {@code onNews} is told each new value, and who sent it. */
+  private static Set<JsonNode> values(SmallNode node, BiConsumer<JsonNode, String> onNews) {
+    Set<JsonNode> values = new LinkedHashSet<>();
+    node.on("read", read -> read.reply("messages", values));
+    Consumer<Incoming> take =
+        message -> {
+          message.reply();
+          if (values.add(message.get("message"))) {
+            onNews.accept(message.get("message"), message.src);
+          }
+        };
+    node.on("broadcast", take);
+    node.on("share", take);
+    return values;
+  }
+
+  private static void tellOthers(SmallNode node, JsonNode value) {
+    node.others.forEach(other -> node.send(other, "share", "message", value));
+  }
+
+  /** A counter that reads its store and writes the sum back. */
+  private static void storedSum(SmallNode node, String store, BiConsumer<Incoming, Long> add) {
+    node.on(
+        "add",
+        message ->
+            node.ask(
+                store,
+                found -> add.accept(message, found.path("value").asLong(0)),
+                "read",
+                "key",
+                "sum"));
+    node.on(
+        "read",
+        message ->
+            node.ask(
+                store,
+                found -> message.reply("value", found.path("value").asLong(0)),
+                "read",
+                "key",
+                "sum"));
+  }
+
+  private static final class Logs {
+    final Map<String, List<JsonNode>> logs = new TreeMap<>();
+
+    List<JsonNode> of(String key) {
+      return logs.computeIfAbsent(key, _ -> new ArrayList<>());
+    }
+
+    List<Object> from(String key, int offset) {
+      List<Object> entries = new ArrayList<>();
+      for (int i = offset; i < of(key).size(); i++) {
+        entries.add(List.of(i, of(key).get(i)));
+      }
+      return entries;
+    }
+  }
+
+  /** A log like Kafka's on one node. */
+  private static Logs log(SmallNode node) {
+    Logs logs = new Logs();
+    Map<String, JsonNode> committed = new TreeMap<>();
+    node.on(
+        "send",
+        send -> {
+          List<JsonNode> log = logs.of(send.get("key").stringValue());
+          log.add(send.get("msg"));
+          send.reply("offset", log.size() - 1);
+        });
+    node.on(
+        "poll",
+        poll -> {
+          Map<String, Object> found = new TreeMap<>();
+          poll.get("offsets")
+              .properties()
+              .forEach(
+                  one -> found.put(one.getKey(), logs.from(one.getKey(), one.getValue().asInt())));
+          poll.reply("msgs", found);
+        });
+    node.on(
+        "commit_offsets",
+        commit -> {
+          commit
+              .get("offsets")
+              .properties()
+              .forEach(one -> committed.put(one.getKey(), one.getValue()));
+          commit.reply();
+        });
+    node.on("list_committed_offsets", list -> list.reply("offsets", committed));
+    return logs;
+  }
+
+  /** Carries out a transaction on what it is given. */
+  private static List<Object> done(JsonNode transaction, Map<JsonNode, JsonNode> store) {
+    List<Object> done = new ArrayList<>();
+    for (JsonNode one : transaction) {
+      if (one.path(0).stringValue().equals("w")) {
+        store.put(one.path(1), one.path(2));
+        done.add(one);
+      } else {
+        JsonNode found = store.getOrDefault(one.path(1), Json.nothing());
+        done.add(List.of("r", one.path(1), found));
+      }
+    }
+    return done;
+  }
+
+  // ----------------------------------------------------------------------------------------
+  // mistakes
+
+  static List<Bug> talking() {
+    return List.of(
+        bug(
+                "a message without a type",
+                "broadcast --time-limit 3",
+                node ->
+                    values(
+                        node,
+                        (value, _) ->
+                            node.others.forEach(
+                                other -> node.send(other, Json.object().set("message", value)))))
+            .says("a message without a type", "give each body a \"type\""),
+        bug(
+                "a whole message as the body of another",
+                "broadcast --time-limit 3",
+                node -> {
+                  values(node, (_, _) -> {});
+                  node.on(
+                      "broadcast",
+                      message -> {
+                        JsonNode whole =
+                            Json.object().put("src", message.src).set("body", message.body);
+                        node.others.forEach(other -> node.send(other, whole));
+                        message.reply();
+                      });
+                })
+            .says("whole message")
+            .not("give each body"),
+        bug(
+                "a request of a type that no node handles",
+                "unique-ids --time-limit 8 --availability total --nemesis partition",
+                node -> node.on("generate", _ -> {}))
+            .says("generate  6 sent: 6 no reply")
+            .not("lock"),
+        bug(
+                "an answer without in_reply_to",
+                "echo --time-limit 8",
+                node ->
+                    node.on(
+                        "echo",
+                        message -> node.send(message.src, "echo_ok", "echo", message.get("echo"))))
+            .says("6 without in_reply_to")
+            .not("lock"),
+        bug(
+                "an answer to the wrong one",
+                "echo --time-limit 8",
+                node ->
+                    node.on(
+                        "echo",
+                        message ->
+                            node.send(
+                                node.name,
+                                "echo_ok",
+                                "echo",
+                                message.get("echo"),
+                                "in_reply_to",
+                                message.get("msg_id"))))
+            .says("It sent echo_ok with that in_reply_to to n1, not to c1")
+            .not("lock"),
+        bug(
+                "an answer to init that goes to another node",
+                "echo --time-limit 3",
+                node -> node.on("init", init -> node.send(node.others.getFirst(), "init_ok")))
+            .says("sent init_ok to"),
+        bug(
+                "one number for all requests",
+                "g-counter --time-limit 3",
+                node -> {
+                  values(node, (_, _) -> {});
+                  node.on(
+                      "add",
+                      message -> {
+                        node.send("seq-kv", "read", "key", "a", "msg_id", 1);
+                        node.send("seq-kv", "read", "key", "b", "msg_id", 1);
+                        message.reply();
+                      });
+                  node.on("read", read -> read.reply("value", 1));
+                })
+            .says("two requests with msg_id 1"),
+        bug(
+                "a message that the others refuse",
+                "broadcast --time-limit 3",
+                node -> {
+                  values(
+                      node,
+                      (value, _) ->
+                          node.others.forEach(
+                              other -> node.ask(other, _ -> {}, "gossip", "message", value)));
+                  node.on(
+                      "gossip",
+                      message ->
+                          node.send(
+                              message.src,
+                              "error",
+                              "code",
+                              10,
+                              "text",
+                              "not supported",
+                              "in_reply_to",
+                              message.get("msg_id")));
+                })
+            .says("14 error 10 (not supported)"),
+        bug(
+                "a node that ends at a read, with more to read",
+                "broadcast --time-limit 3 --rate 1000",
+                node -> {
+                  Set<JsonNode> values = values(node, (value, _) -> tellOthers(node, value));
+                  node.on(
+                      "read",
+                      read -> {
+                        if (values.size() > 20) {
+                          node.exit("TypeError: Object of type set is not JSON serializable");
+                        }
+                        read.reply("messages", values);
+                      });
+                })
+            .says("\"type\":\"read\""),
+        bug(
+                "a line that is too long for the other's reader",
+                "kafka --node-count 2 --concurrency 2n --rate 300 --time-limit 10 --value-bytes 500",
+                node -> {
+                  Logs logs = log(node);
+                  node.every(
+                      1000,
+                      () ->
+                          node.others.forEach(
+                              other -> node.send(other, "journal", "logs", logs.logs)));
+                  node.on(
+                      "journal",
+                      journal -> {
+                        if (journal.body.toString().length() > 65_536) {
+                          node.exit("bufio.Scanner: token too long");
+                        }
+                      });
+                })
+            .says("{\"type\":\"journal\"", "token too long", "at most 65,536")
+            .not("{\"type\":\"poll\""));
+  }
+
+  static List<Bug> repeating() {
+    return List.of(
+        bug(
+                "old news that go round for ever",
+                "broadcast --time-limit 3",
+                node -> {
+                  values(node, (value, _) -> tellOthers(node, value));
+                  node.on("share", share -> tellOthers(node, share.get("message")));
+                })
+            .says("Message storm: share", "cycle n1 → n0 → n1", "only the first time"),
+        bug(
+                "one deadline for all attempts",
+                "broadcast --time-limit 10 --nemesis partition --nemesis-interval 3",
+                node ->
+                    values(
+                        node,
+                        (value, _) ->
+                            node.others.forEach(other -> persist(node, other, value, 500))))
+            .says("Message storm: n2 sent n0 the same message", "Delivered: 1.")
+            .not("hold no lock"),
+        bug(
+                "an answer that is matched to no request",
+                "broadcast --time-limit 20",
+                node ->
+                    values(
+                        node,
+                        (value, _) ->
+                            node.others.forEach(other ->
+                                node.every(
+                                    500,
+                                    () ->
+                                        node.send(
+                                            other,
+                                            "share",
+                                            "message",
+                                            value,
+                                            "msg_id",
+                                            7 + value.asInt())))))
+            .says("kept resending", "although the reply was delivered"),
+        bug(
+                "a cas that is repeated with the same old value",
+                "g-counter --time-limit 3",
+                node ->
+                    storedSum(node, "seq-kv", (message, found) -> swap(node, message, found, true)))
+            .says("sent seq-kv the same message", "current value 13 is not 6"));
+  }
+
+  private static void persist(SmallNode node, String other, JsonNode value, int millis) {
+    boolean[] isAnswered = new boolean[1];
+    long end = node.millis() + millis;
+    again(
+        node,
+        () -> end - node.millis(),
+        isAnswered,
+        () -> node.ask(other, _ -> isAnswered[0] = true, "share", "message", value));
+  }
+
+  private static void again(SmallNode node, LongSupplier left, boolean[] isAnswered, Runnable ask) {
+    if (!isAnswered[0]) {
+      ask.run();
+      node.after((int) Math.max(1, left.getAsLong()), () -> again(node, left, isAnswered, ask));
+    }
+  }
+
+  private static void swap(SmallNode node, Incoming add, long found, boolean isStubborn) {
+    node.ask(
+        "seq-kv",
+        answer -> {
+          if (answer.path("type").stringValue().equals("cas_ok") || !isStubborn) {
+            add.reply();
+          } else {
+            swap(node, add, found, true);
+          }
+        },
+        "cas",
+        "key",
+        "sum",
+        "from",
+        found,
+        "to",
+        found + add.get("delta").asLong(),
+        "create_if_not_exists",
+        true);
+  }
+
+  static List<Bug> identifiers() {
+    return List.of(
+        bug(
+                "identifiers that are made before the node has a name",
+                "unique-ids --rate 1000 --time-limit 3",
+                node -> {
+                  long[] last = new long[2];
+                  node.on(
+                      "generate",
+                      message -> {
+                        last[1] = node.millis() == last[0] ? last[1] + 1 : 0;
+                        last[0] = node.millis();
+                        message.reply("id", (last[0] - 1_700_000_000_000L) << 22 | last[1]);
+                      });
+                })
+            .says("no node repeated an ID of its own")
+            .not("2^53"),
+        bug(
+                "numbers that JavaScript rounds",
+                "unique-ids --rate 1000 --time-limit 3",
+                node -> {
+                  long[] count = new long[1];
+                  node.on(
+                      "generate",
+                      message -> {
+                        long exact =
+                            (2_000_000_000_000_000L + ++count[0]) * 10 + node.name.charAt(1);
+                        String digits =
+                            new BigDecimal(Double.toString((double) exact)).toPlainString();
+                        message.reply("id", Long.parseLong(digits));
+                      });
+                })
+            .says("is above 2^53"),
+        bug(
+                "a clock for identifiers",
+                "unique-ids --rate 5000 --concurrency 4n --time-limit 3",
+                node ->
+                    node.on("generate", message -> message.reply("id", node.name + node.millis())))
+            .says("0 from two different nodes", "less than 1 ms apart, and 0 from"),
+        bug(
+                "a counter that begins anew after a restart",
+                "unique-ids --nemesis kill --nemesis-interval 2 --time-limit 10",
+                node -> {
+                  int[] count = new int[1];
+                  node.on("generate", message -> message.reply("id", node.name + "-" + count[0]++));
+                })
+            .says("every duplicate follows a restart"));
+  }
+
+  static List<Bug> values() {
+    return List.of(
+        bug(
+                "a value that goes along a line of nodes",
+                "broadcast --node-count 12 --latency 100 --time-limit 3",
+                node ->
+                    values(
+                        node,
+                        (value, src) -> {
+                          int place = node.all.indexOf(node.name);
+                          for (int next : new int[] {place - 1, place + 1}) {
+                            if (next >= 0 && next < 12 && !node.all.get(next).equals(src)) {
+                              node.send(node.all.get(next), "share", "message", value);
+                            }
+                          }
+                        }))
+            .says("hops", "use one with fewer"),
+        bug(
+                "a value that everybody tells everybody",
+                "broadcast --node-count 12 --latency 100 --time-limit 3",
+                node -> values(node, (value, _) -> tellOthers(node, value)))
+            .says("delivered about 11 times per node"),
+        bug(
+                "a value that is not stored",
+                "broadcast --time-limit 3",
+                node -> {
+                  values(node, (_, _) -> {});
+                  node.on("broadcast", Incoming::reply);
+                })
+            .says("No read returned any data")
+            .not("sent no messages"),
+        bug(
+                "nodes that tell each other nothing",
+                "broadcast --time-limit 3",
+                node -> values(node, (_, _) -> {}))
+            .says("The nodes sent no messages to each other"),
+        bug(
+                "gossip that waits for a topology",
+                "g-counter --time-limit 3",
+                node -> {
+                  long[] sum = new long[1];
+                  node.on(
+                      "add",
+                      message -> {
+                        sum[0] += message.get("delta").asLong();
+                        message.reply();
+                      });
+                  node.on("read", read -> read.reply("value", sum[0]));
+                  node.on("topology", _ -> node.every(100, () -> tellOthers(node, Json.number(1))));
+                })
+            .says("The nodes sent no messages to each other", "topology"),
+        bug(
+                "news that are told once, into a partition",
+                "broadcast --time-limit 10 --nemesis partition --nemesis-interval 3",
+                node -> values(node, (value, _) -> tellOthers(node, value)))
+            .says("a partition dropped it", "retry until acknowledged"),
+        bug(
+                "a node that passes nothing on",
+                "broadcast --time-limit 3 --node-count 3",
+                node ->
+                    values(
+                        node,
+                        (value, src) -> {
+                          if (src.startsWith("c") && !node.name.equals("n1")) {
+                            node.send("n1", "share", "message", value);
+                          }
+                        }))
+            .says("No node sent n2 any message"),
+        bug(
+                "a node that has no neighbours after its restart",
+                "broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill --nemesis-interval 4",
+                node -> {
+                  List<String> neighbours = new ArrayList<>();
+                  Set<JsonNode> values =
+                      values(
+                          node,
+                          (value, _) ->
+                              neighbours.forEach(
+                                  other -> node.send(other, "share", "message", value)));
+                  node.every(
+                      500,
+                      () ->
+                          neighbours.forEach(other ->
+                              values.forEach(
+                                  value -> node.send(other, "share", "message", value))));
+                  node.on(
+                      "topology",
+                      message -> {
+                        message
+                            .get("topology")
+                            .path(node.name)
+                            .valueStream()
+                            .forEach(one -> neighbours.add(one.stringValue()));
+                        message.reply();
+                      });
+                })
+            .says("topology"),
+        bug(
+                "a message that is heard and not stored",
+                "broadcast --time-limit 3",
+                node -> {
+                  values(node, (value, _) -> tellOthers(node, value));
+                  node.on("share", _ -> {});
+                })
+            .says("n2 received", "but its read at 5 s lacks 0"));
+  }
+
+  static List<Bug> counters() {
+    return List.of(
+        bug(
+                "a sum that is written back over another's",
+                "g-counter --time-limit 5 --rate 100 --latency 10",
+                node ->
+                    storedSum(
+                        node,
+                        "lin-kv",
+                        (message, found) ->
+                            node.ask(
+                                "lin-kv",
+                                _ -> message.reply(),
+                                "write",
+                                "key",
+                                "sum",
+                                "value",
+                                found + message.get("delta").asLong())))
+            .says("use cas"),
+        bug(
+                "a counter that is begun with 0 over what others added",
+                "g-counter --time-limit 5 --rate 1000 --latency 50 --latency-dist exponential --seed 35",
+                node -> {
+                  int[] count = new int[1];
+                  storedSum(node, "seq-kv", (message, found) -> retried(node, message));
+                  node.on(
+                      "add",
+                      message ->
+                          node.ask(
+                              "seq-kv",
+                              found -> {
+                                if (found.path("code").asInt(0) == 20) {
+                                  node.ask(
+                                      "seq-kv",
+                                      _ -> retried(node, message),
+                                      "write",
+                                      "key",
+                                      "sum",
+                                      "value",
+                                      0);
+                                } else {
+                                  retried(node, message);
+                                }
+                              },
+                              "read",
+                              "key",
+                              "sum"));
+                  node.on(
+                      "read",
+                      message ->
+                          node.ask(
+                              "seq-kv",
+                              _ ->
+                                  node.ask(
+                                      "seq-kv",
+                                      found ->
+                                          message.reply("value", found.path("value").asLong(0)),
+                                      "read",
+                                      "key",
+                                      "sum"),
+                              "write",
+                              "key",
+                              "fresh",
+                              "value",
+                              node.name + count[0]++));
+                })
+            .says("wrote 0 to key \"sum\"")
+            .not("- n2 wrote \""),
+        bug(
+                "a store that nobody reads",
+                "g-counter --time-limit 3",
+                node -> {
+                  long[] sum = new long[1];
+                  node.on(
+                      "add",
+                      message -> {
+                        sum[0] += message.get("delta").asLong();
+                        node.ask(
+                            "seq-kv",
+                            _ -> message.reply(),
+                            "write",
+                            "key",
+                            node.name,
+                            "value",
+                            sum[0]);
+                      });
+                  node.on("read", read -> read.reply("value", 0));
+                })
+            .says("never read a key that they wrote"),
+        bug(
+                "an old sum from seq-kv",
+                "g-counter --time-limit 5 --rate 100 --seed 5",
+                node -> storedSum(node, "seq-kv", (message, _) -> retried(node, message)))
+            .says("got a stale result, 357", "seq-kv may return stale values"),
+        bug(
+                "a refused cas that is given up",
+                "g-counter --time-limit 5 --rate 100 --latency 10",
+                node ->
+                    storedSum(
+                        node, "seq-kv", (message, found) -> swap(node, message, found, false)))
+            .says("of its cas requests failed"),
+        bug(
+                "one sum for all nodes, of which the larger counts",
+                "g-counter --time-limit 5 --rate 100",
+                node -> {
+                  long[] sum = new long[1];
+                  node.on(
+                      "add",
+                      message -> {
+                        sum[0] += message.get("delta").asLong();
+                        message.reply();
+                      });
+                  node.on("read", read -> read.reply("value", sum[0]));
+                  node.on("sum", told -> sum[0] = Math.max(sum[0], told.get("sum").asLong()));
+                  node.every(
+                      250,
+                      () -> node.others.forEach(other -> node.send(other, "sum", "sum", sum[0])));
+                })
+            .says("keep one count per node")
+            .not("counts nothing of the other nodes"),
+        bug(
+                "an addition that is told once",
+                "g-counter --time-limit 10 --nemesis partition --nemesis-interval 3",
+                node -> {
+                  Map<String, Long> sums = new HashMap<>();
+                  node.on(
+                      "add",
+                      message -> {
+                        sums.merge(node.name, message.get("delta").asLong(), Long::sum);
+                        node.others.forEach(
+                            other -> node.send(other, "mine", "sum", sums.get(node.name)));
+                        message.reply();
+                      });
+                  node.on("mine", told -> sums.put(told.src, told.get("sum").asLong()));
+                  node.on(
+                      "read",
+                      read ->
+                          read.reply(
+                              "value", sums.values().stream().mapToLong(Long::longValue).sum()));
+                })
+            .says("a partition dropped it", "no update after that"));
+  }
+
+  private static void retried(SmallNode node, Incoming add) {
+    node.ask(
+        "seq-kv",
+        found -> {
+          long value = found.path("value").asLong(0);
+          node.ask(
+              "seq-kv",
+              answer -> {
+                if (answer.path("type").stringValue().equals("cas_ok")) {
+                  add.reply();
+                } else {
+                  retried(node, add);
+                }
+              },
+              "cas",
+              "key",
+              "sum",
+              "from",
+              value,
+              "to",
+              value + add.get("delta").asLong(),
+              "create_if_not_exists",
+              true);
+        },
+        "read",
+        "key",
+        "sum");
+  }
+
+  static List<Bug> logs() {
+    String two = "kafka --node-count 2 --concurrency 2n --time-limit 5 ";
+    return List.of(
+        bug("logs that each node counts for itself", two + "--rate 20", PlantedBugsTest::log)
+            .says("assigned offset 0", "sent no messages to each other")
+            .not("its reply to a poll"),
+        bug(
+                "pairs with the message first",
+                "kafka --node-count 1 --concurrency 2n --time-limit 5",
+                node -> {
+                  Logs logs = log(node);
+                  node.on(
+                      "poll",
+                      poll -> {
+                        Map<String, Object> found = new TreeMap<>();
+                        poll.get("offsets")
+                            .propertyNames()
+                            .forEach(key -> {
+                              List<Object> pairs = new ArrayList<>();
+                              for (int i = 0; i < logs.of(key).size(); i++) {
+                                pairs.add(List.of(logs.of(key).get(i), i));
+                              }
+                              found.put(key, pairs);
+                            });
+                        poll.reply("msgs", found);
+                      });
+                })
+            .says("each pair is [offset, message]"),
+        bug(
+                "a poll that begins behind the offset that it names",
+                "kafka --node-count 1 --concurrency 2n --time-limit 5",
+                node -> {
+                  Logs logs = log(node);
+                  node.on(
+                      "poll",
+                      poll -> {
+                        Map<String, Object> found = new TreeMap<>();
+                        poll.get("offsets")
+                            .properties()
+                            .forEach(one ->
+                                found.put(
+                                    one.getKey(),
+                                    logs.from(one.getKey(), one.getValue().asInt() + 1)));
+                        poll.reply("msgs", found);
+                      });
+                })
+            .says("a poll starts at the requested offset"),
+        bug(
+                "polls that return nothing",
+                "kafka --node-count 1 --concurrency 2n --time-limit 5",
+                node -> {
+                  log(node);
+                  node.on("poll", poll -> poll.reply("msgs", Map.of()));
+                })
+            .says("No read returned any data"),
+        bug(
+                "logs that nobody asked for",
+                "kafka --node-count 1 --concurrency 2n --time-limit 5 --rate 200",
+                node -> {
+                  Logs logs = log(node);
+                  node.on(
+                      "poll",
+                      poll -> {
+                        Map<String, Object> found = new TreeMap<>();
+                        logs.logs
+                            .keySet()
+                            .forEach(key ->
+                                found.put(
+                                    key, logs.from(key, poll.get("offsets").path(key).asInt(0))));
+                        poll.reply("msgs", found);
+                      });
+                })
+            .says("had not requested"));
+  }
+
+  static List<Bug> transactions() {
+    String two = "txn-rw-register --node-count 2 --concurrency 2n --time-limit 5 --rate 200 ";
+    return List.of(
+        bug(
+                "transactions that are sent back as they came",
+                two + "--consistency-models read-committed",
+                node -> node.on("txn", message -> message.reply("txn", message.get("txn"))))
+            .says("No read returned any data"),
+        bug(
+                "writes that others see before their transaction is done",
+                two
+                    + "--consistency-models read-committed --nemesis partition --availability total",
+                node -> {
+                  Map<JsonNode, JsonNode> store = new HashMap<>();
+                  node.on("write", write -> store.put(write.get("key"), write.get("value")));
+                  node.on("txn", message -> inSteps(node, message, 0, new ArrayList<>(), store));
+                })
+            .says("G1b")
+            .not("retry until"),
+        bug(
+                "a lock that is never given back",
+                two,
+                node ->
+                    node.on(
+                        "txn",
+                        message ->
+                            lockAll(
+                                node,
+                                message.get("txn").valueStream().map(one -> one.path(1)).toList(),
+                                () -> message.reply("txn", message.get("txn")))))
+            .says("n1's last", "n1 set that key to \"taken\"", "never changed again"),
+        bug(
+                "a transaction that does not see one that had ended",
+                two,
+                node -> {
+                  Map<JsonNode, JsonNode> store = new HashMap<>();
+                  node.on("txn", message -> message.reply("txn", done(message.get("txn"), store)));
+                })
+            .says("The nodes sent no messages to each other"));
+  }
+
+  /** Locks the keys one after the other, and tries again while somebody has one. */
+  private static void lockAll(SmallNode node, List<JsonNode> keys, Runnable then) {
+    if (keys.isEmpty()) {
+      then.run();
+      return;
+    }
+    node.ask(
+        "lin-kv",
+        answer -> {
+          if (answer.path("type").stringValue().equals("cas_ok")) {
+            lockAll(node, keys.subList(1, keys.size()), then);
+          } else {
+            node.after(100, () -> lockAll(node, keys, then));
+          }
+        },
+        "cas",
+        "key",
+        "lock " + keys.getFirst(),
+        "from",
+        "free",
+        "to",
+        "taken",
+        "create_if_not_exists",
+        true);
+  }
+
+  private static void inSteps(
+      SmallNode node, Incoming txn, int place, List<Object> done, Map<JsonNode, JsonNode> store) {
+    JsonNode one = txn.get("txn").path(place);
+    if (one.isMissingNode()) {
+      txn.reply("txn", done);
+      return;
+    }
+    done.addAll(done(Json.array().add(one), store));
+    if (one.path(0).stringValue().equals("w")) {
+      node.others.forEach(
+          other -> node.send(other, "write", "key", one.path(1), "value", one.path(2)));
+    }
+    node.after(2, () -> inSteps(node, txn, place + 1, done, store));
+  }
+
+  static List<Bug> waiting() {
+    return List.of(
+        bug(
+                "a thread that waits for an answer that it would have to read",
+                "g-counter --time-limit 8",
+                node ->
+                    node.on(
+                        "add",
+                        _ -> {
+                          Set<Integer> unread = new HashSet<>();
+                          node.ask("seq-kv", _ -> unread.add(1), "read", "key", "sum");
+                          node.on("add", _ -> {});
+                          node.on("read", _ -> {});
+                        }))
+            .says("was delivered at 0.349 s", "It sent nothing after 0.349 s"));
+  }
+
+  static List<Bug> all() {
+    List<Bug> all = new ArrayList<>();
+    List.of(
+            talking(),
+            repeating(),
+            identifiers(),
+            values(),
+            counters(),
+            logs(),
+            transactions(),
+            waiting())
+        .forEach(all::addAll);
+    return all;
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void a_bug_is_named_or_evident_and_not_taken_for_another(Bug bug) {
+    String top = bug.top();
+    assertThat(top).contains(bug.said).doesNotContainIgnoringCase("perhaps");
+    if (!bug.unsaid.isEmpty()) {
+      assertThat(top).doesNotContain(bug.unsaid);
+    }
+  }
+}

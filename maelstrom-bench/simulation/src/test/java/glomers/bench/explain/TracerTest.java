@@ -1,0 +1,398 @@
+package glomers.bench.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.SetChecker;
+import glomers.bench.checker.SetChecker.Addition;
+import glomers.bench.checker.Subject;
+import glomers.bench.checker.kafka.KafkaChecker;
+import glomers.bench.checker.linear.LinKvChecker;
+import glomers.bench.checker.txn.TxnChecker;
+import glomers.bench.fixture.Scenes;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage.Fate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class TracerTest {
+
+  private static Scenes lostBroadcast() {
+    return new Scenes()
+        .asked(0, 1, "n1", "broadcast", "7", "null")
+        .sent(1, 1, "n1", "n2", Fate.LOST, "{\"type\":\"gossip\",\"message\":7}")
+        .askedInTheEnd(5000, 2, "n2", "read", "null", "[]");
+  }
+
+  @Test
+  void a_lost_broadcast_is_told_in_three_lines() {
+    Scenes scenes = lostBroadcast();
+    Anomaly lost =
+        new SetChecker(Addition.BROADCAST, List.of("n1", "n2"), true)
+            .check(scenes.history()).anomalies().stream()
+                .filter(anomaly -> anomaly.type().equals("incomplete-node"))
+                .findFirst()
+                .orElseThrow();
+    assertThat(scenes.trace(lost).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c1 → n1  broadcast 7, acknowledged",
+            "  0.001 s  n1 → n2  gossip 7          lost",
+            "  5.000 s  c2 → n2  read → []         still lacks 7");
+  }
+
+  @Test
+  void messages_and_final_reads_that_do_not_bear_on_it_are_left_out() {
+    Scenes scenes = lostBroadcast();
+    for (int i = 0; i < 3; i++) {
+      scenes.sent(
+          10 + i,
+          11 + i,
+          "n2",
+          "n1",
+          Fate.DELIVERED,
+          "{\"type\":\"ping\",\"seq\":%d}".formatted(i));
+    }
+    scenes
+        .sent(20, 20, "n1", "n2", Fate.CUT, "{\"type\":\"ping\",\"seq\":1}")
+        .askedInTheEnd(5000, 1, "n1", "read", "null", "[7]");
+    Anomaly lost =
+        scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
+    assertThat(scenes.trace(lost).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c1 → n1  broadcast 7, acknowledged",
+            "  0.001 s  n1 → n2  gossip 7          lost",
+            "  5.000 s  c2 → n2  read → []         still lacks 7");
+  }
+
+  @Test
+  void a_number_that_its_sender_cannot_know_yet_is_another_number() {
+    Scenes scenes =
+        new Scenes()
+            .sent(0, 5, "n2", "n1", Fate.DELIVERED, "{\"type\":\"gossip\",\"messages\":[7]}")
+            .asked(10, 1, "n1", "broadcast", "7", "null")
+            .sent(11, 15, "n1", "n2", Fate.DELIVERED, "{\"type\":\"gossip\",\"messages\":[5,7]}")
+            .sent(16, 20, "n2", "n3", Fate.DELIVERED, "{\"type\":\"ping\",\"seq\":7}")
+            .askedInTheEnd(5000, 2, "n3", "read", "null", "[]");
+    Anomaly lost =
+        scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
+    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.010 s  c1 → n1  broadcast 7, acknowledged",
+            "  0.011 s  n1 → n2  gossip [5 7]",
+            "  0.016 s  n2 → n3  ping 7",
+            "  5.000 s  c2 → n3  read → []         still lacks 7");
+  }
+
+  @Test
+  void what_arrives_at_a_dead_node_or_after_the_answer_is_said_to() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 1, "n1", "broadcast", "7", "null")
+            .sent(1, 100, "n1", "n2", Fate.DELIVERED, "{\"type\":\"gossip\",\"message\":7}")
+            .sent(1, 60, "n1", "n3", Fate.GONE, "{\"type\":\"gossip\",\"message\":7}")
+            .fault(50, "kill", true, "kill n3", "n3")
+            .asked(70, 2, "n2", "read", "null", "[]");
+    Anomaly stale =
+        scenes.anomaly("stale-read", "7 is missing.", 0, 1).about(Subject.ofValue(Json.number(7)));
+    assertThat(scenes.amongOthers().trace(stale).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c1 → n1  broadcast 7, acknowledged",
+            "  0.001 s  n1 → n3  gossip 7          not delivered: n3 is down",
+            "  0.001 s  n1 → n2  gossip 7          arrives at 0.100 s",
+            "  0.070 s  c2 → n2  read → []         lacks 7");
+  }
+
+  @Test
+  void a_fault_that_began_before_the_first_line_is_told_if_it_went_on() {
+    Scenes scenes =
+        new Scenes()
+            .fault(1, "pause", true, "pause n1", "n1")
+            .fault(2, "pause", true, "pause n2", "n2")
+            .fault(3, "pause", false, "resumed n2", "n2")
+            .asked(10, 1, "n1", "echo", "7", "null")
+            .asked(11, 2, "n2", "echo", "8", "null");
+    assertThat(
+            scenes
+                .amongOthers()
+                .trace(scenes.anomaly("no-echo", "No echo.", 0, 1))
+                .text(Integer.MAX_VALUE))
+        .anySatisfy(line -> assertThat(line).contains("n1 paused"))
+        .noneSatisfy(line -> assertThat(line).contains("n2 paused"));
+  }
+
+  @Test
+  void a_record_is_followed_by_its_key_its_number_and_its_offset() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 0, "n0", "send", "{\"key\":\"k1\",\"msg\":9}", "{\"offset\":3}")
+            .sent(1, 2, "n0", "n1", Fate.LOST, "{\"type\":\"replicate\",\"log\":{\"k1\":[[3,9]]}}")
+            .asked(5, 0, "n0", "send", "{\"key\":\"k1\",\"msg\":10}", "{\"offset\":4}")
+            .sent(
+                6,
+                7,
+                "n0",
+                "n1",
+                Fate.DELIVERED,
+                "{\"type\":\"replicate\",\"log\":{\"k1\":[[4,10]]}}")
+            .asked(
+                100,
+                1,
+                "n1",
+                "poll",
+                "{\"offsets\":{\"k1\":3,\"k2\":0}}",
+                "{\"msgs\":{\"k1\":[[4,10]],\"k2\":[[0,9]]}}");
+    Anomaly lost =
+        new KafkaChecker()
+            .check(scenes.history()).anomalies().stream()
+                .filter(anomaly -> anomaly.type().equals("lost-write"))
+                .findFirst()
+                .orElseThrow();
+    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c0 → n0  send 9 to k1, acknowledged at offset 3",
+            "  0.001 s  n0 → n1  replicate {k1=[[3 9]]}  lost",
+            "  0.100 s  c1 → n1  poll k1 from 3 → 10 at 4");
+  }
+
+  @Test
+  void a_divergence_shows_the_one_key_that_it_is_about() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 0, "n0", "txn", "[[\"w\",5,1]]", "[[\"w\",5,1]]")
+            .asked(0, 1, "n1", "txn", "[[\"w\",5,2],[\"w\",6,1]]", "[[\"w\",5,2],[\"w\",6,1]]")
+            .sent(1, 50, "n0", "n1", Fate.DELIVERED, "{\"type\":\"store\",\"entries\":{\"5\":1}}")
+            .sent(
+                1, 50, "n1", "n0", Fate.CUT, "{\"type\":\"store\",\"entries\":{\"5\":2,\"6\":1}}");
+    for (int round = 1; round <= 2; round++) {
+      for (int node = 0; node <= 1; node++) {
+        String output = "[[\"r\",5,1],[\"r\",6,%s]]".formatted(node == 0 ? "null" : "1");
+        scenes.askedInTheEnd(
+            1000 * round, node, "n" + node, "txn", "[[\"r\",5,null],[\"r\",6,null]]", output);
+        scenes
+            .history()
+            .set(scenes.history().size() - 1, scenes.history().getLast().inFinalRound(round));
+      }
+    }
+    Anomaly diverged =
+        TxnChecker.ofModels(List.of("read-uncommitted"))
+            .check(scenes.history())
+            .anomalies()
+            .stream()
+            .filter(anomaly -> anomaly.type().equals("divergence"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(scenes.amongOthers().trace(diverged).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c1 → n1  T1: write 6=1",
+            "  0.001 s  n1 → n0  store {5=2 6=1}   dropped by partition",
+            "  2.000 s  c0 → n0  T4: read 6 → nothing",
+            "  2.000 s  c1 → n1  T5: read 6 → 1");
+  }
+
+  @Test
+  void a_stale_transaction_is_told_with_the_partition_in_which_it_ran() {
+    Scenes scenes =
+        new Scenes()
+            .fault(0, "partition", true, "one n0 | n1")
+            .asked(1, 0, "n0", "txn", "[[\"w\",8,2]]", "[[\"w\",8,2]]")
+            .asked(5, 1, "n1", "txn", "[[\"r\",8,null]]", "[[\"r\",8,null]]")
+            .fault(9, "partition", false, "healed")
+            .fault(20, "partition", true, "one n1 | n0");
+    Anomaly stale =
+        TxnChecker.ofModels(List.of("strict-serializable"))
+            .check(scenes.history())
+            .anomalies()
+            .getFirst();
+    assertThat(scenes.amongOthers().trace(stale).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  nemesis  partition: n0 | n1",
+            "  0.001 s  c0 → n0  T0: write 8=2",
+            "  0.005 s  c1 → n1  T1: read 8 → nothing");
+  }
+
+  @Test
+  void a_small_run_tells_requests_that_came_again_and_says_once_what_was_said_often() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 0, "n0", "add", "3", "null")
+            .sent(0, 1, "c0", "n0", Fate.DELIVERED, "{\"type\":\"add\",\"msg_id\":1}")
+            .sent(5, 6, "c0", "n0", Fate.DELIVERED, "{\"type\":\"add\",\"msg_id\":1}")
+            .fault(8, "kill", true, "kill n1", "n1")
+            .fault(9, "kill", false, "restarted n1", "n1");
+    for (int i = 0; i < 40; i++) {
+      scenes.sent(10 + i, 11 + i, "n0", "n1", Fate.DELIVERED, "{\"type\":\"told\",\"sum\":6}");
+    }
+    scenes.asked(100, 0, "n0", "read", "null", "6");
+    Anomaly wrong = scenes.anomaly("wrong-sum", "n0 ended with 6.", 1);
+    assertThat(scenes.trace(wrong).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c0 → n0  add 3, acknowledged",
+            "  0.005 s  c0 → n0  add, retried",
+            "  0.008 s  nemesis  n1 killed",
+            "  0.009 s  nemesis  n1 restarted with empty memory",
+            "  0.010 s  n0 → n1  told 6, 40 times",
+            "  0.100 s  c0 → n0  read → 6");
+  }
+
+  @Test
+  void a_long_story_keeps_its_beginning_and_its_end() {
+    Scenes scenes = new Scenes().asked(0, 0, "n0", "add", "1", "null");
+    for (int i = 1; i <= 29; i++) {
+      scenes.sent(i, i, "n0", "n" + i, Fate.DELIVERED, "{\"type\":\"sum\"}");
+    }
+    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 0)).text(14))
+        .hasSize(14)
+        .startsWith("  0.000 s  c0 → n0   add 1, acknowledged")
+        .contains("           … and 17 more lines")
+        .endsWith("  0.029 s  n0 → n29  sum");
+  }
+
+  @Test
+  void of_a_counter_is_told_what_the_node_was_answered_when_it_was_asked() {
+    Scenes scenes =
+        new Scenes()
+            .amongOthers()
+            .sent(10, 11, "n1", "seq-kv", Fate.DELIVERED, "{\"type\":\"read\",\"key\":\"sum\"}")
+            .sent(50, 51, "n0", "seq-kv", Fate.DELIVERED, "{\"type\":\"read\",\"key\":\"sum\"}")
+            .sent(51, 51, "seq-kv", "n0", Fate.DELIVERED, "{\"type\":\"read_ok\",\"value\":45}")
+            .askedInTheEnd(50, 0, "n0", "read", "null", "45");
+    Anomaly wrong = scenes.anomaly("wrong-sum", "n0 ended with 45.", scenes.history().size() - 1);
+    assertThat(scenes.trace(wrong).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.050 s  c0 → n0      read → 45",
+            "  0.050 s  n0 → seq-kv  read sum",
+            "  0.051 s  seq-kv → n0  read_ok 45");
+  }
+
+  @Test
+  void an_operation_that_no_order_has_room_for_is_told_with_what_came_before_it() {
+    Scenes scenes = new Scenes();
+    for (int i = 0; i < 40; i++) {
+      scenes.asked(10 * i, 1, "n1", "write", "[5,%d]".formatted(i), "[5,%d]".formatted(i));
+    }
+    scenes.asked(400, 2, "n2", "read", "[5,null]", "[5,3]");
+    scenes.asked(410, 2, "n2", "read", "[6,null]", "[6,null]");
+    Anomaly refused = new LinKvChecker().check(scenes.history()).anomalies().getFirst();
+    assertThat(scenes.trace(refused).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.350 s  c1 → n1  write key 5=35, acknowledged",
+            "  0.360 s  c1 → n1  write key 5=36, acknowledged",
+            "  0.370 s  c1 → n1  write key 5=37, acknowledged",
+            "  0.380 s  c1 → n1  write key 5=38, acknowledged",
+            "  0.390 s  c1 → n1  write key 5=39, acknowledged",
+            "  0.400 s  c2 → n2  read key 5 → 3    fits no order");
+  }
+
+  @Test
+  void a_commit_between_two_sends_with_one_offset_is_shown() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 0, "n0", "send", "{\"key\":\"k\",\"msg\":10}", "{\"offset\":3}")
+            .sent(
+                5,
+                5,
+                "c2",
+                "n0",
+                Fate.DELIVERED,
+                "{\"type\":\"commit_offsets\",\"offsets\":{\"k\":2}}")
+            .sent(
+                6,
+                6,
+                "c2",
+                "n0",
+                Fate.DELIVERED,
+                "{\"type\":\"commit_offsets\",\"offsets\":{\"j\":2}}")
+            .asked(10, 1, "n0", "send", "{\"key\":\"k\",\"msg\":11}", "{\"offset\":3}");
+    Anomaly twice = new KafkaChecker().check(scenes.history()).anomalies().getFirst();
+    assertThat(scenes.amongOthers().trace(twice).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c0 → n0  send 10 to k, acknowledged at offset 3",
+            "  0.005 s  c2 → n0  commit_offsets {k=2}",
+            "  0.010 s  c1 → n0  send 11 to k, acknowledged at offset 3");
+  }
+
+  @Test
+  void a_rejected_write_of_the_value_that_was_read_is_shown() {
+    Scenes scenes = new Scenes();
+    for (int i = 0; i < 10; i++) {
+      scenes.asked(10 * i, 1, "n1", "write", "[5,0]", "[5,0]");
+    }
+    scenes.refused(200, 2, "n2", "write", "[5,3]", "temporarily-unavailable: timed out");
+    scenes.refused(210, 2, "n2", "write", "[5,4]", "temporarily-unavailable: timed out");
+    scenes.asked(400, 2, "n2", "read", "[5,null]", "[5,3]");
+    Anomaly anomaly = new LinKvChecker().check(scenes.history()).anomalies().getFirst();
+    assertThat(scenes.trace(anomaly).text(Integer.MAX_VALUE))
+        .contains("  0.200 s  c2 → n2  write key 5=3, temporarily-unavailable: timed out")
+        .noneMatch(line -> line.contains("5=4"));
+  }
+
+  @Test
+  void a_text_that_looks_like_a_number_has_its_quotes_and_is_not_that_number() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 1, "n1", "broadcast", "7", "null")
+            .asked(5, 1, "n1", "read", "null", "[\"7\",\"a b\",\"n1-0\",true,\"true\",8]");
+    Anomaly lacking =
+        scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
+    assertThat(scenes.trace(lacking).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c1 → n1  broadcast 7, acknowledged",
+            "  0.005 s  c1 → n1  read → [\"7\" \"a b\" n1-0 true \"true\" 8]  lacks 7");
+    Anomaly invented =
+        scenes.anomaly("invented", "Who said \"7\"?", 1).about(Subject.ofValue(Json.text("7")));
+    assertThat(scenes.amongOthers().trace(invented).text(Integer.MAX_VALUE))
+        .as("the number was broadcast, and nobody misses the text")
+        .contains(
+            "  0.000 s  c1 → n1  broadcast 7, acknowledged",
+            "  0.005 s  c1 → n1  read → [\"7\" \"a b\" n1-0 true \"true\" 8]");
+  }
+
+  @Test
+  void a_death_that_took_a_value_along_is_told_with_the_new_start_and_later_ones_are_not() {
+    Scenes scenes =
+        new Scenes()
+            .asked(10, 1, "n1", "add", "7", "null")
+            .sent(11, 12, "n1", "n2", Fate.DELIVERED, "{\"type\":\"gossip\",\"elements\":[7]}");
+    for (int i = 0; i < 3; i++) {
+      scenes
+          .fault(100 + 100 * i, "kill", true, "kill n1", "n1")
+          .fault(120 + 100 * i, "kill", true, "kill n2", "n2")
+          .fault(140 + 100 * i, "kill", false, "restarted n1", "n1")
+          .fault(160 + 100 * i, "kill", false, "restarted n2", "n2");
+    }
+    scenes
+        .askedInTheEnd(5000, 1, "n1", "read", "null", "[]")
+        .askedInTheEnd(5000, 2, "n2", "read", "null", "[]");
+    Anomaly lost =
+        scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
+    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.010 s  c1 → n1  add 7, acknowledged",
+            "  0.011 s  n1 → n2  gossip [7]",
+            "  0.100 s  nemesis  n1 killed",
+            "  0.120 s  nemesis  n2 killed",
+            "  0.140 s  nemesis  n1 restarted with empty memory",
+            "  0.160 s  nemesis  n2 restarted with empty memory",
+            "  5.000 s  c1 → n1  read → []         still lacks 7",
+            "  5.000 s  c2 → n2  read → []         still lacks 7");
+  }
+
+  @Test
+  void two_identifiers_that_are_the_same_have_the_restart_between_them() {
+    Scenes scenes =
+        new Scenes()
+            .asked(0, 1, "n1", "generate", "null", "\"n1-0\"")
+            .fault(10, "kill", true, "kill n1", "n1")
+            .fault(20, "kill", false, "restarted n1", "n1")
+            .asked(30, 1, "n1", "generate", "null", "\"n1-0\"")
+            .fault(40, "kill", true, "kill n1", "n1");
+    Anomaly twice =
+        scenes.anomaly("duplicate-id", "Twice.", 0, 1).about(Subject.ofValue(Json.text("n1-0")));
+    assertThat(scenes.amongOthers().trace(twice).text(Integer.MAX_VALUE))
+        .containsExactly(
+            "  0.000 s  c1 → n1  generate → n1-0",
+            "  0.010 s  nemesis  n1 killed",
+            "  0.020 s  nemesis  n1 restarted with empty memory",
+            "  0.030 s  c1 → n1  generate → n1-0");
+  }
+}

@@ -1,0 +1,204 @@
+package glomers.bench.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.engine.Chance;
+import glomers.bench.engine.Decisions;
+import glomers.bench.engine.EventLoop;
+import glomers.bench.engine.VirtualEventLoop;
+import glomers.bench.network.Latency;
+import glomers.bench.network.LinkFaults;
+import glomers.bench.network.Network;
+import glomers.bench.network.Partition;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class NemesisTest {
+
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final VirtualEventLoop loop = new VirtualEventLoop();
+
+  private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
+
+  /** A nemesis of five nodes, none of which really exists. */
+  private static Nemesis nemesis(EventLoop loop, double delaySeconds, NemesisKind... kinds) {
+    TestOptions.Adversity adversity =
+        TestOptions.Adversity.NONE.withNemeses(Set.of(kinds)).withNemesisDelay(delaySeconds);
+    NodeFault harmless = new NodeFault((node, span) -> "", (node, onUp) -> onUp.run());
+    return new Nemesis(
+        TestOptions.defaults("echo", 5).withAdversity(adversity),
+        loop,
+        loop::nowNanos,
+        new Network(
+            loop, NODES, Latency.NONE, LinkFaults.NONE, true, Decisions.drawnFrom(new Chance(1))),
+        Map.of(NemesisKind.KILL, harmless, NemesisKind.PAUSE, harmless, NemesisKind.DISK, harmless),
+        event -> {});
+  }
+
+  private static List<FaultSpan> drawn(double delaySeconds, NemesisKind... kinds) {
+    VirtualEventLoop loop = new VirtualEventLoop();
+    Nemesis nemesis = nemesis(loop, delaySeconds, kinds);
+    nemesis.start(new Chance(3));
+    loop.runUntil((long) ((10_000 + delaySeconds) * SECOND));
+    return nemesis.spans();
+  }
+
+  private void runFor(long seconds) {
+    loop.after(TimeUnit.SECONDS.toNanos(seconds), loop::stop);
+    loop.run();
+  }
+
+  @Test
+  void start_and_stop_take_turns_each_after_0_to_twice_the_interval() {
+    List<FaultSpan> spans = drawn(0, NemesisKind.PARTITION);
+    assertThat(spans).hasSizeBetween(425, 575);
+    assertThat(spans.getFirst().startNanos()).as("as on Maelstrom").isZero();
+    long before = 0;
+    for (FaultSpan span : spans) {
+      assertThat(span.startNanos() - before).isBetween(0L, 20 * SECOND);
+      assertThat(span.stopNanos() - span.startNanos()).isBetween(0L, 20 * SECOND);
+      assertThat(span.partition().cutsAnything()).isTrue();
+      before = span.stopNanos();
+    }
+  }
+
+  @Test
+  void a_fault_that_does_not_begin_at_once_begins_after_0_to_twice_the_interval() {
+    assertThat(drawn(0, NemesisKind.KILL).getFirst().startNanos()).isBetween(1L, 20 * SECOND);
+  }
+
+  @Test
+  void a_delay_moves_the_whole_schedule_and_changes_no_draw() {
+    List<FaultSpan> atOnce = drawn(0, NemesisKind.values());
+    assertThat(drawn(7.5, NemesisKind.values()))
+        .isEqualTo(
+            atOnce.stream()
+                .map(span ->
+                    span.at(span.startNanos() + 7_500_000_000L, span.stopNanos() + 7_500_000_000L))
+                .toList());
+  }
+
+  @Test
+  void one_kind_of_fault_shifts_no_time_of_another() {
+    List<FaultSpan> both = drawn(0, NemesisKind.PARTITION, NemesisKind.KILL);
+    assertThat(both.stream().filter(span -> span.kind() == NemesisKind.PARTITION).toList())
+        .isEqualTo(drawn(0, NemesisKind.PARTITION));
+  }
+
+  @Test
+  void drawn_faults_never_take_more_than_a_minority_down() {
+    Set<String> down = new LinkedHashSet<>();
+    List<FaultSpan> spans = drawn(0, NemesisKind.KILL, NemesisKind.PAUSE);
+    spans.forEach(span -> {
+      loop.at(span.startNanos(), () -> down.addAll(span.nodes()));
+      loop.at(span.startNanos(), () -> assertThat(down).hasSizeLessThanOrEqualTo(2));
+      loop.at(span.stopNanos(), () -> down.removeAll(span.nodes()));
+    });
+    runFor(11_000);
+    assertThat(spans).anyMatch(span -> span.nodes().size() == 2);
+  }
+
+  @Test
+  void if_all_may_be_down_all_are_now_and_then_and_often_one_alone() {
+    var all = new DownBudget(NODES, 5, loop, () -> true, () -> {});
+    Map<Integer, Integer> counts = new HashMap<>();
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 6_000; i++) {
+      List<String> taken = all.take(random);
+      counts.merge(taken.size(), 1, Integer::sum);
+      taken.forEach(node -> all.giveBack(node, false));
+    }
+    // Of six ways each comes as often: any number, one, a third's minority, a minority, a majority,
+    // all.
+    assertThat(counts.get(1)).isBetween(2_000, 2_400);
+    assertThat(counts.get(5)).isBetween(1_000, 1_400);
+  }
+
+  @Test
+  void healing_puts_right_what_is_wrong_and_nothing_follows() {
+    Partition cut = new Partition(Map.of("n0", Set.of("n1")));
+    Nemesis nemesis = nemesis(loop, 0);
+    nemesis.start(
+        List.of(
+            new FaultSpan(SECOND, 2 * SECOND, cut, "one"),
+            new FaultSpan(30 * SECOND, 60 * SECOND, cut, "one"),
+            new FaultSpan(70 * SECOND, 80 * SECOND, cut, "one")));
+    runFor(45);
+    assertThat(nemesis.present()).isEqualTo("one n0 deaf to n1");
+    nemesis.heal();
+    assertThat(nemesis.present()).isEmpty();
+    assertThat(nemesis.events().stream().map(FaultEvent::isStart).toList())
+        .containsExactly(true, false, true, false);
+    runFor(1_000);
+    assertThat(nemesis.events()).hasSize(4);
+  }
+
+  private boolean isConnected = true;
+  private final DownBudget budget = new DownBudget(NODES, 2, loop, () -> isConnected, () -> {});
+
+  /** Takes some nodes down, as many of them as may be. */
+  private List<String> takeSome(SplittableRandom random) {
+    List<String> shuffled = PartitionKind.shuffled(NODES, random);
+    return budget.take(shuffled.subList(0, 1 + random.nextInt(NODES.size())));
+  }
+
+  @Test
+  void kill_and_pause_together_never_take_more_than_the_budget_down() {
+    List<Integer> downCounts = new ArrayList<>();
+    SplittableRandom random = new SplittableRandom(3);
+    List<String> killed = List.of();
+    List<String> paused = List.of();
+    for (int i = 0; i < 1_000; i++) {
+      if (random.nextBoolean()) {
+        killed.forEach(node -> budget.giveBack(node, true));
+        killed = killed.isEmpty() ? takeSome(random) : List.of();
+      } else {
+        paused.forEach(node -> budget.giveBack(node, false));
+        paused = paused.isEmpty() ? takeSome(random) : List.of();
+      }
+      assertThat(Collections.disjoint(killed, paused)).isTrue();
+      downCounts.add(killed.size() + paused.size());
+      runFor(random.nextInt(5));
+    }
+    assertThat(downCounts).contains(0, 1, 2).allMatch(count -> count <= 2);
+  }
+
+  @Test
+  void nodes_that_lost_their_memory_count_until_all_have_been_up_and_connected_for_a_while() {
+    Set<String> ever = new HashSet<>();
+    SplittableRandom random = new SplittableRandom(1);
+    isConnected = false;
+    killInTurns(random, 10, ever);
+    assertThat(ever).as("the partition never ended").hasSize(2);
+
+    isConnected = true;
+    budget.disturbed();
+    runFor(1);
+    killInTurns(random, 0, ever);
+    assertThat(ever).as("too soon").hasSize(2);
+
+    killInTurns(random, 3, ever);
+    assertThat(ever).hasSize(5);
+  }
+
+  private void killInTurns(SplittableRandom random, long pauseSeconds, Set<String> ever) {
+    for (int i = 0; i < 50; i++) {
+      runFor(pauseSeconds);
+      List<String> killed = takeSome(random);
+      ever.addAll(killed);
+      killed.forEach(node -> budget.giveBack(node, true));
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package glomers.bench.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import glomers.bench.client.Invocation;
+import glomers.bench.engine.Clock;
+import glomers.bench.json.Json;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Adversity;
+import glomers.bench.options.TestOptions.NemesisKind;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is wrong with a plan that somebody has edited is told with its place. */
+final class PlanFileTest {
+
+  private static final long SECOND = 1_000_000_000;
+
+  private static String text() {
+    TestOptions options = TestOptions.defaults("broadcast", 2);
+    Adversity adversity =
+        new Adversity(
+            options.adversity().latency(),
+            options.adversity().linkFaults(),
+            Set.of(NemesisKind.KILL),
+            10,
+            OptionalInt.of(1));
+    return PlanFile.write(
+        new Plan(
+            Clock.VIRTUAL,
+            options.withAdversity(adversity),
+            List.of("--step", "flood"),
+            Map.of(0, "n0"),
+            List.of(new PlannedOperation(SECOND, 0, new Invocation("broadcast", Json.number(7)))),
+            List.of(
+                new FaultSpan(NemesisKind.KILL, SECOND, 2 * SECOND, List.of("n1")),
+                new FaultSpan(NemesisKind.KILL, 3 * SECOND, 4 * SECOND, List.of("n0", "n1"))),
+            new TreeMap<>(),
+            5 * SECOND,
+            true));
+  }
+
+  @Test
+  void what_was_written_is_read() {
+    assertThat(PlanFile.write(PlanFile.read(text()))).isEqualTo(text());
+  }
+
+  @ParameterizedTest(name = "{2}")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "\"version\": 1         | \"version\": 2       | version: only 1 is known",
+        "\"endSeconds\": 5       | \"endSeconds\": -1   | endSeconds must not be -1",
+        "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known are"
+            + " [ask, atSeconds, client, with]",
+        "\"client\":0            | \"client\":3         | operations[0].client: there is no client"
+            + " 3",
+        "{\"0\":\"n0\"}          | {\"0\":\"n7\"}       | nodesByClient: unknown node 'n7'",
+        "[\"n1\"]}               | [\"n9\"]}           | faults[0]: unknown node 'n9'",
+        "\"untilSeconds\":2      | \"untilSeconds\":0   | faults[0].untilSeconds: it ends before",
+        "\"fromSeconds\":3       | \"fromSeconds\":2    | faults[1].fromSeconds: it overlaps",
+        "\"fault\":\"kill\"       | \"fault\":\"pause\"   | faults[0].fault: the options'"
+            + " adversity",
+        "\"hasFinalPhase\": true | \"hasFinalPhase\": 1 | hasFinalPhase must not be 1",
+        "\"broadcast\"           | \"telepathy\"        | options: they are not valid: unknown"
+            + " workload 'telepathy'",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"n0\"]      | options: they are not valid: two nodes have"
+            + " the same name",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"c1\"]      | a node must not be called 'c1'",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"seq-kv\"]  | a node must not be called 'seq-kv'",
+        "\"concurrency\":2       | \"concurrency\":\"2n\" | options: load.concurrency must not be"
+            + " \"2n\"",
+        "\"valueBytes\":0        | \"valueBytes\":-1      | options: they are not valid:"
+            + " data.valueBytes must not be -1.0",
+      })
+  void a_wrong_place_is_named(String right, String wrong, String complaint) {
+    assertThat(text()).contains(right);
+    assertThatThrownBy(() -> PlanFile.read(text().replaceFirst(quoted(right), wrong)))
+        .isInstanceOf(PlanFormatException.class)
+        .hasMessageContaining(complaint);
+  }
+
+  @Test
+  void a_plan_without_an_end_is_refused() {
+    for (String endless : List.of("[".repeat(200_000), "{\"version\":" + "1".repeat(5_000) + "}")) {
+      assertThatThrownBy(() -> PlanFile.read(endless))
+          .isInstanceOf(PlanFormatException.class)
+          .hasMessageContaining("more than 500 others");
+    }
+  }
+
+  @Test
+  void an_empty_file_is_no_plan() {
+    assertThatThrownBy(() -> PlanFile.read("\n"))
+        .isInstanceOf(PlanFormatException.class)
+        .hasMessage("it is empty");
+  }
+
+  private static String quoted(String text) {
+    return Pattern.quote(text);
+  }
+}

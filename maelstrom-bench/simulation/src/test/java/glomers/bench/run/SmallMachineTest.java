@@ -1,0 +1,80 @@
+package glomers.bench.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.history.Operation;
+import glomers.bench.history.Operation.ErrorKind;
+import glomers.bench.history.Operation.Outcome;
+import glomers.bench.json.Json;
+import glomers.bench.network.NetworkStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class SmallMachineTest {
+
+  /** Of ten operations some get no answer, the others one after a while. */
+  private static Optional<String> remark(
+      int nodes, double busyPart, double startSeconds, int unanswered, double latencySeconds) {
+    List<Operation> history =
+        IntStream.range(0, 10)
+            .mapToObj(i ->
+                new Operation(
+                    i,
+                    i,
+                    "n0",
+                    "echo",
+                    Json.nothing(),
+                    0,
+                    i < unanswered ? Outcome.INFO : Outcome.OK,
+                    (long) (latencySeconds * 1e9),
+                    Json.nothing(),
+                    i < unanswered ? ErrorKind.NO_ANSWER : ErrorKind.NONE,
+                    i < unanswered ? "no answer within 5 s" : "",
+                    0))
+            .toList();
+    RunResult run =
+        new RunResult(
+            history,
+            List.of(),
+            List.of(),
+            0,
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            new NetworkStatistics(),
+            Optional.empty(),
+            (long) (startSeconds * 1e9),
+            (long) 20e9,
+            Map.of(),
+            OptionalDouble.of(busyPart),
+            Optional.empty(),
+            NodeLogs.NONE);
+    return SmallMachine.remark(nodes, run).map(Remark::sentence);
+  }
+
+  @Test
+  void a_machine_that_had_no_time_for_the_nodes_is_told_with_what_was_measured() {
+    assertThat(remark(25, 0.97, 8.4, 4, 2).orElseThrow())
+        .contains("97 % busy, the 25 nodes started in 8.4 s, 40 % of the operations timed out");
+    assertThat(remark(25, 0.97, 8.4, 0, 0.01).orElseThrow())
+        .contains("started in 8.4 s. Try fewer");
+  }
+
+  @Test
+  void a_single_node_gets_no_advice_to_use_fewer() {
+    assertThat(remark(1, 0.97, 8.4, 4, 2).orElseThrow()).endsWith("Try a lower --rate");
+    assertThat(remark(1, 0.97, 8.4, 0, 0.01).orElseThrow()).doesNotContain("fewer", "--rate");
+  }
+
+  @Test
+  void who_is_late_on_an_idle_machine_or_alone_is_late_on_his_own_account() {
+    assertThat(remark(25, 0.5, 8.4, 4, 2)).isEmpty();
+    assertThat(remark(25, 0.97, 2, 4, 0.01)).isEmpty();
+    assertThat(remark(25, 0.97, 2, 0, 0.01)).isEmpty();
+  }
+}

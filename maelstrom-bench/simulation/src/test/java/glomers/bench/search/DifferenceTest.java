@@ -1,0 +1,172 @@
+package glomers.bench.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.Fixtures;
+import glomers.bench.history.Operation;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.NodeLogs;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.SeedTest;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.StringNode;
+
+/** Two runs, event by event: whatever is not the same is noticed, and the first of it is named. */
+final class DifferenceTest {
+
+  private static final TestOptions OPTIONS =
+      TestOptions.defaults("unique-ids", 1).withLoad(new TestOptions.Load(1, 2, 5, 0));
+
+  private static final RunResult RESULT =
+      new SeedTest(OPTIONS, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
+          .run(RunObserver.NONE);
+
+  private static Packet packet(long id, String src, String dest, String json) {
+    return new Packet(id, src, dest, json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static final Packet FIRST = packet(0, "n0", "n1", "{\"a\":1}");
+
+  private static MessageJournal trace(int maxEvents, Consumer<MessageJournal> events) {
+    var trace = new MessageJournal(maxEvents);
+    events.accept(trace);
+    return trace;
+  }
+
+  private static Optional<Difference> between(
+      Consumer<MessageJournal> first, Consumer<MessageJournal> second) {
+    return Difference.between(RESULT, trace(100, first), RESULT, trace(100, second));
+  }
+
+  private static long at(long nanos) {
+    return RESULT.beganNanos() + nanos;
+  }
+
+  @Test
+  void runs_that_are_alike_do_not_differ() {
+    Consumer<MessageJournal> events =
+        trace -> {
+          trace.saw(FIRST, Fate.PENDING, at(0));
+          trace.saw(FIRST, Fate.DELIVERED, at(5_000));
+        };
+    assertThat(between(events, events)).isEmpty();
+  }
+
+  @Test
+  void another_text_receiver_time_or_fate_is_a_difference() {
+    Consumer<MessageJournal> first = trace -> trace.saw(FIRST, Fate.PENDING, at(5_000));
+    String told = "n0 sent n1 {\"a\":1} at 0.000005000 s";
+    assertThat(
+            between(
+                first,
+                trace -> trace.saw(packet(0, "n0", "n1", "{\"a\":2}"), Fate.PENDING, at(5_000))))
+        .contains(new Difference(told, "n0 sent n1 {\"a\":2} at 0.000005000 s"));
+    assertThat(
+            between(
+                first,
+                trace -> trace.saw(packet(0, "n0", "n2", "{\"a\":1}"), Fate.PENDING, at(5_000))))
+        .contains(new Difference(told, "n0 sent n2 {\"a\":1} at 0.000005000 s"));
+    assertThat(between(first, trace -> trace.saw(FIRST, Fate.PENDING, at(5_001))))
+        .contains(new Difference(told, "n0 sent n1 {\"a\":1} at 0.000005001 s"));
+    assertThat(between(trace -> meets(trace, Fate.DELIVERED), trace -> meets(trace, Fate.LOST)))
+        .contains(
+            new Difference(
+                "n1 received {\"a\":1} at 1.000000000 s", "{\"a\":1} was lost at 1.000000000 s"));
+  }
+
+  private static void meets(MessageJournal trace, Fate fate) {
+    trace.saw(FIRST, Fate.PENDING, at(0));
+    trace.saw(FIRST, fate, at(1_000_000_000));
+  }
+
+  @Test
+  void what_one_run_lacks_at_its_end_is_a_difference() {
+    assertThat(
+            between(
+                trace -> trace.saw(FIRST, Fate.PENDING, at(0)), trace -> meets(trace, Fate.GONE)))
+        .contains(
+            new Difference(
+                "nothing more happened", "{\"a\":1} came after n1 had gone at 1.000000000 s"));
+  }
+
+  @Test
+  void of_a_long_message_the_part_is_shown_that_is_not_the_same() {
+    String common = "x".repeat(1_000);
+    Difference difference =
+        between(
+                trace ->
+                    trace.saw(packet(0, "n0", "n1", common + "one" + common), Fate.PENDING, at(0)),
+                trace ->
+                    trace.saw(packet(0, "n0", "n1", common + "two" + common), Fate.PENDING, at(0)))
+            .orElseThrow();
+    assertThat(difference.first()).contains("…x", "xonex", "x…").hasSizeLessThan(220);
+    assertThat(difference.second()).contains("…x", "xtwox", "x…").hasSizeLessThan(220);
+  }
+
+  @Test
+  void what_comes_after_the_last_event_that_is_kept_is_noticed_though_not_named() {
+    MessageJournal first = trace(2, trace -> send(trace, 5, "{}"));
+    MessageJournal second = trace(2, trace -> send(trace, 4, "{}"));
+    second.saw(packet(4, "n0", "n1", "[]"), Fate.PENDING, at(4));
+    assertThat(first.omittedCount()).isPositive();
+    assertThat(Difference.between(RESULT, first, RESULT, first)).isEmpty();
+    assertThat(Difference.between(RESULT, first, RESULT, second).orElseThrow().sentence())
+        .endsWith("first something after 2 equal message events; then something else");
+  }
+
+  private static void send(MessageJournal trace, int count, String json) {
+    for (int i = 0; i < count; i++) {
+      trace.saw(packet(i, "n0", "n1", json), Fate.PENDING, at(i));
+    }
+  }
+
+  @Test
+  void another_operation_is_a_difference_though_all_messages_are_alike() {
+    List<Operation> changed = new ArrayList<>(RESULT.history());
+    Operation last = changed.removeLast();
+    changed.add(
+        new Operation(
+            last.index(),
+            last.process(),
+            last.node(),
+            last.function(),
+            last.input(),
+            last.invokedNanos(),
+            last.outcome(),
+            last.completedNanos(),
+            StringNode.valueOf("another"),
+            last.error(),
+            last.isFinal()));
+    RunResult second =
+        new RunResult(
+            changed,
+            RESULT.faults(),
+            RESULT.messages(),
+            RESULT.omittedMessages(),
+            RESULT.majorities(),
+            RESULT.sides(),
+            RESULT.memoryLosses(),
+            RESULT.waiting(),
+            RESULT.network(),
+            RESULT.failure(),
+            RESULT.beganNanos(),
+            RESULT.elapsedNanos(),
+            RESULT.exceptions(),
+            RESULT.busyPart(),
+            RESULT.plan(),
+            NodeLogs.NONE);
+    MessageJournal none = trace(1, trace -> {});
+    assertThat(Difference.between(RESULT, none, second, none).orElseThrow().second())
+        .contains("\"output\":\"another\"");
+  }
+}

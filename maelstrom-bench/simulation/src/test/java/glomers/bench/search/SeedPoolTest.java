@@ -1,0 +1,82 @@
+package glomers.bench.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class SeedPoolTest {
+
+  @Test
+  void what_seeds_come_to_is_told_in_their_order_whichever_is_done_first() {
+    List<Supplier<Integer>> seeds =
+        IntStream.range(0, 200)
+            .<Supplier<Integer>>mapToObj(place ->
+                () -> {
+                  Thread.yield();
+                  return place;
+                })
+            .toList();
+    try (Stream<Integer> results = SeedPool.inOrder(seeds.iterator())) {
+      assertThat(results).containsExactlyElementsOf(IntStream.range(0, 200).boxed().toList());
+    }
+  }
+
+  @Test
+  void a_seed_that_breaks_is_told_of_when_it_is_its_turn() {
+    List<Supplier<String>> seeds =
+        List.of(
+            () -> "whole",
+            () -> {
+              throw new IllegalStateException("broken");
+            });
+    try (Stream<String> results = SeedPool.inOrder(seeds.iterator())) {
+      var inOrder = results.iterator();
+      assertThat(inOrder.next()).isEqualTo("whole");
+      assertThatThrownBy(inOrder::next).hasMessage("broken");
+    }
+  }
+
+  @Test
+  void who_has_seen_enough_ends_what_is_under_way_and_begins_no_more() throws InterruptedException {
+    int others = SeedPool.cores() - 1;
+    var begun = new AtomicInteger();
+    var asleep = new CountDownLatch(others);
+    var woken = new CountDownLatch(others);
+    Supplier<String> sleeping =
+        () -> {
+          asleep.countDown();
+          await(new CountDownLatch(1));
+          woken.countDown();
+          return "woken";
+        };
+    Supplier<String> first =
+        () -> {
+          await(asleep);
+          return "enough";
+        };
+    Stream<Supplier<String>> endless =
+        Stream.generate(() -> begun.getAndIncrement() == 0 ? first : sleeping);
+    try (Stream<String> results = SeedPool.inOrder(endless.iterator())) {
+      assertThat(results.findFirst()).contains("enough");
+    }
+    woken.await();
+    // One more may have been begun where the first had been.
+    assertThat(begun.get()).isBetween(others + 1, others + 2);
+  }
+
+  /** Waits, unless it is interrupted. */
+  private static void await(CountDownLatch latch) {
+    try {
+      latch.await();
+    } catch (InterruptedException e) {
+      // That was what it waited for.
+    }
+  }
+}
