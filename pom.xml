@@ -352,6 +352,74 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectJavaApiLink>false</detectJavaApiLink>
+            <!-- The API, as maelstrom-bench/docs/api.md lists it. ReleasedApiTest prints this filter if the two differ. -->
+            <sourceFileIncludes>
+              <include>glomers/core/node/*.java</include>
+              <include>glomers/core/message/*.java</include>
+              <include>glomers/core/runtime/package-info.java</include>
+              <include>glomers/core/runtime/Nodes.java</include>
+              <include>glomers/core/runtime/Step.java</include>
+              <include>glomers/core/crdt/*.java</include>
+              <include>glomers/core/gossip/*.java</include>
+              <include>glomers/core/log/*.java</include>
+              <include>glomers/core/json/*.java</include>
+              <include>glomers/codecs/*.java</include>
+              <include>glomers/bench/history/package-info.java</include>
+              <include>glomers/bench/history/ConnectedPeriod.java</include>
+              <include>glomers/bench/history/Deaths.java</include>
+              <include>glomers/bench/history/History.java</include>
+              <include>glomers/bench/history/MemoryLoss.java</include>
+              <include>glomers/bench/history/Operation.java</include>
+              <include>glomers/bench/checker/package-info.java</include>
+              <include>glomers/bench/checker/Anomaly.java</include>
+              <include>glomers/bench/checker/AnomalyList.java</include>
+              <include>glomers/bench/checker/AnomalyType.java</include>
+              <include>glomers/bench/checker/Checker.java</include>
+              <include>glomers/bench/checker/CounterChecker.java</include>
+              <include>glomers/bench/checker/EchoChecker.java</include>
+              <include>glomers/bench/checker/Rule.java</include>
+              <include>glomers/bench/checker/RuleSet.java</include>
+              <include>glomers/bench/checker/SetChecker.java</include>
+              <include>glomers/bench/checker/Subject.java</include>
+              <include>glomers/bench/checker/UniqueIdsChecker.java</include>
+              <include>glomers/bench/checker/Verdict.java</include>
+              <include>glomers/bench/checker/linear/*.java</include>
+              <include>glomers/bench/checker/kafka/package-info.java</include>
+              <include>glomers/bench/checker/kafka/KafkaChecker.java</include>
+              <include>glomers/bench/checker/txn/package-info.java</include>
+              <include>glomers/bench/checker/txn/ConsistencyModel.java</include>
+              <include>glomers/bench/checker/txn/TxnChecker.java</include>
+              <include>glomers/bench/checker/append/package-info.java</include>
+              <include>glomers/bench/checker/append/ListAppendChecker.java</include>
+              <include>glomers/bench/checker/stale/package-info.java</include>
+              <include>glomers/bench/checker/stale/Freshness.java</include>
+              <include>glomers/bench/json/package-info.java</include>
+              <include>glomers/bench/json/Json.java</include>
+              <include>glomers/bench/junit/package-info.java</include>
+              <include>glomers/bench/junit/Seeds.java</include>
+              <include>glomers/bench/junit/Simulated.java</include>
+              <include>glomers/bench/script/*.java</include>
+              <include>glomers/bench/options/package-info.java</include>
+              <include>glomers/bench/options/TestOptions.java</include>
+              <include>glomers/bench/flag/package-info.java</include>
+              <include>glomers/bench/flag/Flag.java</include>
+              <include>glomers/bench/network/package-info.java</include>
+              <include>glomers/bench/network/Latency.java</include>
+              <include>glomers/bench/network/LinkFaults.java</include>
+              <include>glomers/bench/workload/package-info.java</include>
+              <include>glomers/bench/workload/FinalPhase.java</include>
+              <include>glomers/bench/workload/Workload.java</include>
+              <include>glomers/bench/workload/Workloads.java</include>
+              <include>glomers/bench/client/package-info.java</include>
+              <include>glomers/bench/client/Attempt.java</include>
+              <include>glomers/bench/client/Client.java</include>
+              <include>glomers/bench/client/Invocation.java</include>
+              <include>glomers/bench/client/ReplyShape.java</include>
+              <include>glomers/bench/client/ValueShape.java</include>
+              <include>glomers/bench/engine/package-info.java</include>
+              <include>glomers/bench/engine/Chance.java</include>
+              <include>glomers/bench/engine/Decisions.java</include>
+            </sourceFileIncludes>
           </configuration>
         </plugin>
         <!-- `make sbom`: what the bench's jar is made of. -->

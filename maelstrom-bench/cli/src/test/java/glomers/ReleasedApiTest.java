@@ -21,36 +21,35 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Programs that were written against a released library go on compiling and running. Each library
- * has a file in {@code released/api}: the packages and classes that it offers, then all that they,
- * and the types in their signatures, were released with.
+ * Checks the API that {@code docs/api.md} lists. Each library has a file in {@code released/api}
+ * with the signatures that it was released with.
  */
-@Tag("thorough")
 final class ReleasedApiTest {
 
   private static final Path FILES = Path.of("src/test/resources/released/api");
 
-  private static final String OFFER = "offers ";
+  /** A row of the page's table: artifact, package, and types. */
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| `maelstrom-\\w+` \\| `([\\w.]+)` \\| ([^|]+) \\|");
 
   private static final Pattern OUR_TYPE = Pattern.compile("\\bglomers(\\.[\\w$]+)+");
 
-  /** What a caller can't see, and the packages that go without saying. */
+  /** Modifiers that do not affect callers, and package names, which the files omit. */
   private static final String UNSEEN =
       "\\b((public|abstract|default|final|sealed|non-sealed|synchronized|native) "
           + "|(java|glomers)\\.([a-z]\\w*\\.)+)";
 
   @ParameterizedTest
   @ValueSource(strings = {"codecs", "maelstrom-core", "checkers", "simulation"})
-  void what_a_library_was_released_with_is_still_there(String library) throws Exception {
+  void every_released_signature_is_still_part_of_the_api(String library) throws Exception {
     Path file = FILES.resolve(library + ".txt");
-    List<String> offers = offers(file).map(offer -> OFFER + offer).toList();
     Set<String> present = new TreeSet<>();
-    offeredTypes()
+    reachableTypes()
         .forEach((type, signatures) -> {
           if (isFrom(library, type)) {
             signatures.forEach(
@@ -59,35 +58,92 @@ final class ReleasedApiTest {
         });
     assertThat(Files.readAllLines(file))
         .as(
-            "Programs written against %s need each of these lines, which are gone: keep the old name,"
-                + " @Deprecated, as a thin way to the new one. (Where only the end of a line has changed, a"
-                + " sealed type has one more case, or others have one more method to implement.)",
+            "These released signatures of %s are gone. Keep each as a @Deprecated adapter. (If only the"
+                + " end of a line differs, a sealed type has gained a case, or an interface has gained an"
+                + " abstract method.)",
             library)
-        .filteredOn(line -> !offers.contains(line) && !present.contains(line))
+        .filteredOn(line -> !present.contains(line))
         .isEmpty();
     if (Boolean.getBoolean("released.add")) {
-      Files.write(file, Stream.concat(offers.stream(), present.stream()).toList());
+      Files.write(file, present);
     }
   }
 
-  private static Stream<String> offers(Path file) throws IOException {
-    return Files.readAllLines(file).stream()
-        .filter(line -> line.startsWith(OFFER))
-        .map(line -> line.substring(OFFER.length()));
+  @Test
+  void the_api_mentions_no_internal_type() throws IOException {
+    List<String> listed = listedTypes();
+    assertThat(reachableTypes().keySet())
+        .as("These types appear in signatures of the API. List them in docs/api.md, or hide them.")
+        .filteredOn(type -> !isListed(type, listed))
+        .isEmpty();
   }
 
-  /** The signatures of what the libraries offer, and of all types that these name. */
-  private static Map<Class<?>, List<String>> offeredTypes() throws Exception {
-    Set<String> offers = new TreeSet<>();
-    try (Stream<Path> files = Files.list(FILES)) {
-      for (Path file : files.toList()) {
-        offers(file).forEach(offers::add);
-      }
-    }
+  @Test
+  void every_listed_type_exists() throws IOException {
+    Set<Class<?>> types = reachableTypes().keySet();
+    assertThat(listedTypes())
+        .isNotEmpty()
+        .allMatch(entry -> types.stream().anyMatch(type -> isListed(type, List.of(entry))));
+  }
+
+  @Test
+  void javadoc_is_generated_for_the_api_alone() throws IOException {
+    String filter =
+        listedTypes().stream()
+            .flatMap(entry ->
+                entry.endsWith(".*")
+                    ? Stream.of(entry)
+                    : Stream.of(entry.replaceFirst("\\w+$", "package-info"), entry))
+            .distinct()
+            .map(entry -> "<include>" + entry.replace('.', '/') + ".java</include>")
+            .collect(Collectors.joining("\n", "<sourceFileIncludes>\n", "\n</sourceFileIncludes>"));
+    assertThat(
+            Files.readString(Path.of("../../pom.xml")).replaceAll("(?m)^ +", "").contains(filter))
+        .as("docs/api.md requires this Javadoc filter in the root pom.xml:%n%s%n", filter)
+        .isTrue();
+  }
+
+  @Test
+  void a_workload_that_implements_newClient_still_compiles_and_finds_a_bug() throws Exception {
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--class-path",
+                System.getProperty("java.class.path"),
+                FILES.resolveSibling("programs/WorkloadTests.java").toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes());
+    assertThat(process.waitFor()).as(output).isZero();
+    assertThat(output).endsWith("[duplicate-id]\n");
+  }
+
+  /**
+   * Returns the page's entries: qualified class names, and {@code package.*} for whole packages.
+   */
+  private static List<String> listedTypes() throws IOException {
+    return ROW.matcher(Files.readString(Path.of("../docs/api.md")))
+        .results()
+        .flatMap(row ->
+            Arrays.stream(row.group(2).replace("`", "").split(", "))
+                .map(name -> row.group(1) + "." + (name.equals("all") ? "*" : name)))
+        .toList();
+  }
+
+  private static boolean isListed(Class<?> type, List<String> listed) {
+    return listed.contains(type.getNestHost().getName())
+        || listed.contains(type.getPackageName() + ".*");
+  }
+
+  /** Returns the signatures of the listed types, and of all types that those signatures mention. */
+  private static Map<Class<?>, List<String>> reachableTypes() throws IOException {
+    List<String> listed = listedTypes();
     Map<Class<?>, List<String>> found = new TreeMap<>((a, b) -> a.getName().compareTo(b.getName()));
     ArchitectureTest.CLASSES.stream()
         .filter(type ->
-            offers.contains(type.getName()) || offers.contains(type.getPackageName() + ".*"))
+            listed.contains(type.getName().replaceFirst("\\$.*", ""))
+                || listed.contains(type.getPackageName() + ".*"))
         .forEach(type -> addWithAllThatItNames(type.reflect(), found));
     return found;
   }
@@ -112,7 +168,7 @@ final class ReleasedApiTest {
         });
   }
 
-  /** A line for whatever a program can rely on. */
+  /** Returns one line for each fact about the type that a program can rely on. */
   private static Stream<String> signatures(Class<?> type) {
     Stream.Builder<String> lines = Stream.builder();
     String kind = type.toGenericString().replace("static ", "");
@@ -128,7 +184,7 @@ final class ReleasedApiTest {
         .map(Type::getTypeName)
         .filter(parent -> !parent.matches("java\\.lang\\.(Object|Record|Enum<.*)"))
         .forEach(parent -> lines.add("is a " + parent));
-    // Other records can grow, if the old constructor stays: nobody is meant to take them apart.
+    // Other records may gain components, because they are not meant for pattern matching.
     if (type.isRecord() && lineage(type).anyMatch(Class::isSealed)) {
       lines.add("is taken apart as " + list(Arrays.stream(type.getRecordComponents())));
     }
@@ -148,7 +204,7 @@ final class ReleasedApiTest {
     }
     members(type)
         .flatMap(member -> Stream.of(text(member), text(member).replaceFirst(" = .*", "")))
-        .forEach(lines::add); // what had to be said may have a default now
+        .forEach(lines::add); // a required annotation element may have gained a default
     return lines.build();
   }
 
@@ -166,7 +222,7 @@ final class ReleasedApiTest {
         + (preset == null ? "" : " = " + Arrays.deepToString(new Object[] {preset}));
   }
 
-  /** What others can call, inherited or not. */
+  /** Returns the accessible members, including inherited methods. */
   private static Stream<Member> members(Class<?> type) {
     return lineage(type)
         .flatMap(each ->
@@ -186,7 +242,7 @@ final class ReleasedApiTest {
                 || Modifier.isProtected(member.getModifiers()) && isOpen(type));
   }
 
-  /** The type and all of ours that it extends or implements. */
+  /** Returns the type and its supertypes within this project. */
   private static Stream<Class<?>> lineage(Class<?> type) {
     return Stream.concat(
         Stream.of(type),
@@ -195,7 +251,7 @@ final class ReleasedApiTest {
             .flatMap(ReleasedApiTest::lineage));
   }
 
-  /** Whether others may extend or implement it. */
+  /** Returns whether users can extend or implement the type. */
   private static boolean isOpen(Class<?> type) {
     return !type.isSealed()
         && !type.isAnnotation()
@@ -211,7 +267,7 @@ final class ReleasedApiTest {
         && (type.getDeclaringClass() == null || isPublic(type.getDeclaringClass()));
   }
 
-  /** Whether the folder of the module that a type is from has that name. */
+  /** Returns whether the type belongs to the module in the folder named {@code library}. */
   private static boolean isFrom(String library, Class<?> type) {
     String place = type.getProtectionDomain().getCodeSource().getLocation().getPath();
     return place.replaceFirst("/target/.*", "").endsWith("/" + library);

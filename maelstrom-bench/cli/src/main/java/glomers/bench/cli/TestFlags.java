@@ -4,11 +4,11 @@ import static glomers.bench.cli.UsageException.require;
 import static glomers.bench.cli.UsageException.requirePositive;
 
 import glomers.bench.checker.stale.Freshness;
-import glomers.bench.engine.Flag;
 import glomers.bench.exchange.UserText;
+import glomers.bench.flag.Flag;
+import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
 import glomers.bench.network.Services;
-import glomers.bench.options.Flags;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.workload.Padding;

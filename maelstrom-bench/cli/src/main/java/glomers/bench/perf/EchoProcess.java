@@ -1,6 +1,6 @@
 package glomers.bench.perf;
 
-import static glomers.bench.options.Flags.require;
+import static glomers.bench.flag.Flags.require;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

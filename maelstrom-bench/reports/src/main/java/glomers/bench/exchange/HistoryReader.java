@@ -1,6 +1,6 @@
 package glomers.bench.exchange;
 
-import static glomers.bench.options.Flags.require;
+import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.history.History;
 import glomers.bench.history.Operation;

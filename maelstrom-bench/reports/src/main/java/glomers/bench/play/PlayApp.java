@@ -1,6 +1,6 @@
 package glomers.bench.play;
 
-import static glomers.bench.options.Flags.require;
+import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.explain.Trace;

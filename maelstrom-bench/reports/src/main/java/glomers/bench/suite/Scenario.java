@@ -1,6 +1,6 @@
 package glomers.bench.suite;
 
-import glomers.bench.options.Flags;
+import glomers.bench.flag.Flags;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package glomers.bench.suite;
 
-import static glomers.bench.options.Flags.require;
+import static glomers.bench.flag.Flags.require;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;

@@ -1,6 +1,6 @@
 package glomers.bench.suite;
 
-import static glomers.bench.options.Flags.require;
+import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.run.RunFigures;
 import glomers.bench.run.Validity;

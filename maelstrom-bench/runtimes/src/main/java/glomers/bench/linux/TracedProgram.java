@@ -1,10 +1,10 @@
 package glomers.bench.linux;
 
+import glomers.bench.flag.Flags;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
-import glomers.bench.options.Flags;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;

@@ -1,19 +1,61 @@
 package glomers.bench.client;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What an answer's body has to look like. As on Maelstrom every key has to be there, and no other
- * one may be, besides {@code type}, {@code in_reply_to} and {@code msg_id}.
+ * The expected form of a reply's body. As on Maelstrom, every key must be present.
+ *
+ * @param isClosed whether to reject other keys than these, {@code type}, {@code in_reply_to} and
+ *     {@code msg_id}
  */
-public record ReplyShape(String type, Map<String, ValueShape> keys) {
+public record ReplyShape(String type, Map<String, ValueShape> keys, boolean isClosed) {
 
   private static final Set<String> COMMON = Set.of("type", "in_reply_to", "msg_id");
 
-  /** What is wrong with an answer; empty if nothing is. */
+  /**
+   * Creates a closed shape, except for {@code init_ok}, of which Maelstrom checks only the type.
+   */
+  public ReplyShape(String type, Map<String, ValueShape> keys) {
+    this(type, keys, !type.equals("init_ok"));
+  }
+
+  /**
+   * Returns the shape of a reply that has this type and no keys of its own.
+   *
+   * @deprecated Pass the reply's keys to {@link Attempt#call} instead.
+   */
+  @Deprecated
+  public static ReplyShape of(String type) {
+    return new ReplyShape(type, Map.of(), true);
+  }
+
+  /**
+   * Returns a shape that accepts every reply of this type.
+   *
+   * @deprecated Pass the reply's keys to {@link Attempt#call} instead.
+   */
+  @Deprecated
+  public static ReplyShape ofType(String type) {
+    return new ReplyShape(type, Map.of(), false);
+  }
+
+  /**
+   * Returns a copy that requires one more key.
+   *
+   * @deprecated Pass the reply's keys to {@link Attempt#call} instead.
+   */
+  @Deprecated
+  public ReplyShape with(String key, ValueShape shape) {
+    Map<String, ValueShape> more = new LinkedHashMap<>(keys);
+    more.put(key, shape);
+    return new ReplyShape(type, more, isClosed);
+  }
+
+  /** Returns why the reply does not have this shape, or empty if it does. */
   public Optional<String> flaw(ObjectNode answer) {
     String answered = answer.path("type").asString("");
     if (!type.equals(answered)) {
@@ -27,8 +69,8 @@ public record ReplyShape(String type, Map<String, ValueShape> keys) {
         return Optional.of("the value of '" + key + "' is not " + keys.get(key).description());
       }
     }
-    if (type.equals("init_ok")) {
-      return Optional.empty(); // Maelstrom looks at nothing but its type
+    if (!isClosed) {
+      return Optional.empty();
     }
     if (answer.has("msg_id") && !answer.get("msg_id").isIntegralNumber()) {
       return Optional.of("its msg_id is not a whole number");

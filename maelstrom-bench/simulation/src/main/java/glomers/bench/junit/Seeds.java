@@ -1,12 +1,12 @@
 package glomers.bench.junit;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.flag.Flags;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
-import glomers.bench.options.Flags;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;

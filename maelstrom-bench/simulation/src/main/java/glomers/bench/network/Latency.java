@@ -1,6 +1,6 @@
 package glomers.bench.network;
 
-import glomers.bench.engine.Flag;
+import glomers.bench.flag.Flag;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 

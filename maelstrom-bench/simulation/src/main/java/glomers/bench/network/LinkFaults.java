@@ -1,6 +1,6 @@
 package glomers.bench.network;
 
-import glomers.bench.engine.Flag;
+import glomers.bench.flag.Flag;
 
 /**
  * What may happen to any message between two nodes, at any time; and to a client's request, which

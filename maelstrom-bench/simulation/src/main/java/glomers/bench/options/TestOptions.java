@@ -1,10 +1,11 @@
 package glomers.bench.options;
 
-import static glomers.bench.options.Flags.require;
+import static glomers.bench.flag.Flags.require;
 import static glomers.bench.text.PlainText.label;
 
 import glomers.bench.checker.RuleSet;
-import glomers.bench.engine.Flag;
+import glomers.bench.flag.Flag;
+import glomers.bench.flag.Flags;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.core.node.Promises.Durability;

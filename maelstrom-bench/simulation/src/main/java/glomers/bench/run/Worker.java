@@ -1,6 +1,6 @@
 package glomers.bench.run;
 
-import glomers.bench.client.Attempt;
+import glomers.bench.client.Client;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
@@ -25,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * another as well when they lose patience. After an operation whose outcome it does not know it
  * goes on as another client process: the old one might still be at it.
  */
+@SuppressWarnings("deprecation") // Client adapts workloads that implement newClient()
 final class Worker {
 
   private final TestRun run;
@@ -36,6 +37,7 @@ final class Worker {
 
   private int process;
   private RpcClient rpc;
+  private Client client;
 
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   boolean isBusy;
@@ -56,6 +58,7 @@ final class Worker {
   private void open(int number) {
     process = number;
     rpc = new RpcClient(run.loop, run.network, "c" + process);
+    client = run.workload.newClient();
   }
 
   /**
@@ -64,8 +67,7 @@ final class Worker {
    * @param finalRound of which round of the final phase it is; 0 if of none
    */
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
-    waiting.add(
-        () -> run.workload.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
+    waiting.add(() -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
     invokeNext();
   }
 
@@ -77,7 +79,7 @@ final class Worker {
   }
 
   /** The operation that is open now. */
-  private final class OpenOperation implements Attempt {
+  private final class OpenOperation implements Client.Attempt {
     private final String function;
     private final int finalRound;
     private final Consumer<Operation> onEnd;
@@ -123,7 +125,11 @@ final class Worker {
     @Override
     public void call(
         ObjectNode request, Map<String, ValueShape> keys, Consumer<ObjectNode> onReply) {
-      var shape = new ReplyShape(request.get("type").stringValue() + "_ok", keys);
+      call(request, new ReplyShape(request.get("type").stringValue() + "_ok", keys), onReply);
+    }
+
+    @Override
+    public void call(ObjectNode request, ReplyShape shape, Consumer<ObjectNode> onReply) {
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
       List<String> nodes = finalRound == 0 ? asked : List.of(node);
       rpc.call(nodes, request, patienceNanos, timeoutNanos, result -> take(result, shape, onReply));

@@ -41,7 +41,19 @@ public interface Workload {
    * Carries out an operation, by one call or several. Has to end it, by {@link Attempt#ok} or its
    * like, sooner or later.
    */
-  void invoke(Invocation invocation, Attempt attempt);
+  default void invoke(Invocation invocation, Attempt attempt) {
+    throw new UnsupportedOperationException(getClass().getName() + " must implement invoke()");
+  }
+
+  /**
+   * Returns the client of a new client process.
+   *
+   * @deprecated Implement {@link #invoke} instead.
+   */
+  @Deprecated
+  default glomers.bench.client.Client newClient() {
+    return this::invoke;
+  }
 
   /** How long a client waits for an answer. */
   default Duration callTimeout() {

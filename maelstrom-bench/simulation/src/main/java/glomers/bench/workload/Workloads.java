@@ -14,26 +14,38 @@ public final class Workloads {
   /** What makes one for a run, and what its clients ask. */
   private record Kind(Function<TestOptions, Workload> create, Set<String> functions) {}
 
-  private static final Map<String, Kind> BY_NAME = new LinkedHashMap<>();
+  /** Replaced on each registration, because other threads may be running tests. */
+  private static volatile Map<String, Kind> byName = Map.of();
 
   static {
-    add("echo", EchoWorkload::new, "echo");
-    add("unique-ids", options -> new UniqueIdsWorkload(), "generate");
-    add("broadcast", addition(AdditionWorkload.BROADCAST), "broadcast", "read");
-    add("g-counter", addition(AdditionWorkload.COUNTER), "add", "read");
-    add("pn-counter", addition(AdditionWorkload.COUNTER), "add", "read");
-    add("g-set", addition(AdditionWorkload.SET), "add", "read");
-    add("lin-kv", LinKvWorkload::new, "read", "write", "cas");
-    add("kafka", KafkaWorkload::new, "send", "poll", "assign", "crash");
-    add("txn-rw-register", options -> new TxnWorkload(options, "w"), "txn");
-    add("txn-list-append", options -> new TxnWorkload(options, "append"), "txn");
+    register("echo", EchoWorkload::new, "echo");
+    register("unique-ids", options -> new UniqueIdsWorkload(), "generate");
+    register("broadcast", addition(AdditionWorkload.BROADCAST), "broadcast", "read");
+    register("g-counter", addition(AdditionWorkload.COUNTER), "add", "read");
+    register("pn-counter", addition(AdditionWorkload.COUNTER), "add", "read");
+    register("g-set", addition(AdditionWorkload.SET), "add", "read");
+    register("lin-kv", LinKvWorkload::new, "read", "write", "cas");
+    register("kafka", KafkaWorkload::new, "send", "poll", "assign", "crash");
+    register("txn-rw-register", options -> new TxnWorkload(options, "w"), "txn");
+    register("txn-list-append", options -> new TxnWorkload(options, "append"), "txn");
   }
 
   private Workloads() {}
 
-  private static void add(
+  /**
+   * Adds a workload, which options and plans can then select by its name.
+   *
+   * @param create creates the workload for one run
+   * @param functions the names of the operations that its clients invoke
+   * @throws IllegalArgumentException if the name is taken
+   */
+  public static synchronized void register(
       String name, Function<TestOptions, Workload> create, String... functions) {
-    BY_NAME.put(name, new Kind(create, Set.of(functions)));
+    Map<String, Kind> more = new LinkedHashMap<>(byName);
+    if (more.put(name, new Kind(create, Set.of(functions))) != null) {
+      throw new IllegalArgumentException("a workload named '" + name + "' is already registered");
+    }
+    byName = more;
   }
 
   private static Function<TestOptions, Workload> addition(Dialect dialect) {
@@ -41,11 +53,11 @@ public final class Workloads {
   }
 
   public static Set<String> names() {
-    return Collections.unmodifiableSet(BY_NAME.keySet());
+    return Collections.unmodifiableSet(byName.keySet());
   }
 
   public static Set<String> functions(String workload) {
-    return BY_NAME.get(workload).functions();
+    return byName.get(workload).functions();
   }
 
   /**
@@ -62,11 +74,11 @@ public final class Workloads {
    * @throws IllegalArgumentException if there is none of that name
    */
   public static Workload create(TestOptions options) {
-    if (!BY_NAME.containsKey(options.workload())) {
+    if (!byName.containsKey(options.workload())) {
       throw new IllegalArgumentException(
           "unknown workload '%s'; known: %s"
-              .formatted(options.workload(), String.join(", ", BY_NAME.keySet())));
+              .formatted(options.workload(), String.join(", ", byName.keySet())));
     }
-    return BY_NAME.get(options.workload()).create().apply(options);
+    return byName.get(options.workload()).create().apply(options);
   }
 }

@@ -1,4 +1,4 @@
-package glomers.bench.engine;
+package glomers.bench.flag;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

@@ -1,8 +1,7 @@
-package glomers.bench.options;
+package glomers.bench.flag;
 
 import static glomers.bench.text.PlainText.label;
 
-import glomers.bench.engine.Flag;
 import glomers.bench.text.PlainText;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
