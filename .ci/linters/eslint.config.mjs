@@ -10,7 +10,8 @@ export default [
     rules: { "no-undef": "off" },
   },
   {
-    files: ["**/src/test/**/*.js"],
+    files: ["**/*.js"],
+    ignores: ["**/src/main/**"],
     languageOptions: { sourceType: "commonjs" },
   },
   {
