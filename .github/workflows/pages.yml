@@ -1,4 +1,4 @@
-# Publishes the web site to GitHub Pages, where the repository has them: Settings, Pages, Source "GitHub Actions".
+# Publishes the web site to GitHub Pages, if the repository enables it: Settings, Pages, Source "GitHub Actions".
 name: Web site
 
 on:
@@ -23,9 +23,12 @@ jobs:
     outputs:
       has-pages: ${{ steps.pages.outputs.are-on }}
     steps:
+      # Publish only if Pages deploys from a workflow. Its build type is "legacy" if it builds from a branch, and the request fails if it is off.
       - id: pages
         run: |
-          if gh api "repos/$GITHUB_REPOSITORY/pages" --silent; then echo are-on=true >> "$GITHUB_OUTPUT"; fi
+          if [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" = workflow ]; then
+            echo are-on=true >> "$GITHUB_OUTPUT"
+          fi
         env:
           GH_TOKEN: ${{ github.token }}
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
@@ -37,7 +40,7 @@ jobs:
           java-version: 25
           cache: maven
       - run: make site
-      - uses: actions/upload-pages-artifact@56afc609e74202658d3ffba0e8f6dda462b719fa # v3.0.1
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: maelstrom-bench/web/target/site
 
@@ -54,4 +57,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@d6db90164ac5ed86f2b6aed7e0febac5b3c0c03e # v4.0.5
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
