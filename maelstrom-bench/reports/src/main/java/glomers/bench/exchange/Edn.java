@@ -12,17 +12,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads EDN as Clojure prints it, and JSON, which is nearly a part of it, as JSON: keywords,
- * symbols and characters become texts, lists, vectors and sets become arrays, a tagged value is
- * what stands behind its tag, and a map's keys become texts. Colour codes and blanks of every kind
- * separate values.
+ * Parses EDN, as Clojure prints it, and JSON into JSON trees. Keywords, symbols, characters and map
+ * keys become strings; lists, vectors and sets become arrays; and tags are dropped. Terminal colour
+ * codes count as whitespace.
  */
 public final class Edn {
 
-  /** What {@link #peek} gives at the end of the text. */
+  /** The result of {@link #peek} at the end of the input. */
   static final int END = -1;
 
-  /** No history, plan or result comes near it, and nothing that reads trees breaks down over it. */
+  /** Far deeper than any history, plan or result, and shallow enough for recursive processing. */
   private static final int MAX_DEPTH = 500;
 
   private static final int MAX_DIGITS = 1_000;
@@ -33,7 +32,7 @@ public final class Edn {
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?\\d+(?:\\.\\d*)?(?:[eE][+-]?\\d+)?M?");
 
-  /** Characters that have names, in texts the first letters of these. */
+  /** The characters that have a name in EDN and a one-letter escape in strings. */
   private static final String NAMED = "\n\t\r\b\f ";
 
   private static final List<String> NAMES =
@@ -44,7 +43,7 @@ public final class Edn {
   private int depth;
   private int line = 1;
 
-  /** Up to where the ends of lines are counted. */
+  /** The position up to which line breaks have been counted. */
   private int counted;
 
   public Edn(String text) {
@@ -58,7 +57,7 @@ public final class Edn {
     return line;
   }
 
-  /** The next character, which stays there, or {@link #END}. */
+  /** Returns the next character without consuming it, or {@link #END}. */
   int peek() {
     return peek(0);
   }
@@ -67,14 +66,14 @@ public final class Edn {
     return at + ahead < text.length() ? text.charAt(at + ahead) : END;
   }
 
-  /** Takes the next character away. */
+  /** Consumes the next character. */
   int take() {
     int next = peek();
     at += next == END ? 0 : 1;
     return next;
   }
 
-  /** The first character of the next value: without blanks, comments and what is discarded. */
+  /** Skips whitespace, comments and discarded values, and returns the next character. */
   int next() throws IOException {
     for (int next = peek(); ; next = peek()) {
       if (next == ';') {
@@ -102,12 +101,12 @@ public final class Edn {
     return takeWhile(next -> next != '\n');
   }
 
-  /** What stands here up to a blank or a bracket. */
+  /** Reads up to the next whitespace or bracket. */
   String token() {
     return takeWhile(next -> !isBlank(next) && "()[]{}\";".indexOf(next) < 0);
   }
 
-  /** Byte-order marks and characters without a width are blanks, too. */
+  /** Byte-order marks and zero-width characters count as whitespace. */
   private static boolean isBlank(int next) {
     return next == ','
         || next != END && next <= ' '
@@ -124,7 +123,7 @@ public final class Edn {
     }
   }
 
-  /** Takes blanks away, but no end of a line; whether the line goes on. */
+  /** Skips whitespace within the line, and returns whether the line continues. */
   boolean hasMoreInLine() {
     while (peek() != '\n' && isBlank(peek())) {
       skipBlank();
@@ -132,7 +131,7 @@ public final class Edn {
     return peek() != '\n' && peek() != END;
   }
 
-  /** Whether a map begins here, and not just a bracket in some text: its first key is a name. */
+  /** Returns whether a map starts here. A brace that is not followed by a name is just text. */
   boolean isMap() {
     int ahead = 1;
     while (isBlank(peek(ahead))) {
@@ -144,7 +143,7 @@ public final class Edn {
   /**
    * Reads the next value.
    *
-   * @throws IOException if there is none; the message says in which line, and why
+   * @throws IOException if there is no valid value; the message gives the line and the reason
    */
   public JsonNode value() throws IOException {
     if (depth == MAX_DEPTH) {
@@ -168,7 +167,7 @@ public final class Edn {
           case '\\' -> Json.text(character());
           case '\'', '`', '@', '~' -> value();
           case '^' -> {
-            value(); // says something about the next one
+            value(); // metadata of the next value
             yield value();
           }
           default -> atom((char) next + token());
@@ -190,7 +189,7 @@ public final class Edn {
     return next == END || next == ')' || next == ']' || next == '}';
   }
 
-  /** Takes the bracket that closes a list or a map, if it comes next. */
+  /** Consumes the closing bracket of a list or a map, if it comes next. */
   private boolean closes(char close, int firstLine) throws IOException {
     int next = next();
     if (next != close && isEnd(next)) {
@@ -214,7 +213,7 @@ public final class Edn {
       boolean isText = peek() == '"';
       JsonNode key = value();
       boolean isClose = peek() == ':';
-      // JSON's colon, and no keyword's.
+      // This colon is JSON's separator, not the start of a keyword.
       if (isText && next() == ':' && (isClose || !Character.isLetter(peek(1)))) {
         take();
       }
@@ -226,7 +225,7 @@ public final class Edn {
     return map;
   }
 
-  /** What stands behind a {@code #}. */
+  /** Reads the value after a {@code #}. */
   private JsonNode tagged() throws IOException {
     switch (peek()) {
       case '{' -> {
@@ -288,12 +287,12 @@ public final class Edn {
     };
   }
 
-  /** A fraction, or what only looks like a number, stays a text. */
+  /** Parses a number. A ratio, or a token that only resembles a number, becomes a string. */
   private static JsonNode number(String token) {
     String digits = token.endsWith("N") ? token.substring(0, token.length() - 1) : token;
     try {
       if (WHOLE.matcher(digits).matches()) {
-        return digits.length() <= 18 // which any long has room for
+        return digits.length() <= 18 // always fits in a long
             ? Json.number(Long.decode(digits))
             : whole(new BigInteger(digits));
       }

@@ -19,10 +19,9 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The operations in a history of Jepsen's: an event for the beginning of each and one for its end,
- * and those of the nemesis among them. Events happened at their times, or else in the order in
- * which they stand there. What they lack (a process, a time, an index, the beginning or the end of
- * an operation) is made up so that nothing follows from it.
+ * Pairs the invocation and completion events of a Jepsen history into operations, and collects the
+ * nemesis's events. Events are ordered by time or, without times, by position. A missing process,
+ * time, index, invocation or completion is filled in so that it implies no additional ordering.
  */
 public final class EventHistory {
 
@@ -31,7 +30,7 @@ public final class EventHistory {
   private final List<Operation> operations = new ArrayList<>();
   private final List<Span> spans = new ArrayList<>();
 
-  /** By client, the place of what it has begun. */
+  /** The index of each client's open operation. */
   private final Map<JsonNode, Integer> openByClient = new LinkedHashMap<>();
 
   private final Map<JsonNode, Integer> numberByName = new HashMap<>();
@@ -42,17 +41,16 @@ public final class EventHistory {
   private final List<FaultEvent> faults = new ArrayList<>();
   private long lastNanos = -1;
 
-  /** An operation: what began it and what ended it, if anything did, and when. */
+  /** An operation's invocation and completion events, if present, and their times. */
   private record Span(
       int process, JsonNode begun, long begunNanos, JsonNode ended, long endedNanos) {}
 
   /**
-   * Makes a history of events.
+   * Builds a history from events.
    *
-   * @param nodes the names of the nodes, in their order; without any, each process is one of its
-   *     own
-   * @param concurrency how many threads asked; after an outcome that it does not know a thread goes
-   *     on as the process whose number is greater by this
+   * @param nodes the node names in order; if empty, each process counts as its own node
+   * @param concurrency the number of client threads. After an unknown outcome, a thread adds this
+   *     to its process number
    */
   EventHistory(List<? extends JsonNode> events, List<String> nodes, int concurrency) {
     this.nodes = nodes;
@@ -60,7 +58,7 @@ public final class EventHistory {
     events.stream()
         .sorted(Comparator.comparingLong(event -> event.path("time").asLong(0)))
         .forEach(this::add);
-    spans.sort(Comparator.comparingLong(Span::begunNanos)); // for beginnings made up
+    spans.sort(Comparator.comparingLong(Span::begunNanos)); // for synthesized invocations
     for (Span span : spans) {
       Operation operation = operation(operations.size(), span);
       operations.add(operation);
@@ -70,7 +68,7 @@ public final class EventHistory {
   }
 
   private void add(JsonNode event) {
-    long nanos = event.path("time").asLong(0); // -1 where Jepsen was told none
+    long nanos = event.path("time").asLong(0); // -1 if Jepsen received none
     lastNanos = nanos > 0 ? Math.max(lastNanos, nanos) : lastNanos + 1;
     JsonNode client = event.path("process");
     if (word(event, "process").equals("nemesis")) {
@@ -93,13 +91,17 @@ public final class EventHistory {
     }
   }
 
-  /** What an event says in a field, whether as a keyword, a text or a text with a colon. */
+  /**
+   * Returns a field's name-like value, which may be a keyword or a string, with or without a colon.
+   */
   static String word(JsonNode event, String field) {
     String text = event.path(field).asString("");
     return text.startsWith(":") ? text.substring(1) : text;
   }
 
-  /** Whose operation ends. Where no process is named, it is the likeliest of the open ones. */
+  /**
+   * Returns the client that a completion belongs to, or the likeliest open one if it names none.
+   */
   private JsonNode client(JsonNode end) {
     if (end.has("process")) {
       return end.path("process");
@@ -115,7 +117,7 @@ public final class EventHistory {
         .orElse(end.path("process"));
   }
 
-  /** A client that bears no number gets one; who is not named at all is somebody else each time. */
+  /** Assigns numbers to clients that have none. Each anonymous event counts as a new client. */
   private int number(JsonNode client) {
     JsonNode number = Json.canonical(client);
     return number.isInt()
@@ -125,7 +127,7 @@ public final class EventHistory {
             name -> numberByName.size());
   }
 
-  /** The nemesis says each thing twice: what it is about to do, and what it has done. */
+  /** The nemesis logs each action twice: before it starts and after it has finished. */
   private void addFault(JsonNode event) {
     String name = event.path("f").asString("");
     boolean isStart = name.startsWith("start-");
@@ -159,7 +161,7 @@ public final class EventHistory {
     return new Partition(unheard);
   }
 
-  /** An operation that never ended has an unknown outcome. */
+  /** An operation that never completed has an unknown outcome. */
   private Operation operation(int place, Span span) {
     Outcome outcome =
         switch (word(span.ended, "type")) {
@@ -204,7 +206,7 @@ public final class EventHistory {
     };
   }
 
-  /** Maelstrom's clients write a code's name down, and its text behind it. */
+  /** Maelstrom's clients record the name of the error code, followed by the error's text. */
   private static ErrorKind errorKind(JsonNode error) {
     return switch ((error.isArray() ? error.path(0) : error).asString("")) {
       case "key-does-not-exist" -> ErrorKind.NO_SUCH_KEY;
@@ -214,7 +216,7 @@ public final class EventHistory {
     };
   }
 
-  /** As Jepsen has it: each thread asks one node for good, under whatever number. */
+  /** In Jepsen, a thread always uses the same node, whatever its process number. */
   private String node(int process) {
     return nodes.isEmpty() ? "p" + process : nodes.get(process % concurrency % nodes.size());
   }
@@ -223,7 +225,7 @@ public final class EventHistory {
     return List.copyOf(operations);
   }
 
-  /** The operation to which a line of the history belongs, by the line's own index. */
+  /** Returns the operation that contains the event with the given index. */
   public Optional<Operation> byEvent(long index) {
     return Optional.ofNullable(operationByEvent.get(index));
   }

@@ -18,9 +18,9 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Writes a history as Jepsen does, for Elle and Knossos: a map for the beginning of each operation
- * and one for its end, a line each, in the order in which they happened. Beyond Jepsen's keys a
- * line has its node, and that of a client of logs the offsets that it polls from.
+ * Writes a history in Jepsen's format, for Elle and Knossos: one line for each invocation and one
+ * for each completion, in chronological order. In addition to Jepsen's keys, a line has its node
+ * and, for a poll, its start offsets.
  */
 public final class EventWriter {
 
@@ -35,7 +35,10 @@ public final class EventWriter {
     writer.flush();
   }
 
-  /** A process ends what it did before it begins something else, be it in the same instant. */
+  /**
+   * Sorts events so that a process completes one operation before it starts the next, even at the
+   * same instant.
+   */
   private static List<Event> inJepsensOrder(List<Operation> history) {
     List<Event> ordered = new ArrayList<>(2 * history.size());
     Map<Integer, Operation> lastByProcess = new HashMap<>();
@@ -83,7 +86,7 @@ public final class EventWriter {
     return line.append("}\n");
   }
 
-  /** As Maelstrom's own clients have it, where a checker may want to know which it is. */
+  /** Formats an error as Maelstrom's clients do, where checkers depend on the kind of error. */
   private static String error(Operation operation) {
     String words = Json.line(operation.error());
     return switch (operation.errorKind()) {
@@ -97,8 +100,8 @@ public final class EventWriter {
   /**
    * Writes a value.
    *
-   * @param keywordDepth in how many lists a text is a keyword that comes first in the innermost: a
-   *     transaction's {@code [[:r 1 nil]]}; 0 for nowhere
+   * @param keywordDepth the nesting depth of the lists whose first string is written as a keyword,
+   *     as in {@code [[:r 1 nil]]}; 0 for none
    */
   private static void append(StringBuilder line, JsonNode value, int keywordDepth) {
     if (value.isArray()) {

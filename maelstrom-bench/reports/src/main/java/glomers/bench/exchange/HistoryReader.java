@@ -22,9 +22,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Finds a history in a text: events of Jepsen's as maps of EDN or JSON, or as the lines of its log,
- * {@code 0 :invoke :read nil}, or operations of ours. Whatever stands around them is passed over:
- * brackets, what a log says before and between them, a prompt, a fence of Markdown.
+ * Extracts a history from text. It accepts Jepsen events as EDN or JSON maps, Jepsen log lines such
+ * as {@code 0 :invoke :read nil}, and the bench's own operations. Surrounding text is skipped,
+ * including brackets, log prefixes, shell prompts and Markdown fences.
  */
 public final class HistoryReader {
 
@@ -42,10 +42,13 @@ public final class HistoryReader {
   private final SortedMap<Integer, Operation> operations = new TreeMap<>();
   private final List<ObjectNode> events = new ArrayList<>();
 
-  /** Whether events are lines of a log. Maps in it are what somebody said, and no events. */
+  /** Whether the events are log lines. If so, maps in the text are logged data, not events. */
   private boolean isLog;
 
-  /** Why the first map could not be read. What a log says of its test may be anything. */
+  /**
+   * Why the first unreadable map was rejected. This is not fatal, because logs contain arbitrary
+   * text.
+   */
   private Optional<String> flaw = Optional.empty();
 
   private HistoryReader(Reader reader, String name, Consumer<String> notes) throws IOException {
@@ -63,12 +66,12 @@ public final class HistoryReader {
   /**
    * Reads a history.
    *
-   * @param name what it is called in a complaint
-   * @param nodes the names of the nodes in their order, for forms that don't name them. If none are
-   *     given each process counts as a node, named {@code p} and its number: it asked only one
-   * @param concurrency how many threads asked
-   * @param notes told what people should know about how it was read
-   * @throws IOException if it cannot be read, or holds something else
+   * @param name the input's name in error messages
+   * @param nodes the node names in order, for formats that omit them. If empty, each process counts
+   *     as its own node, named {@code p} and its number
+   * @param concurrency the number of client threads
+   * @param notes receives remarks for the user on how the input was interpreted
+   * @throws IOException if the input is unreadable or is not a history
    */
   public static List<Operation> read(
       Reader text, String name, List<String> nodes, int concurrency, Consumer<String> notes)
@@ -92,9 +95,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Some tools write 1.0 for 1. One that does so to what clients asked with does it to answers,
-   * too, though perhaps not to all. Otherwise a node answered 1.0 for a 1, which is another value,
-   * as on Maelstrom.
+   * Detects tools that write 1.0 for 1, by looking at the requests. If no request has such a
+   * number, then a 1.0 in a reply came from the node, and differs from 1, as it does on Maelstrom.
    */
   private static boolean hasWholeDecimal(JsonNode asked) {
     return asked.isContainer()
@@ -107,7 +109,7 @@ public final class HistoryReader {
     return one.as(one.function(), input, one.outcome(), Json.canonical(one.output()));
   }
 
-  /** Reads a history that Maelstrom left, with its faults. */
+  /** Reads a history that Maelstrom stored, including its faults. */
   public static EventHistory readEvents(Path file, List<String> nodes, int concurrency)
       throws IOException {
     try (Reader text = Files.newBufferedReader(file)) {
@@ -145,9 +147,9 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads a map, a word, or the rest of an event in a log, and returns it for people.
+   * Reads a map, a word, or the rest of a logged event, and returns it as text for error messages.
    *
-   * @param before the word before it in its line
+   * @param before the previous word on the line
    */
   private String readWord(String before, int line) throws IOException {
     boolean isMap = !isLog && text.isMap();
@@ -173,7 +175,10 @@ public final class HistoryReader {
     }
   }
 
-  /** Keeps a map that is an event, or an operation of ours. Returns any other for people. */
+  /**
+   * Keeps a map if it is an event or an operation. Returns any other map as text for error
+   * messages.
+   */
   private String add(JsonNode value, int line) {
     try {
       if (value.has("function") && value.has("outcome")) {
@@ -210,7 +215,10 @@ public final class HistoryReader {
     return UserText.cut(value.toString(), MAX_SHOWN);
   }
 
-  /** A line has a process, a type, a function, a value, and perhaps an error. */
+  /**
+   * Parses the rest of a log line, which has a process, a type, a function, a value and an optional
+   * error.
+   */
   private ObjectNode logged(String client, String type) throws IOException {
     ObjectNode event = Json.object().put("type", type);
     event.set("process", new Edn(client).value());

@@ -7,11 +7,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The operations of the kafka workload as Jepsen's events have them, and as ours do: {@code
- * [["send", "3", 5]]}, answered by {@code [["send", "3", [7, 5]]]}; {@code [["poll"]]}, answered by
- * {@code [["poll", {"3": [[8, 6]]}]]}; and {@code assign} of a list of keys. The positions from
- * which a client polls are no part of Jepsen's; our events name them beside the value, as {@code
- * :offsets}. A value of another workload stays what it is.
+ * Converts {@code kafka} operations between the bench's form and Jepsen's. In Jepsen's form, {@code
+ * [["send", "3", 5]]} completes as {@code [["send", "3", [7, 5]]]}, {@code [["poll"]]} completes as
+ * {@code [["poll", {"3": [[8, 6]]}]]}, and {@code assign} takes a list of keys. Jepsen does not
+ * record where a poll starts, so the bench adds {@code :offsets}. Values of other workloads are
+ * unchanged.
  */
 final class KafkaEvents {
 
@@ -22,7 +22,7 @@ final class KafkaEvents {
     return switch (kind(event)) {
       case "send" -> {
         JsonNode message = step.path(2);
-        // Where the beginning is missing there is the answer: an offset and the message.
+        // Without an invocation, the value is that of the completion: an offset and the message.
         boolean isAnswer =
             !EventHistory.word(event, "type").equals("invoke") && message.size() == 2;
         yield Json.object()
@@ -45,7 +45,7 @@ final class KafkaEvents {
     return switch (kind(event)) {
       case "send" -> {
         JsonNode offset = step.path(2).path(0);
-        // A client that was not told the offset has the message alone.
+        // A client that received no offset recorded only the message.
         yield Json.whole(offset).isPresent() ? answer.set("offset", offset) : answer;
       }
       case "poll" -> answer.set("msgs", step.size() > 1 ? step.get(1) : Json.object());
@@ -58,7 +58,7 @@ final class KafkaEvents {
     return event.has("value") ? event.get("value") : Json.nothing();
   }
 
-  /** An operation's step; nothing if it has several, or none. */
+  /** Returns an operation's micro-operation, if it has exactly one. */
   private static JsonNode onlyStep(JsonNode event) {
     JsonNode value = value(event);
     return value.isArray() && value.size() == 1 ? value.get(0) : Json.nothing();
@@ -75,7 +75,7 @@ final class KafkaEvents {
     return isLogs ? function : "";
   }
 
-  /** An operation's value as Jepsen has it, at its beginning or at its end. */
+  /** Returns Jepsen's form of an operation's value, at its invocation or its completion. */
   static JsonNode value(Operation operation, boolean isEnd) {
     JsonNode input = operation.input();
     JsonNode output = isEnd && operation.isOk() ? operation.output() : Json.nothing();

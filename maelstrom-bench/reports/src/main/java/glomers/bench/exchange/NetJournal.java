@@ -26,13 +26,13 @@ import org.fressian.Reader;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Maelstrom's {@code net-journal}: the sending and the receipt of every message, in files of
- * Fressian, a file for each of its threads. Their times are of another clock than the history's, so
- * they are set so that clients send when their operations begin.
+ * Reads Maelstrom's {@code net-journal}: one Fressian file per thread, which records each send and
+ * receive. The journal and the history use different clocks, so times are shifted to align the
+ * clients' sends with their invocations.
  */
 public final class NetJournal {
 
-  /** What is sent so shortly before the end may well have been under way. */
+  /** A message sent this shortly before the end may still have been in flight. */
   private static final long PENDING_NANOS = 500_000_000;
 
   private static final int ALIGNED_BY = 200;
@@ -56,9 +56,9 @@ public final class NetJournal {
   private NetJournal() {}
 
   /**
-   * Reads a journal; none is an empty one.
+   * Reads a journal. A missing journal is empty.
    *
-   * @param history what clients asked, in the order of invocation
+   * @param history the operations, in the order of invocation
    */
   public static List<TracedMessage> read(Path folder, List<Operation> history) throws IOException {
     List<Event> events = new ArrayList<>();
@@ -104,13 +104,13 @@ public final class NetJournal {
         }
       }
     } catch (EOFException e) {
-      // All is read. Maelstrom doesn't write how many there are.
+      // The end of the file: Maelstrom does not store the number of events.
     } catch (RuntimeException e) {
       throw new IOException("cannot read " + file + ": " + e, e);
     }
   }
 
-  /** Reads a value that Maelstrom or Clojure has a tag for. */
+  /** Reads a value that has one of Maelstrom's or Clojure's tags. */
   private static Object tagged(Reader in, Object tag, int count) throws IOException {
     return switch (tag.toString()) {
       case "ev" ->
@@ -136,7 +136,7 @@ public final class NetJournal {
     return map;
   }
 
-  /** By how much the journal's clock is ahead of the history's. */
+  /** Returns how far the journal's clock is ahead of the history's. */
   private static long offset(List<Event> events, List<Operation> history) {
     Set<String> functions = history.stream().map(Operation::function).collect(Collectors.toSet());
     List<Event> requests =

@@ -39,7 +39,7 @@ public final class RunLines {
 
   public static TracedMessage message(String line) {
     JsonNode json = Json.parse(line);
-    // What comes before the message is the bench's own, so this is where it begins.
+    // The bench wrote everything before the message, so the first match is its start.
     String message = line.substring(line.indexOf(MESSAGE) + MESSAGE.length(), line.length() - 1);
     return new TracedMessage(
         json.path("id").asLong(),
@@ -52,7 +52,10 @@ public final class RunLines {
         message);
   }
 
-  /** An operation. Runs from before its kind was written down have errors of none in particular. */
+  /**
+   * Parses an operation. Older runs did not record the kind of an error, so theirs get a generic
+   * kind.
+   */
   public static Operation operation(JsonNode json) {
     if (!json.path("outcome").asString("").matches("(?i)ok|fail|info")) {
       throw new IllegalArgumentException(

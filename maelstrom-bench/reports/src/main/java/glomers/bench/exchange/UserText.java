@@ -15,16 +15,16 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Texts that people made, with whatever editor and on whatever machine: in UTF-8, or in what the
- * byte-order mark before them says, which is no part of the text.
+ * Reads text files that users supply. The encoding is UTF-8, unless a byte-order mark specifies
+ * another.
  */
 public final class UserText {
 
-  /** What to say of what cannot be decoded. */
+  /** The error message for input that cannot be decoded. */
   public static final String NO_TEXT =
       "not UTF-8. Convert it, for example with iconv -f WINDOWS-1252 -t UTF-8, or unpack it";
 
-  /** What Jepsen's {@code test.jepsen} begins with. */
+  /** The first bytes of Jepsen's binary {@code test.jepsen} file. */
   private static final String JEPSEN = "JEPSEN";
 
   private static final int LONGEST_MARK = 3;
@@ -33,9 +33,9 @@ public final class UserText {
   private UserText() {}
 
   /**
-   * The lines of a file.
+   * Returns the lines of a file.
    *
-   * @throws IOException if it cannot be read, or is no text
+   * @throws IOException if the file is unreadable or is not text
    */
   public static List<String> lines(Path file) throws IOException {
     if (Files.size(file) > MAX_BYTES) {
@@ -48,7 +48,7 @@ public final class UserText {
     }
   }
 
-  /** A text itself, or its beginning and a mark that there was more. */
+  /** Truncates a string that is too long, and marks the truncation. */
   public static String cut(String text, int maxChars) {
     if (text.length() <= maxChars) {
       return text;
@@ -58,10 +58,10 @@ public final class UserText {
   }
 
   /**
-   * Reads a stream as text. Where it is none, the reader throws a {@link
-   * java.nio.charset.CharacterCodingException}.
+   * Opens a stream as text. The reader throws {@link java.nio.charset.CharacterCodingException} on
+   * invalid input.
    *
-   * @throws IOException also if it is a binary file of Jepsen's
+   * @throws IOException if the stream is unreadable or is a binary Jepsen file
    */
   public static BufferedReader reader(InputStream stream) throws IOException {
     InputStream bytes = new BufferedInputStream(stream);
@@ -77,7 +77,7 @@ public final class UserText {
     if (start.equals("efbbbf")) {
       bytes.skipNBytes(LONGEST_MARK);
     } else if (start.startsWith("feff") || start.startsWith("fffe")) {
-      charset = StandardCharsets.UTF_16; // its decoder takes the mark away
+      charset = StandardCharsets.UTF_16; // its decoder removes the byte-order mark
     } else if (start.startsWith("00")) {
       charset = StandardCharsets.UTF_16BE;
     } else if (start.startsWith("00", 2)) {

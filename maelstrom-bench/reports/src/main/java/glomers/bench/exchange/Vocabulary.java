@@ -16,23 +16,24 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tells by their functions and values which workload the operations of a history belong to. */
+/** Identifies the workload of a history from the functions and values of its operations. */
 public final class Vocabulary {
 
-  /** Functions whose answers say nothing that could be wrong. */
+  /** Functions whose replies are bare acknowledgements, and so cannot be wrong. */
   private static final Set<String> SILENT = Set.of("broadcast", "add", "write", "assign", "crash");
 
-  /** The steps of a transaction, by the names that they go by. */
+  /** Maps each spelling of a transaction's micro-operations to the canonical one. */
   private static final Map<String, String> STEPS =
       Map.of("r", "r", "read", "r", "w", "w", "write", "w", "append", "append");
 
   private Vocabulary() {}
 
   /**
-   * The operations of a workload, as its checker knows them.
+   * Returns the operations that a workload's checker understands.
    *
-   * @param notes told what is left out
-   * @throws IllegalArgumentException if the history is another workload's; the message says whose
+   * @param notes receives a remark on any operations that are left out
+   * @throws IllegalArgumentException if the history belongs to another workload, which the message
+   *     names
    */
   public static List<Operation> select(
       String workload, List<Operation> history, Consumer<String> notes) {
@@ -102,14 +103,14 @@ public final class Vocabulary {
         && steps(value).allMatch(STEPS::containsKey);
   }
 
-  /** The names of a transaction's steps. */
+  /** Returns the names of a transaction's micro-operations. */
   private static Stream<String> steps(JsonNode transaction) {
     return transaction.valueStream().map(step -> step.path(0).asString(""));
   }
 
   /**
-   * Puts an event right. Some leave out the function of transactions, or call it by another name,
-   * or leave out null in a read; and Maelstrom writes down the whole answer to an echo.
+   * Normalizes an event. Some tools omit or rename the function of a transaction, or omit the null
+   * in a read, and Maelstrom records the entire reply to an echo.
    */
   static void makePlain(ObjectNode event) {
     JsonNode value = event.path("value");
@@ -124,7 +125,9 @@ public final class Vocabulary {
     }
   }
 
-  /** Whether a history can be wrong: whether somebody was answered more than that it was done. */
+  /**
+   * Returns whether a history has any reply with content, without which there is nothing to check.
+   */
   public static boolean saysSomething(List<Operation> history) {
     return history.stream()
         .filter(one -> one.isOk() && !SILENT.contains(one.function()))

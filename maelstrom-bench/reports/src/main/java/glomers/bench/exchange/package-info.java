@@ -1,5 +1,4 @@
 /**
- * Histories in files: ours, and those of Jepsen and Maelstrom in every form that people have them.
- * Whoever wrote one, it becomes a list of {@link glomers.bench.history.Operation}.
+ * Reads and writes the file formats of Jepsen and Maelstrom: EDN, histories and network journals.
  */
 package glomers.bench.exchange;

@@ -8,12 +8,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
-/** What pages need that show texts of others and trust none of them. */
+/** Escapes untrusted text for HTML pages. */
 public final class Html {
 
   private Html() {}
 
-  /** A text as it may stand anywhere in HTML, between tags or within quotes. */
+  /** Escapes text for use in an element or a quoted attribute. */
   public static String escape(String text) {
     return PlainText.lines(text)
         .replace("&", "&amp;")
@@ -23,12 +23,12 @@ public final class Html {
         .replace("'", "&#39;");
   }
 
-  /** JSON as it may stand in a script element. */
+  /** Escapes JSON for use in a script element. */
   public static String script(JsonNode json) {
     return Json.line(json).replace("<", "\\u003c");
   }
 
-  /** A script or a style as a content security policy names it. */
+  /** Returns the hash by which a content security policy allows a script or a style. */
   public static String hash(String text) {
     try {
       byte[] digest =

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the course's pages say of their steps, read off their Markdown: the idea of each, what
- * breaks it, and a run that shows it. So the page on which a person plays says the same.
+ * Extracts each step's idea, its weakness and an example run from the lessons' Markdown, so that
+ * the playground and the lessons agree.
  */
 public final class Lessons {
 
-  /** The folders of the challenges, by their workloads, in the course's order. */
+  /** The folder of each workload's challenge, in course order. */
   public static final Map<String, String> FOLDERS = new LinkedHashMap<>();
 
   static {
@@ -28,22 +28,23 @@ public final class Lessons {
 
   private static final Pattern TITLE = Pattern.compile("# Challenge (\\d): (.*)");
 
-  /**
-   * {@code | [`flood`](src/…/FloodNode.java) | 3a, 3b | tell the neighbours | a lost message |}.
-   */
+  /** Matches a row of a lesson's table of steps, which starts with a link to the step's source. */
   private static final Pattern STEP = Pattern.compile("\\| \\[`([\\w-]+)`]\\(([^)]*)\\) \\|.*");
 
-  /** A run beside an example, as in the address of the page; {@code |} marks where it opens. */
+  /**
+   * Matches an example run, in the format of the playground's address. {@code |} marks where it
+   * opens.
+   */
   public static final Pattern RUN = Pattern.compile("<!-- play: ([^/]+/([^/]*)/.*?) -->");
 
   private Lessons() {}
 
-  /** The Markdown of a challenge's page. */
+  /** Returns the Markdown of a challenge's lesson. */
   public static String text(String workload) {
     return PageWriter.resource("/glomers/bench/lessons/" + FOLDERS.get(workload) + "/README.md");
   }
 
-  /** For each workload its title, and of each step the idea, what breaks it, source and run. */
+  /** Returns each workload's title, and each step's idea, weakness, source file and example run. */
   public static ObjectNode json() {
     ObjectNode lessons = Json.object();
     FOLDERS.forEach(
@@ -80,7 +81,7 @@ public final class Lessons {
     return lesson;
   }
 
-  /** The cells of a table's row, links as their words. */
+  /** Splits a table row into cells, and replaces links with their text. */
   private static List<String> cells(String row) {
     return Arrays.stream(row.split("\\|"))
         .map(cell -> cell.strip().replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1").replaceAll("[`*]", ""))

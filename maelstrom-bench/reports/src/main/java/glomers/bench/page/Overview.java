@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The head of a run's page.
+ * The header of a report.
  *
- * @param harness what ran it, on which clock, and when
- * @param sentence what it came to
- * @param figures what was measured, beside its limit where there is one
+ * @param harness which harness ran the test, on which clock, and when
+ * @param sentence the outcome
+ * @param figures the metrics, with their limits if any
  */
 public record Overview(String harness, String sentence, List<Figure.Row> figures) {
 
@@ -80,7 +80,10 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
         words, cause, String.join(", ", anomalies), run.history().size());
   }
 
-  /** The cause if it is known, or else the first anomaly; Maelstrom has no words for its own. */
+  /**
+   * Returns the cause if it is known, or else the first anomaly. Maelstrom's anomalies have no
+   * description.
+   */
   private static Optional<String> whatHappened(FinishedRun run) {
     return run.remarks(Remark.Kind.HINT).stream()
         .findFirst()

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the scripts of a run's page read: {@code results.json} as it is, and what the run's other
- * files hold, under the names that it has there.
+ * Builds the data for a report's scripts: {@code results.json} unchanged, and the contents of the
+ * run's other files under their original keys.
  */
 final class PageData {
 
@@ -43,10 +43,10 @@ final class PageData {
   private static final int MAX_LOG_LINES = 40;
   private static final int MAX_LOG_LINE_CHARS = 300;
 
-  /** Of more messages the page knows the way of each, and what those around one moment say. */
+  /** Above this many messages, only those around one moment keep their bodies. */
   private static final int MAX_BODIES = 120_000;
 
-  /** The timeline has this many lines of STDERR, those around one moment. */
+  /** The timeline keeps at most this many lines of STDERR, around one moment. */
   private static final int MAX_TIMED_LOG_LINES = 100_000;
 
   private static final List<List<String>> FILES =
@@ -67,10 +67,10 @@ final class PageData {
   private PageData() {}
 
   /**
-   * The page's data.
+   * Returns the report's data.
    *
-   * @param aroundNanos which moment is shown first; if empty that of the first anomaly, without one
-   *     of the first fault, or else the beginning
+   * @param aroundNanos the moment to show first. The default is the first anomaly, or else the
+   *     first fault, or else the start
    */
   static Map<String, Object> of(
       FinishedRun run, List<Figure.Row> figures, OptionalDouble aroundNanos) throws IOException {
@@ -161,7 +161,7 @@ final class PageData {
             "isDump", line -> LogLine.isMessageDump(line.text())));
   }
 
-  /** A long list as a column for each property: a tenth of the room that objects take. */
+  /** Converts rows to one list per property, which takes a tenth of the space of objects. */
   private static <T> Map<String, List<Object>> columns(
       List<T> rows, Map<String, Function<T, Object>> properties) {
     Map<String, List<Object>> columns = new TreeMap<>();
@@ -169,13 +169,13 @@ final class PageData {
     return columns;
   }
 
-  /** A value itself, or the beginning of its text if that is long. */
+  /** Returns a value, or the start of its JSON if it is long. */
   private static Object brief(JsonNode value) {
     String text = value.toString();
     return text.length() <= MAX_VALUE_CHARS ? value : UserText.cut(text, MAX_VALUE_CHARS);
   }
 
-  /** When nodes were asked for the last time, after all faults; nothing if they were not. */
+  /** Returns when the final reads began, or null if there were none. */
   private static Long firstFinalNanos(List<Operation> history) {
     return history.stream()
         .filter(Operation::isFinal)
@@ -197,7 +197,7 @@ final class PageData {
         lastReads.values().stream()
             .map(values -> values.valueStream().collect(Collectors.toSet()))
             .toList();
-    // What Jepsen calls stable need only be in the very last read of all.
+    // Jepsen calls a value stable even if only the very last read contains it.
     return SetChecker.stableValues(history).stream()
         .filter(stable -> known.stream().allMatch(values -> values.contains(stable.value())))
         .toList();
@@ -229,7 +229,7 @@ final class PageData {
     return columns;
   }
 
-  /** The end of a node's log, and how many lines it has. */
+  /** The last lines of a node's log, and its total number of lines. */
   private record Log(String node, long count, Deque<String> lines) {
 
     static Log read(String node, Path file) throws IOException {

@@ -26,23 +26,23 @@ import java.util.zip.DeflaterOutputStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes a run's page: one file of HTML with all its scripts, styles and data in it.
+ * Writes a run's report: a single HTML file with its scripts, styles and data.
  *
- * <p>Whatever nodes have said is in the data, packed JSON, which the scripts turn into text and
- * never into markup. A content security policy names the very scripts and styles that are the
- * page's own, by their hashes, and forbids all else.
+ * <p>Node output is untrusted. It is stored as compressed JSON, which the scripts render as text
+ * and never as markup. A content security policy allows only the report's own scripts and styles,
+ * by hash.
  */
 public final class PageWriter {
 
   public static final String NAME = "index.html";
 
-  /** Where the page of the run is that was made smaller out of this one. */
+  /** The relative path of the shrunk run's report. */
   private static final String SHRUNK = "shrunk/" + NAME;
 
   private static final String LINK = "<p id=\"shrunk\"";
   private static final String HIDDEN_LINK = LINK + " hidden";
 
-  /** Plots: Chart.js, from its WebJar; its version stands in the pom, too. */
+  /** The WebJar of Chart.js. The version must match the root POM. */
   private static final String CHARTS = "/META-INF/resources/webjars/chart.js/4.5.1/";
 
   private static final String POLICY =
@@ -53,16 +53,16 @@ public final class PageWriter {
   private PageWriter() {}
 
   /**
-   * Writes the page into a run's folder, instead of the one that is there.
+   * Writes the report into a run's folder, replacing any existing report.
    *
-   * @param focusNanos around which moment is shown what there is too much of; the most telling one
-   *     if empty
+   * @param focusNanos the moment around which to keep details if the run is too large; chosen
+   *     automatically if empty
    */
   public static Path write(FinishedRun run, OptionalDouble focusNanos) throws IOException {
     return write(html(run, focusNanos), run.folder());
   }
 
-  /** Lets a run's page lead to that of its smaller run, which was made after it. */
+  /** Adds a link to the shrunk run, which is created after the original run's report. */
   public static void linkToShrunk(Path folder) throws IOException {
     if (Files.exists(folder.resolve(NAME))) {
       write(Files.readString(folder.resolve(NAME)), new RunFolder(folder));
@@ -95,7 +95,7 @@ public final class PageWriter {
   }
 
   /**
-   * A text as its scripts unpack it: a tenth as long, and without a sign that means anything in
+   * Compresses and encodes JSON for the scripts. The result has no character that is special in
    * HTML.
    */
   private static String packed(String json) throws IOException {
@@ -107,9 +107,9 @@ public final class PageWriter {
   }
 
   /**
-   * The page on which a person plays the network, and asks the server that sent it.
+   * Returns the playground page for use with a local server.
    *
-   * @param command what starts it, as its user would type that
+   * @param command the command that starts the playground, as the user would type it
    */
   public static String play(String command) {
     ObjectNode lessons = Lessons.json().put("command", command);
@@ -117,9 +117,9 @@ public final class PageWriter {
   }
 
   /**
-   * The same page where there is no server: {@code java.js} beside it answers.
+   * Returns the playground page for the static site, where {@code java.js} replaces the server.
    *
-   * @param lessons what the page says of the course
+   * @param lessons the descriptions of the steps
    */
   public static String playAlone(ObjectNode lessons) {
     return play("worker", " 'self' file:; worker-src blob:", lessons);
@@ -136,7 +136,7 @@ public final class PageWriter {
     return Stream.of(names).map(name -> own(name + ".js")).toList();
   }
 
-  /** Some of the pages' scripts or styles, one after the other. */
+  /** Concatenates script or style resources. */
   public static String own(String... names) {
     return Stream.of(names)
         .map(name -> resource("/glomers/bench/page/" + name))
@@ -144,9 +144,10 @@ public final class PageWriter {
   }
 
   /**
-   * A page with its gaps filled; what fills one is not looked at for gaps again.
+   * Fills in a page template. Inserted text is not searched for further placeholders.
    *
-   * @param partner whom its scripts may ask, as the end of a content security policy
+   * @param partner the end of the content security policy, which says what the scripts may connect
+   *     to
    */
   private static String filled(
       String page, String partner, String style, List<String> scripts, Map<String, String> others) {

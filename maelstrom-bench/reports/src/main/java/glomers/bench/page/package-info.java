@@ -1,2 +1,2 @@
-/** The page that a run can be looked at on: {@code index.html}, one file that needs no network. */
+/** Writes a run's HTML report, a single file that works offline. */
 package glomers.bench.page;

@@ -6,30 +6,30 @@ import glomers.core.node.Hardship;
 import java.util.Optional;
 
 /**
- * What a person lets happen next. The page sends it back as it got it.
+ * An action that the player can take next. The page sends it back unchanged.
  *
- * @param act what
- * @param node to whom; empty if to no node
- * @param message to which message; nothing if to none
- * @param ask what a client asks; nothing if none does
+ * @param act the kind of action
+ * @param node the affected node; an empty string if there is none
+ * @param message the affected message, if any
+ * @param ask the client request to send, if any
  */
 record Choice(Act act, String node, Optional<DecisionName> message, Optional<Invocation> ask) {
 
   enum Act {
     ARRIVE,
-    /** All that is under way arrives. */
+    /** Delivers all messages in flight. */
     ALL,
-    /** Time passes until a node says something; what is under way stays there. */
+    /** Advances time until a node sends a message. Messages in flight stay in flight. */
     WAIT,
     ASK,
     LOSE(Hardship.LOSS),
     TWICE(Hardship.DUPLICATION),
-    /** Kills a node; a dead one starts again. */
+    /** Kills a node, or restarts a dead one. */
     KILL(Hardship.KILL),
-    /** Cuts a node off; one that was is connected again. */
+    /** Isolates a node, or reconnects an isolated one. */
     CUT(Hardship.PARTITION);
 
-    /** What a program has to survive for it; nothing if it does no harm. */
+    /** The fault that this action injects; empty if the action is harmless. */
     final Optional<Hardship> hardship;
 
     Act() {

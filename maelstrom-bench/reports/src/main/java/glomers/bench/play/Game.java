@@ -40,30 +40,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A run that a person decides. Each list of choices becomes a plan, which runs from its start: so
- * to go back costs nothing, and what was played can be saved. After the last choice the run goes on
- * to its end as if nothing else went wrong, which tells whether all can still be well.
+ * A run that a player controls. Each list of choices becomes a plan that is replayed from the
+ * start, which makes undo and saving trivial. After the last choice, the run continues without
+ * further faults to find out whether it can still pass.
  */
 final class Game {
 
   /**
-   * A choice takes a millisecond in the cluster, and so does the way of a message: what is sent in
-   * a turn is still under way at its end, and can be decided about.
+   * The virtual duration of one turn, which equals the network latency. A message sent during a
+   * turn is therefore still in flight at its end, and the player can decide its fate.
    */
   static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final Latency LATENCY = new Latency(1, Latency.Distribution.CONSTANT);
 
-  /** When in its turn a choice happens. */
+  /** The offset within a turn at which a choice takes effect. */
   private static final long ACT_NANOS = 10_000;
 
   static final long FOREVER_NANOS = TimeUnit.DAYS.toNanos(10);
   private static final int MAX_KNOWN = 300;
 
-  /** Clients of a node: one that asks, one for when that waits, and one that looks. */
+  /**
+   * Clients per node: one for requests, a spare for when the first is waiting, and one that
+   * observes.
+   */
   static final int CLIENTS = 3;
 
-  /** What processes are numbered by; a whole number of {@code lin-kv}'s groups. */
+  /** The stride of process numbers, which must be a multiple of {@code lin-kv}'s group size. */
   static final int CONCURRENCY = 120;
 
   final ProgramSource program;
@@ -71,7 +74,7 @@ final class Game {
   private final Plan beginning;
   private final Map<List<Choice>, Moment> known = new ConcurrentHashMap<>();
 
-  /** Everything may happen in it, whatever the program promises to survive. */
+  /** Creates a game that allows every fault, whatever the program claims to tolerate. */
   Game(ProgramSource program, TestOptions options, List<String> arguments) {
     this.program = program;
     this.promises = program.promises(arguments);
@@ -113,7 +116,7 @@ final class Game {
     return beginning.options().nodes();
   }
 
-  /** Who Maelstrom says is near whom; empty where it says nothing. */
+  /** Returns each node's neighbours in Maelstrom's topology; empty if the workload has none. */
   Map<String, List<String>> neighbours() {
     return workload().equals("broadcast")
         ? Topologies.neighbours(beginning.options().data().topology(), nodes())
@@ -153,34 +156,38 @@ final class Game {
     return new Moment(plan, down, cut, new SeedRun(plan.options(), result, judgement), sent);
   }
 
-  /** Runs a plan, and keeps its messages. */
+  /** Runs a plan and records its messages. */
   static RunResult run(Plan plan, ProgramSource program) {
     return SeedTest.of(plan, program).run(RunObserver.NONE, new MessageJournal());
   }
 
-  /** What is sent in a run that goes as planned. */
+  /** Returns the messages that are sent when a plan runs. */
   List<Sent> sentIn(Plan plan) {
     return Moment.sent(run(plan, program));
   }
 
-  /** Whether nodes or services say anything when a client has asked. */
+  /** Returns whether a client request causes any message among nodes or services. */
   boolean hasMessages() {
     Choice ask = Choice.ask(nodes().getFirst(), Questions.next(workload(), 1).getFirst());
     return !Moment.sent(after(List.of(ask)).run().result()).isEmpty();
   }
 
-  /** Whether a message goes from node to node, and not to or from a service. */
+  /** Returns whether a message travels between two nodes, rather than to or from a service. */
   boolean isAmongNodes(DecisionName message) {
     return nodes().containsAll(List.of(message.subject().split(">")));
   }
 
-  /** Whether a program promises to survive a choice; none has to survive a service's silence. */
+  /**
+   * Returns whether the program claims to tolerate a choice. None has to tolerate a silent service.
+   */
   boolean isPromised(Choice choice) {
     return choice.act().hardship.stream().allMatch(promises::tolerates)
         && (choice.act() != Act.LOSE || choice.message().stream().allMatch(this::isAmongNodes));
   }
 
-  /** What it is judged by if no more nodes die, and no more is kept, than was promised. */
+  /**
+   * Returns options that demand only the crash tolerance and durability that the program claims.
+   */
   TestOptions promised(boolean hasKills) {
     int count = nodes().size();
     int maxDown =
@@ -196,7 +203,10 @@ final class Game {
         hasKills ? promises.consistencyModelsAfterKills() : promises.consistencyModels());
   }
 
-  /** What may happen although it survives kills; empty if nothing may, or if it does not. */
+  /**
+   * Describes the limits of the program's crash tolerance; empty if it has no limits, or no
+   * tolerance.
+   */
   String limitsOfKills() {
     if (!promises.tolerates(Hardship.KILL)) {
       return "";
@@ -217,7 +227,7 @@ final class Game {
     return String.join("; ", limits);
   }
 
-  /** Whether it fails, too, if no more is asked of the program than it promises. */
+  /** Returns whether the run also fails when checked against only the program's own guarantees. */
   boolean isPromiseBroken(List<Choice> choices, Moment broken) {
     boolean hasKills = choices.stream().anyMatch(choice -> choice.act() == Act.KILL);
     return choices.stream().allMatch(this::isPromised)
@@ -227,7 +237,7 @@ final class Game {
 
   // ----------------------------------------------------------------------------------- one choice
 
-  /** What comes of one more choice. */
+  /** Applies one more choice. */
   Moment next(Moment before, Choice choice) {
     Act act = choice.act();
     String node = choice.node();
@@ -278,14 +288,14 @@ final class Game {
     return moment(plan.withDecisions(decisions).withEnd(now), down, cut);
   }
 
-  /** All that was decided, and what is under way held back until some time. */
+  /** Returns the decisions so far, with all messages in flight delayed until the given time. */
   static SortedMap<DecisionName, Long> holding(Moment now, long untilNanos) {
     SortedMap<DecisionName, Long> decisions = new TreeMap<>(now.plan().decisions());
     now.flying().forEach(sent -> hold(sent, untilNanos, decisions));
     return decisions;
   }
 
-  /** Lets a message arrive at some time, and not stand in its receiver's queue before. */
+  /** Delays a message until the given time, without letting it block its receiver's queue. */
   private static void hold(Sent sent, long untilNanos, SortedMap<DecisionName, Long> decisions) {
     decisions.put(sent.name(), untilNanos - sent.message().sentNanos());
     decisions.put(named(Kind.LATENCY, sent.name()), 0L);
@@ -295,7 +305,7 @@ final class Game {
     return new DecisionName(kind, name.subject(), name.number(), name.copy());
   }
 
-  /** Decides what becomes of a message. */
+  /** Records the fate of a message. */
   private static void decide(
       Sent sent, Act act, long at, long now, SortedMap<DecisionName, Long> decisions) {
     DecisionName name = sent.name();
@@ -330,7 +340,7 @@ final class Game {
             : span);
   }
 
-  /** The client that asks a node; the next one while it waits for an answer. */
+  /** Returns a client of the node that is not waiting for a reply. */
   private int freeClient(Moment now, String node) {
     int client = nodes().indexOf(node);
     boolean isBusy =

@@ -20,20 +20,20 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What has come of some choices.
+ * The state of a game after a list of choices.
  *
- * @param plan all that was decided, up to now
- * @param down the nodes that are dead
- * @param cut those that are cut off
- * @param run how it goes on if nothing else goes wrong
- * @param sent all messages up to now
+ * @param plan the decisions so far
+ * @param down the dead nodes
+ * @param cut the partitioned nodes
+ * @param run the complete run, assuming no further faults
+ * @param sent the messages so far
  */
 record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Sent> sent) {
 
   /**
    * A message between nodes, or to or from a service.
    *
-   * @param name how a plan calls it, where it is about how long it is held back
+   * @param name the name of the plan's decision that delays this message
    */
   record Sent(DecisionName name, TracedMessage message) {
 
@@ -46,7 +46,7 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
     }
 
     private JsonNode body() {
-      // Of a node's incarnation its name is enough.
+      // Shorten an incarnation to its node's name.
       return JsonWords.body(message.json().replaceAll("@\\w+", ""));
     }
 
@@ -54,7 +54,7 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
       return JsonWords.type(body());
     }
 
-    /** Its type, and what it says: the whole of it, or else the values that it brings. */
+    /** Formats the type and the body, or just the client values that the body carries. */
     @JsonProperty
     String words() {
       String words = JsonWords.message(body());
@@ -64,7 +64,9 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
           : (type() + " " + JsonWords.cut(String.join(" ", values))).strip();
     }
 
-    /** The values of clients that it brings: they stand in lists, or are called so. */
+    /**
+     * Returns the client values in the body: list elements, and fields with a value's usual name.
+     */
     List<String> values() {
       List<String> values = new ArrayList<>();
       collect(body(), values);
@@ -88,7 +90,7 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
     }
   }
 
-  /** What time it is, since clients began. */
+  /** Returns the current time, since the clients started. */
   long nanos() {
     return plan.endNanos();
   }
@@ -98,19 +100,19 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
     return validity == Validity.INVALID || validity == Validity.CRASHED;
   }
 
-  /** What is under way. */
+  /** Returns the messages in flight. */
   List<Sent> flying() {
     return sent.stream().filter(one -> one.isFlying(nanos())).toList();
   }
 
-  /** The message that a choice is about, if it is under way. */
+  /** Returns the message that a choice refers to, if it is in flight. */
   Optional<Sent> about(Choice choice) {
     return flying().stream()
         .filter(one -> choice.message().equals(Optional.of(one.name())))
         .findFirst();
   }
 
-  /** What was sent, each with its name. */
+  /** Returns a run's messages with their decision names. */
   static List<Sent> sent(RunResult run) {
     Map<String, Long> counts = new HashMap<>();
     List<Sent> sent = new ArrayList<>();

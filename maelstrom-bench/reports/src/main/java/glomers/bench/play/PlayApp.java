@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers the page on which a person plays: what has come of some choices. The same question gets
- * the same answer, until a program is loaded anew.
+ * The playground's back end, which computes the state that follows from a list of choices. Equal
+ * requests get equal responses until a program is reloaded.
  */
 public final class PlayApp {
 
@@ -40,17 +40,17 @@ public final class PlayApp {
 
   private static final List<String> DISK = List.of(Journal.OPTION, "data");
 
-  /** How many runs the page has to wait for when it asks whether a program can be broken. */
+  /** The number of runs that one search request tries. */
   private static final int SEARCHED = 20;
 
   /**
-   * A program to play.
+   * A program that can be played.
    *
    * @param name the workload
-   * @param options what is tested, and with which nodes
-   * @param arguments its command line, without the step
-   * @param load loads it, as it is now, for a command line
-   * @param keep writes a run's files, and returns what the page says of them, by its headings
+   * @param options the test's options, including its nodes
+   * @param arguments the program's command line, without the step
+   * @param load loads the current version of the program for a command line
+   * @param keep stores a run, and returns what the page shows about its files, by heading
    */
   public record Playable(
       String name,
@@ -60,18 +60,18 @@ public final class PlayApp {
       BiFunction<Plan, SeedRun, Map<String, String>> keep) {}
 
   /**
-   * What the page asks.
+   * A request from the page.
    *
-   * @param program whose nodes play; the first if empty
-   * @param step which of its steps; the first whose nodes talk if empty, or if there is none of
-   *     that name
-   * @param nodeCount how many of them; as many as the command was told if 0
-   * @param hasDisk whether they have a disk that survives kills
-   * @param choices what was done
-   * @param chosenIn in which step that was; in this one if empty
-   * @param wish {@code reload} the program first, {@code save} the run, {@code search} for a way to
-   *     break it, or {@code report} on the step; else empty
-   * @param tried how many runs earlier searches from here took: the next one looks elsewhere
+   * @param program the program to play; the first if empty
+   * @param step the step to play; if empty or unknown, the first whose nodes exchange messages
+   * @param nodeCount the cluster size; 0 for the size given on the command line
+   * @param hasDisk whether nodes have a disk that survives kills
+   * @param choices the player's choices so far
+   * @param chosenIn the step in which those choices were made; the current one if empty
+   * @param wish an additional action: {@code reload} the program, {@code save} the run, {@code
+   *     search} for a failure, or {@code report} on the step; empty for none
+   * @param tried the number of runs that earlier searches from this state tried, so that the next
+   *     one tries others
    */
   record Question(
       String program,
@@ -86,14 +86,14 @@ public final class PlayApp {
   private final Map<String, Playable> programs = new LinkedHashMap<>();
   private final Question first;
 
-  /** By program, step, number of nodes, and whether they have a disk. */
+  /** Keyed by program, step, cluster size, and whether nodes have a disk. */
   private final Map<List<Object>, Game> games = new ConcurrentHashMap<>();
 
   /**
-   * An app for some programs.
+   * Creates the back end for some programs.
    *
-   * @param step the step with which to begin, of the first program that has it; any if empty
-   * @param plan a run to walk through
+   * @param step the initial step, of the first program that has it; any step if empty
+   * @param plan a stored run to replay as choices
    */
   public PlayApp(List<Playable> programs, String step, Optional<Plan> plan) {
     programs.forEach(program -> this.programs.put(program.name(), program));
@@ -105,7 +105,7 @@ public final class PlayApp {
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("There is no step " + step));
     List<Choice> choices = plan.map(one -> Walk.through(one, game(name, step))).orElse(List.of());
-    // A program that was told no step is its last one.
+    // Without a step argument, a program runs its last step.
     String planned = plan.isPresent() && step.isEmpty() ? lastStep(name) : step;
     this.first = new Question(name, planned, 0, false, choices, "", "", 0);
   }
@@ -136,7 +136,9 @@ public final class PlayApp {
     return game(program, "").program.steps().reversed().stream().findFirst().orElse("");
   }
 
-  /** The first step whose nodes talk, for the others have no message to lose. */
+  /**
+   * Returns the first step whose nodes exchange messages, because earlier steps have none to drop.
+   */
   private String firstStep(String program) {
     List<String> steps = game(program, "").program.steps();
     return steps.stream()
@@ -145,12 +147,12 @@ public final class PlayApp {
         .orElse(steps.isEmpty() ? "" : steps.getFirst());
   }
 
-  /** Answers a question of the page; both are JSON. */
+  /** Handles a request from the page. Both the request and the response are JSON. */
   public byte[] answer(byte[] json) {
     try {
       Question asked = Json.convert(Json.parse(json), Question.class);
       return Json.bytes(answer(asked.program().isEmpty() ? first : asked));
-    } catch (RuntimeException e) { // for one, of a program that does not compile any more
+    } catch (RuntimeException e) { // for example, the program no longer compiles
       return Json.bytes(Map.of("problem", String.valueOf(e.getMessage())));
     }
   }
@@ -230,7 +232,7 @@ public final class PlayApp {
     return view;
   }
 
-  /** Whether a disk changes what a program promises. */
+  /** Returns whether a disk changes the program's guarantees. */
   private static boolean canStore(Game game) {
     List<String> without = new ArrayList<>(game.arguments());
     without.removeAll(DISK);
@@ -239,10 +241,10 @@ public final class PlayApp {
     return !game.program.promises(with).equals(game.program.promises(without));
   }
 
-  /** How things stand after a choice. */
+  /** The time and the status of the run after a choice. */
   record Done(long nanos, boolean isBroken) {}
 
-  /** Why nodes ended, or what else they complained of. */
+  /** Returns each node's reason for exiting, or another error that it reported. */
   private static Map<String, String> ends(RunResult result) {
     Map<String, String> ends = new HashMap<>(result.exceptions());
     result.failure().ifPresent(failure -> ends.put(failure.ended(), failure.sentence()));
@@ -250,12 +252,12 @@ public final class PlayApp {
   }
 
   /**
-   * What to say of it.
+   * The verdict as the page shows it.
    *
-   * @param kind the key of the page's words
-   * @param story how it came about; empty if there is nothing to follow
+   * @param kind selects the page's wording
+   * @param story the trace of the failure; empty if there is none
    * @param missed the messages that never arrived
-   * @param isPassed whether Maelstrom, whose rules are fewer, would call the run valid
+   * @param isPassed whether the run is valid under Maelstrom's weaker rules
    */
   record Verdict(
       String kind, String reason, List<ObjectNode> story, List<Long> missed, boolean isPassed) {}
@@ -280,7 +282,7 @@ public final class PlayApp {
     return new Verdict(
         kind,
         judgement.cause().orElse(story.title()),
-        // What nodes chat about later mends nothing.
+        // Later messages between nodes do not fix the failure.
         story.lines().stream()
             .filter(line ->
                 line.timeNanos() <= now.nanos()

@@ -8,27 +8,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
-/** Serves the page on which a person plays. */
+/** Serves the playground. */
 public final class PlayServer implements StoreServer.App {
 
   private final PlayApp app;
   private final String command;
   private final Executor playing = thread("play");
 
-  /** Another one, so that a search holds nothing up. */
+  /** Searches run on their own thread, so that they do not block other requests. */
   private final Executor searching = thread("search");
 
   /**
-   * Serves an app.
+   * Creates the server for a back end.
    *
-   * @param command what starts it, as its user would type that
+   * @param command the command that starts the playground, as the user would type it
    */
   public PlayServer(PlayApp app, String command) {
     this.app = app;
     this.command = command;
   }
 
-  /** Some nodes need a real thread, and always the same. */
+  /** Some runtimes must always be called from the same platform thread. */
   private static Executor thread(String name) {
     return Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name(name).factory());
   }

@@ -4,7 +4,7 @@ import glomers.bench.client.Invocation;
 import glomers.bench.json.Json;
 import java.util.List;
 
-/** What clients ask in a game. */
+/** The client requests that a player can send, for each workload. */
 final class Questions {
 
   private static final String SEND = "{\"key\":\"k\",\"msg\":%d}";
@@ -13,9 +13,9 @@ final class Questions {
   private Questions() {}
 
   /**
-   * What a client may ask next.
+   * Returns the requests that the player may send next.
    *
-   * @param number a value that nobody has asked with yet
+   * @param number a value that no request has used yet
    */
   static List<Invocation> next(String workload, int number) {
     return switch (workload) {
@@ -39,7 +39,7 @@ final class Questions {
     };
   }
 
-  /** What it takes to see a node's state; nothing if no question shows it. */
+  /** Returns the requests that reveal a node's state; empty if the workload has none. */
   static List<Invocation> toRead(String workload) {
     return List.of("echo", "unique-ids").contains(workload)
         ? List.of()
@@ -50,7 +50,9 @@ final class Questions {
     return new Invocation(function, Json.parse(input));
   }
 
-  /** What it takes to ask it: a log is polled from its beginning. */
+  /**
+   * Expands a request into operations. For example, a poll first rewinds to the start of the log.
+   */
   static List<Invocation> invocations(Invocation asked) {
     return asked.function().equals("poll") ? List.of(ask("assign", ASSIGN), asked) : List.of(asked);
   }

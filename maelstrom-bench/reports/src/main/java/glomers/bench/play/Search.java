@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Looks by chance for a way to break a program.
+ * A random search for choices that make a program fail.
  *
- * @param choices that break it; empty if none did
- * @param runs how many it took
+ * @param choices the choices that cause a failure; empty if none were found
+ * @param runs the number of runs tried
  */
 record Search(List<Choice> choices, int runs) {
 
-  /** How far it looks ahead. */
+  /** The maximum number of choices that one attempt adds. */
   private static final int MAX_MORE = 8;
 
-  /** Goes on from some choices, in so many runs, with what the program promises to survive. */
+  /** Extends a list of choices at random, using only faults that the program claims to tolerate. */
   static Search from(Game game, List<Choice> start, int maxRuns, RandomGenerator random) {
     int runs = 0;
     while (runs < maxRuns) {
@@ -35,7 +35,7 @@ record Search(List<Choice> choices, int runs) {
     return new Search(List.of(), runs);
   }
 
-  /** What is left if all is taken away that it does not take. */
+  /** Removes the choices that the failure does not need. */
   private static List<Choice> needed(Game game, List<Choice> choices, int first) {
     List<Choice> needed = choices;
     for (int i = choices.size() - 1; i >= first; i--) {

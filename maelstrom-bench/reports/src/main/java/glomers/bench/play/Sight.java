@@ -31,12 +31,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What can be seen of nodes at a moment. A side run tells, in which all that is under way stays
- * there, so this works for every program.
+ * The observable state of the nodes at one moment. It comes from a separate run in which no message
+ * in flight is delivered, so it works for any program.
  *
- * @param reads what a client would ask now and be told, by the nodes that answer soon
- * @param words what nodes say next of their own accord
- * @param fields the small fields of nodes in Java
+ * @param reads the result of a client's read at each node that replies promptly
+ * @param words the next message that each node sends unprompted
+ * @param fields the small fields of Java nodes
  * @param logs the messages in a node's {@link Log} or {@link LogView}, committed or not
  */
 record Sight(
@@ -89,7 +89,8 @@ record Sight(
     result.history().stream()
         .filter(one -> one.isOk() && one.process() % Game.CONCURRENCY >= first)
         .filter(one -> one.completedNanos() <= now.nanos() + MAX_ANSWER_NANOS)
-        .forEach(one -> reads.put(one.node(), HistoryWriter.toJson(one))); // of several the last
+        .forEach(
+            one -> reads.put(one.node(), HistoryWriter.toJson(one))); // keep the last of several
     result.messages().stream()
         .filter(message -> message.sentNanos() > now.nanos() && message.json().contains(POLLED))
         .filter(message -> message.sentNanos() <= now.nanos() + MAX_ANSWER_NANOS)
@@ -97,14 +98,16 @@ record Sight(
     return new Sight(reads, words(Moment.sent(result), now, true), fields, logs);
   }
 
-  /** A client's poll ends when it has committed what it has read. What it reads is there before. */
+  /**
+   * Takes a poll's result from the reply, because the operation completes only after its commit.
+   */
   private static ObjectNode polled(TracedMessage answer) {
     ObjectNode poll = Json.object().put("function", "poll").put("outcome", "ok");
     poll.putObject("output").set("msgs", JsonWords.body(answer.json()).path("msgs"));
     return poll;
   }
 
-  /** The same run up to now, and what was under way stays there. */
+  /** Returns a plan that replays the run so far, and never delivers the messages in flight. */
   private static Plan still(Moment now) {
     return now.plan()
         .withDecisions(Game.holding(now, Game.FOREVER_NANOS))
@@ -112,7 +115,7 @@ record Sight(
         .withoutFinalPhase();
   }
 
-  /** When somebody speaks next who can be heard; in a second if nobody does. */
+  /** Returns when a reachable node next sends a message, or one second from now if none does. */
   static long nextWordNanos(Game game, Moment now) {
     return words(game.sentIn(still(now)), now, false).values().stream()
         .filter(sent -> !now.cut().contains(sent.message().src()))
@@ -121,7 +124,7 @@ record Sight(
         .orElse(now.nanos() + TimeUnit.SECONDS.toNanos(1));
   }
 
-  /** The first message of each node that has heard nothing new before, and was not just asked. */
+  /** Returns each node's first message that no new message or client request triggered. */
   private static Map<String, Sent> words(List<Sent> messages, Moment now, boolean areAsked) {
     long askedNanos = now.nanos() + (areAsked ? Game.TURN_NANOS / 2 : 0);
     Map<String, Sent> words = new HashMap<>();
@@ -142,7 +145,7 @@ record Sight(
     return words;
   }
 
-  /** Small fields that change, and those that name a node, such as the leader. */
+  /** Selects the small mutable fields, and those that name a node, such as the leader. */
   private static Map<String, String> fields(Map<Field, Object> values, List<String> nodes) {
     Map<String, String> small = new LinkedHashMap<>();
     values.forEach((field, any) -> {
@@ -171,7 +174,7 @@ record Sight(
         .toList();
   }
 
-  /** What the fields of a node in Java hold, as far as it can be seen. */
+  /** Returns the accessible field values of a Java node. */
   private static Map<Field, Object> values(Guest guest) {
     Map<Field, Object> values = new LinkedHashMap<>();
     if (guest instanceof JavaGuest java && java.node().isPresent()) {
@@ -181,7 +184,7 @@ record Sight(
           field.setAccessible(true);
           values.put(field, field.get(node));
         } catch (ReflectiveOperationException | RuntimeException e) {
-          continue; // not to be seen
+          continue; // the field is inaccessible
         }
       }
     }

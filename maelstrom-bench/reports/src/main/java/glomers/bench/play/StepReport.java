@@ -23,16 +23,16 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * What speaks for a step, and what against it: simulations of the cluster that is played tell.
+ * The fault tolerance and the cost of a step, measured by simulating the cluster being played.
  *
- * @param survives for each harm whether the step survives it, and first whether it works without;
- *     nothing of those that it does not promise to survive
- * @param limitsOfKills what may happen although it survives kills
- * @param figures what it costs when nothing goes wrong
+ * @param survives whether the step passes without faults, then with each fault that it claims to
+ *     tolerate
+ * @param limitsOfKills the limits of its crash tolerance
+ * @param figures its metrics without faults
  */
 record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Figure.Row> figures) {
 
-  /** As far apart as the nodes of the course's last broadcasts. */
+  /** The latency of challenges 3d and 3e. */
   private static final Latency LATENCY = new Latency(100, Latency.Distribution.CONSTANT);
 
   private static final int SECONDS = 5;
@@ -53,7 +53,7 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Figure.
     return new StepReport(survives, game.limitsOfKills(), costs(run(game, Act.ALL, 0)));
   }
 
-  /** Where a value is missing in the end, the time that the others took tells nothing. */
+  /** Returns the metrics. Stable latencies are meaningless if a value was lost. */
   private static List<Figure.Row> costs(Judgement judgement) {
     List<Figure.Row> rows = Figure.rows(RunFigures.of(true, judgement.results()), Limits.NONE);
     if (judgement.validity() != Validity.VALID) {

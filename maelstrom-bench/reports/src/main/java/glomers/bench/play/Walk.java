@@ -13,24 +13,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Does in a game what a plan says, or what was done in another game: to messages about the same,
- * whatever they are called there.
+ * Translates a plan, or the choices of another game, into choices of this game. Messages are
+ * matched by their content, because their decision names may differ.
  */
 final class Walk {
 
   private static final int MAX_CHOICES = 60;
 
-  /** So often time passes for a message that is not there yet. */
+  /** How often to advance time while waiting for a message that has not been sent yet. */
   private static final int MAX_WAITS = 5;
 
   /**
-   * Something to do.
+   * A choice to translate.
    *
-   * @param about the message that it is done to, as it was there; nothing if to none
+   * @param about the message that the choice affected in the original run, if any
    */
   private record Step(long nanos, Choice choice, Optional<Sent> about) {
 
-    /** The same at a moment of the game; nothing if there is no such message yet. */
+    /** Returns the equivalent choice at a moment; empty if its message has not been sent yet. */
     Optional<Choice> at(Moment now) {
       return about.isEmpty()
           ? Optional.of(choice)
@@ -49,12 +49,12 @@ final class Walk {
 
   private Walk() {}
 
-  /** What a plan says. What a partition dropped is lost. */
+  /** Translates a plan. A message that a partition dropped becomes a lost message. */
   static List<Choice> through(Plan plan, Game game) {
     return through(steps(plan, game), game);
   }
 
-  /** What was done in another game. How long a message takes to come is each game's own. */
+  /** Translates the choices of another game, ignoring that game's message timing. */
   static List<Choice> again(List<Choice> choices, Game before, Game game) {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < choices.size(); i++) {
@@ -74,7 +74,7 @@ final class Walk {
     return through(steps, game);
   }
 
-  /** As far as it takes to fail. */
+  /** Applies steps until the run fails. */
   private static List<Choice> through(List<Step> steps, Game game) {
     List<Choice> choices = new ArrayList<>();
     for (Step step : steps) {

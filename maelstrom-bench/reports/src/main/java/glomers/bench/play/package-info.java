@@ -1,2 +1,2 @@
-/** A page on which a person decides what happens to a cluster's messages and nodes. */
+/** The playground, in which a player decides the fate of each message and node. */
 package glomers.bench.play;

@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The page with all runs of a store, a line each. Safe for use by several threads. */
+/** The index page of a store, with one row per run. Thread-safe. */
 final class RunList {
 
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
 
   private final Path store;
 
-  /** Runs as they were when their files were changed last: results may be megabytes to read. */
+  /** Caches runs by their files' modification times, because results may be megabytes long. */
   private final Map<List<Object>, Run> known = new ConcurrentHashMap<>();
 
   RunList(Path store) {
@@ -42,10 +42,10 @@ final class RunList {
   }
 
   /**
-   * A run, ours or Maelstrom's.
+   * A run of the bench or of Maelstrom.
    *
-   * @param validity what it came to; empty if it goes on still, or ended before it was judged, or
-   *     its results cannot be read
+   * @param validity the verdict; empty if the run is in progress, ended before it was checked, or
+   *     has unreadable results
    */
   private record Run(
       Path folder,
@@ -74,10 +74,10 @@ final class RunList {
     }
   }
 
-  /** The orders in which the columns put runs, by what the page's address calls them. */
+  /** The sort order of each column, by its name in the query string. */
   private static final Map<String, Comparator<Run>> COLUMNS = new LinkedHashMap<>();
 
-  /** What stands above a column, where that is not its name. */
+  /** The headings that differ from their column's name. */
   private static final Map<String, String> TITLES = new HashMap<>();
 
   static {
@@ -87,17 +87,17 @@ final class RunList {
         "verdict", comparing(run -> run.validity.map(Enum::ordinal).orElse(Integer.MAX_VALUE)));
     COLUMNS.put("nodes", comparing(Run::nodeCount));
     for (Figure figure : Figure.values()) {
-      // What was not measured counts as less than all that was.
+      // Missing values sort before all others.
       COLUMNS.put(label(figure), comparing(run -> figure.of(run.figures).orElse(-1)));
       TITLES.put(label(figure), figure.title());
     }
   }
 
   /**
-   * The page.
+   * Returns the page.
    *
-   * @param query how runs are to be sorted, such as {@code sort=time&order=desc}; the newest come
-   *     first where it makes no sense
+   * @param query the sort order, such as {@code sort=time&order=desc}. If it is invalid, the newest
+   *     runs come first
    */
   String page(String query) {
     List<Run> runs = RunFolder.all(store).stream().map(this::run).toList();
@@ -140,7 +140,7 @@ final class RunList {
     return known.computeIfAbsent(List.of(folder, changes.toList()), _ -> Run.of(folder));
   }
 
-  /** A column's head, a click on which sorts by it, or the other way round. */
+  /** Returns a column heading that links to sorting by that column, or to reversing the order. */
   private static String heading(String name, boolean isSorted, boolean isDescending) {
     String order = isDescending ? "descending" : "ascending";
     return "<th scope=\"col\"%s><a href=\"/?sort=%s%s\">%s</a>%s</th>"

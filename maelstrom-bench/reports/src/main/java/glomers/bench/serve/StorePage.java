@@ -4,7 +4,7 @@ import glomers.bench.page.Html;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** What the pages of this server have in common. They hold no script at all. */
+/** The layout of the server's own pages, which contain no scripts. */
 final class StorePage {
 
   private static final String STYLE =
@@ -25,19 +25,19 @@ final class StorePage {
       .verdict { font-weight: 600; }
       """;
 
-  /** Lets a page have its own style, and nothing else whatever. */
+  /** Allows the page's own style sheet and nothing else. */
   static final String POLICY =
       "default-src 'none'; style-src %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
           .formatted(Html.hash(STYLE));
 
   private StorePage() {}
 
-  /** A file's name as one step of an address. */
+  /** Encodes a file name as a path segment of a URL. */
   static String step(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** A whole page; the title is text, the body is HTML. */
+  /** Returns a complete page. The title is plain text, and the body is HTML. */
   static String of(String title, String body) {
     return """
     <!DOCTYPE html>

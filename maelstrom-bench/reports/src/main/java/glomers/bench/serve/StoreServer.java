@@ -25,13 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Serves a store of runs to browsers on this machine, and to nobody else unless it is told to
- * listen elsewhere than on the loopback interface. It answers only to its own name and to
- * addresses, so that no page from elsewhere can read it under a name of its own (DNS rebinding). It
- * changes nothing, but for what its {@link App} does.
+ * Serves a store of runs over HTTP, by default on the loopback interface only. To prevent DNS
+ * rebinding, it accepts only its own host name or an IP address in the {@code Host} header. It
+ * writes nothing, although its {@link App} may.
  *
- * <p>What lies in the store is not trusted. No script of it runs, but for those of a run's own
- * page, and these in a sandbox: they belong to no site, and can load nothing.
+ * <p>The store's contents are untrusted. Only a report's scripts may run, and they are sandboxed:
+ * they have no origin and can load nothing.
  */
 public final class StoreServer implements AutoCloseable {
 
@@ -40,23 +39,26 @@ public final class StoreServer implements AutoCloseable {
       Pattern.compile(
           "localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:]+]", Pattern.CASE_INSENSITIVE);
 
-  /** For a run's page, which is one file with all that it needs. */
+  /** The policy for a report, which is self-contained. */
   private static final String POLICY_OF_PAGES =
       "sandbox allow-scripts allow-popups allow-downloads; default-src 'none';"
           + " script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data: blob:;"
           + " font-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-  /** For everything else: Maelstrom's pages and pictures have styles, and no use for scripts. */
+  /** The policy for all other files. Maelstrom's pages and plots need styles, but no scripts. */
   private static final String POLICY_OF_FILES =
       "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none';"
           + " form-action 'none'; frame-ancestors 'none'";
 
-  /** For the app: its page names the scripts and styles that it has, and asks this server alone. */
+  /**
+   * The policy for the app, whose page lists its own scripts and styles and connects only to this
+   * server.
+   */
   private static final String POLICY_OF_APP =
       "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:;"
           + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-  /** Where the app is: no workload has this name. */
+  /** The app's path, which cannot collide with the name of a workload. */
   public static final String APP = "play/";
 
   private static final int MAX_QUESTION_BYTES = 1 << 20;
@@ -65,7 +67,7 @@ public final class StoreServer implements AutoCloseable {
   private static final String JSON = "application/json";
   private static final String TEXT = "text/plain; charset=utf-8";
 
-  /** By the end of a file's name. Whatever is not here is downloaded rather than shown. */
+  /** Media types by file extension. Other files are downloaded rather than displayed. */
   private static final Map<String, String> TYPES =
       Map.of(
           "html",
@@ -93,27 +95,27 @@ public final class StoreServer implements AutoCloseable {
   private final RunList list;
   private final Optional<App> app;
 
-  /** A page beside those of the runs that asks questions. Thread-safe. */
+  /** An interactive page that is served alongside the runs. Thread-safe. */
   public interface App {
 
-    /** The page, with all that it needs. */
+    /** Returns the self-contained page. */
     String page();
 
-    /** Answers a question of the page; both are JSON. */
+    /** Handles a request from the page. Both the request and the response are JSON. */
     byte[] answer(byte[] question);
   }
 
   /**
-   * Starts to serve.
+   * Starts the server.
    *
    * @param store the folder with the runs
-   * @param host the name or address of this machine to listen at
-   * @param port where to listen; any that is free if 0
-   * @param report the command that makes the page of the run in a folder
-   * @param app what stands beside the runs, at {@link #APP}
-   * @throws java.net.BindException if the port cannot be had
-   * @throws java.net.UnknownHostException if there is no such host
-   * @throws IOException if there is no such folder
+   * @param host the name or address to listen on
+   * @param port the port to listen on; 0 for any free port
+   * @param report returns the command that generates the report of a run folder
+   * @param app the app to serve at {@link #APP}
+   * @throws java.net.BindException if the port is unavailable
+   * @throws java.net.UnknownHostException if the host is unknown
+   * @throws IOException if the store does not exist
    */
   public StoreServer(
       Path store, String host, int port, Function<Path, String> report, Optional<App> app)
@@ -174,8 +176,8 @@ public final class StoreServer implements AutoCloseable {
   }
 
   /**
-   * A page from elsewhere can send forms and texts here, though it cannot read the answer. JSON it
-   * can only send if this server allowed it, which it never does.
+   * Handles a request to the app. Requiring JSON prevents cross-site request forgery: other sites
+   * can post forms and plain text, but JSON needs a CORS permission that this server never gives.
    */
   private void answer(HttpExchange exchange, App played) throws IOException {
     if (!exchange.getRequestMethod().equals("POST")) {
@@ -188,7 +190,7 @@ public final class StoreServer implements AutoCloseable {
     }
   }
 
-  /** Answers with a file or a folder of the store. */
+  /** Responds with a file or a folder of the store. */
   private void answer(HttpExchange exchange, String path) throws IOException {
     Path found = resolve(path).orElse(null);
     if (found == null || !Files.isDirectory(found) && !Files.isRegularFile(found)) {
@@ -196,7 +198,7 @@ public final class StoreServer implements AutoCloseable {
     } else if (Files.isDirectory(found)) {
       answerFolder(exchange, path, found);
     } else if (found.endsWith(PAGE) && !found.getParent().equals(root)) {
-      // At its folder's address it may have scripts; at its own it would be dead.
+      // A report's scripts are allowed only at its folder's address.
       redirect(exchange, found.getParent());
     } else {
       sendFile(exchange, found, POLICY_OF_FILES);
@@ -204,18 +206,18 @@ public final class StoreServer implements AutoCloseable {
   }
 
   /**
-   * The file or folder that an address means; none if there is none, or if it lies outside of the
-   * store, be it by dots, encoded or not, or by a link.
+   * Resolves a URL path to a file or folder. Returns empty if it does not exist, or if it escapes
+   * the store through dot segments, encoded or not, or through a symbolic link.
    *
-   * @param rawPath as it came, still encoded
+   * @param rawPath the path, still percent-encoded
    */
   private Optional<Path> resolve(String rawPath) {
     try {
       Path path = root;
       for (String rawStep : rawPath.split("/")) {
-        // A plus is a plus in a path, other than in a form.
+        // In a path, unlike in a form, a plus sign does not encode a space.
         String step = URLDecoder.decode(rawStep.replace("+", "%2B"), StandardCharsets.UTF_8);
-        // One name of a file: no way up, no way down, and none of the files that are being written.
+        // A segment must be a plain file name, and not that of a file still being written.
         if (step.startsWith(".") || step.contains("/") || step.contains("\\")) {
           return Optional.empty();
         }
@@ -224,15 +226,15 @@ public final class StoreServer implements AutoCloseable {
       Path real = path.toRealPath();
       return real.startsWith(root) && Files.isReadable(real) ? Optional.of(real) : Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
-      return Optional.empty(); // for one, a percent sign that encodes nothing
+      return Optional.empty(); // for example, invalid percent-encoding
     }
   }
 
   private void answerFolder(HttpExchange exchange, String path, Path folder) throws IOException {
-    // Only a run's own page, and not one that is a link to something else, may have scripts.
+    // Scripts may run only in a run's own report, and not if it is a symbolic link.
     Path page = folder.resolve(PAGE);
     if (!path.endsWith("/") || path.contains("//")) {
-      // Relative links on the page need the slash; two of them would begin another site's address.
+      // Relative links need the trailing slash. Two leading slashes would redirect to another site.
       redirect(exchange, folder);
     } else if (Files.isRegularFile(page, LinkOption.NOFOLLOW_LINKS)) {
       sendFile(exchange, page, POLICY_OF_PAGES);
@@ -241,7 +243,7 @@ public final class StoreServer implements AutoCloseable {
     }
   }
 
-  /** The files of a folder, folders first. */
+  /** Lists a folder, subfolders first. */
   private String folderPage(Path folder) throws IOException {
     String rows;
     try (Stream<Path> children = Files.list(folder)) {
@@ -293,7 +295,7 @@ public final class StoreServer implements AutoCloseable {
 
   private void sendPage(HttpExchange exchange, int status, String html, String policy)
       throws IOException {
-    // The HTML standard refuses a page that has this and a sandbox: a run's page has the sandbox.
+    // The HTML standard forbids this header on a sandboxed page, such as a report.
     exchange.getResponseHeaders().set("Cross-Origin-Opener-Policy", "same-origin");
     byte[] bytes = html.getBytes(StandardCharsets.UTF_8);
     begin(exchange, status, HTML, policy, bytes.length).write(bytes);
@@ -310,7 +312,9 @@ public final class StoreServer implements AutoCloseable {
     }
   }
 
-  /** Sends the headers, and returns where the content goes. A length of 0 sends it in pieces. */
+  /**
+   * Sends the headers and returns the stream for the body. A length of 0 selects chunked encoding.
+   */
   private static OutputStream begin(
       HttpExchange exchange, int status, String type, String policy, long length)
       throws IOException {

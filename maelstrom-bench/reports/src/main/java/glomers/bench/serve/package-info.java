@@ -1,5 +1,5 @@
 /**
- * The store of runs as local web pages, on the JDK's own small web server. It trusts nothing that
- * it shows: names and files may come from anybody's nodes.
+ * Serves stored runs on the JDK's HTTP server. File names and contents are untrusted, because they
+ * may come from any node.
  */
 package glomers.bench.serve;

@@ -29,14 +29,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * All that is known of a run that is over, whichever harness ran it. All times are in nanoseconds
- * since clients began.
+ * A completed run of the bench or of Maelstrom. All times are in nanoseconds since the clients
+ * started.
  *
- * @param folder where its files are
- * @param results what {@code results.json} holds; for a run of Maelstrom's under the same names
- * @param history what clients asked, in the order of invocation
- * @param faults what the nemesis did
- * @param messages what was sent, in the order of sending
+ * @param folder the run's folder
+ * @param results the contents of {@code results.json}, or Maelstrom's results under the same keys
+ * @param history the operations, in the order of invocation
+ * @param faults the nemesis's actions
+ * @param messages the messages, in the order of sending
  * @param logs the nodes' STDERR with timestamps; empty for runs that did not record them
  */
 public record FinishedRun(
@@ -49,13 +49,13 @@ public record FinishedRun(
 
   public static final String MAELSTROMS = "results.edn";
 
-  /** Where Maelstrom's results say what ours call {@code valid}. */
+  /** Maelstrom's key for the result that the bench calls {@code valid}. */
   private static final String MAELSTROMS_VALID = "valid?";
 
   /**
    * Reads a run's folder.
    *
-   * @throws IOException if there is no run that can be read, with a sentence that says what to do
+   * @throws IOException if it has no readable run; the message says what to do
    */
   public static FinishedRun read(Path folder) throws IOException {
     RunFolder files = new RunFolder(folder);
@@ -71,9 +71,9 @@ public record FinishedRun(
   }
 
   /**
-   * Reads the results alone: our own, or Maelstrom's. The two call most things by the same names.
+   * Reads only the results, of the bench or of Maelstrom. Most of their keys are the same.
    *
-   * @throws IOException if there are none that can be read, with a sentence that says so
+   * @throws IOException if there are no readable results
    */
   public static ObjectNode results(Path folder) throws IOException {
     Path ours = folder.resolve(RunFolder.RESULTS);
@@ -101,7 +101,7 @@ public record FinishedRun(
     return results.has(MAELSTROMS_VALID);
   }
 
-  /** What a run came to. */
+  /** Returns a run's verdict. */
   public static Validity validity(ObjectNode results) {
     if (results.path("verdict").asString("").equals("crashed")) {
       return Validity.CRASHED;
@@ -115,9 +115,9 @@ public record FinishedRun(
   }
 
   /**
-   * The figures of the run in a folder.
+   * Reads the metrics of a run.
    *
-   * @throws IOException if it holds no results that can be read, with a sentence that says so
+   * @throws IOException if the folder has no readable results
    */
   public static RunFigures figures(Path folder) throws IOException {
     return figures(results(folder));
@@ -127,7 +127,7 @@ public record FinishedRun(
     return RunFigures.of(validity(results) == Validity.VALID, Json.convert(results, Map.class));
   }
 
-  /** What there is to say besides the anomalies, a sentence each: of the given kinds, or of all. */
+  /** Returns the remarks of the given kinds, or all remarks if no kind is given. */
   public List<String> remarks(Remark.Kind... kinds) {
     List<String> wanted = Stream.of(kinds).map(PlainText::label).toList();
     return results
@@ -138,7 +138,7 @@ public record FinishedRun(
         .toList();
   }
 
-  /** Why it was broken off, if it was. */
+  /** Returns why the run was aborted, if it was. */
   public Optional<RunResult.Failure> failure() {
     return remarks(Remark.Kind.BROKEN_OFF).stream()
         .map(sentence -> new RunResult.Failure(validity(results) == Validity.CRASHED, sentence))
@@ -146,8 +146,8 @@ public record FinishedRun(
   }
 
   /**
-   * What it takes to judge a run again, beside its history and faults: how {@code results.json} has
-   * it. All but the options is as in {@link RunResult}.
+   * The part of {@code results.json} that is needed, with the history and faults, to check a run
+   * again. Apart from the options, the components are those of {@link RunResult}.
    */
   record Judged(
       TestOptions options,
@@ -162,7 +162,7 @@ public record FinishedRun(
       OptionalDouble busyPart) {
 
     static Judged of(TestOptions options, RunResult run) {
-      // Where messages were lost, an exception is no reason for a missing answer.
+      // If messages were lost, an exception need not be the cause of a missing reply.
       boolean hasLostMessages = run.network().missedCount(Fate.LOST) > 0;
       return new Judged(
           options,
@@ -182,12 +182,12 @@ public record FinishedRun(
     return results.optional("judged").map(judged -> Json.convert(judged, Judged.class));
   }
 
-  /** The options that it was judged by; empty if its results say nothing of them. */
+  /** Returns the options that the run was checked with; empty if the results do not record them. */
   public Optional<TestOptions> options() {
     return judged().map(Judged::options);
   }
 
-  /** What happened in it, as its judge saw it, as far as that was written down. */
+  /** Reconstructs the checkers' input, as far as it was stored. */
   public RunResult result() {
     return judged()
         .map(judged ->

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads a run of Maelstrom's, as far as what it left in its store holds it. */
+/** Reads a run from Maelstrom's store. */
 final class MaelstromRun {
 
   private static final int MAX_OF_A_TYPE = 8;
@@ -48,9 +48,9 @@ final class MaelstromRun {
   }
 
   /**
-   * Reads the rest of it.
+   * Reads the files other than the results.
    *
-   * @param results its parsed {@code results.edn}. What our results have besides is added to it
+   * @param results the parsed {@code results.edn}, to which this method adds the bench's own keys
    */
   static FinishedRun read(RunFolder folder, ObjectNode results) throws IOException {
     Path file = folder.path().resolve("history.edn");
@@ -82,7 +82,7 @@ final class MaelstromRun {
     return new FinishedRun(folder, results, operations, history.faults(), messages, List.of());
   }
 
-  /** The log's second line, under "Command line:". */
+  /** Returns the command line, which follows the heading "Command line:" in the log. */
   private static String command(Path log) throws IOException {
     if (!Files.exists(log)) {
       return "";
@@ -95,7 +95,10 @@ final class MaelstromRun {
     }
   }
 
-  /** A number, or one with an n behind it, to multiply by the nodes; 1n if none is given. */
+  /**
+   * Parses the concurrency option: a number, or a multiple of the node count such as 2n. The
+   * default is 1n.
+   */
   private static int concurrency(String command, int nodeCount) {
     Matcher matcher = CONCURRENCY.matcher(option(command, "--concurrency", "%s"));
     int threads =
@@ -129,8 +132,8 @@ final class MaelstromRun {
   }
 
   /**
-   * Each of its checkers has a form of its own; what they have in common is that lines of the
-   * history stand in them, by which the operations are found.
+   * Collects anomalies. Each of Maelstrom's checkers has its own format, but all embed history
+   * events, which identify the operations.
    */
   private void findAnomalies(JsonNode workload) {
     // Elle: a map of types, each with a list of cases.

@@ -43,19 +43,20 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
- * Where one run's files are: {@code store/<workload>/<time>/}, with links called {@code latest}
- * beside it and in {@code store}, there {@code current} too, as on Maelstrom. A file appears under
- * its name only when it is complete. Of those that are read, one that is missing is empty, and one
- * that cannot be understood is an {@link IOException} that names it.
+ * The folder of one run, {@code store/<workload>/<time>/}. As on Maelstrom, the links {@code
+ * store/<workload>/latest}, {@code store/latest} and {@code store/current} point to the newest run.
+ *
+ * <p>Files are written atomically. A missing file reads as empty, and a malformed file causes an
+ * {@link IOException} that names it.
  *
  * @param path the folder
  */
 public record RunFolder(Path path) {
 
-  /** Verdict, figures, anomalies and options. */
+  /** The verdict, metrics, anomalies and options. */
   public static final String RESULTS = "results.json";
 
-  /** All that was decided in a run that failed. */
+  /** The decisions of a failed run, for replay. */
   public static final String PLAN = "plan.json";
 
   static final String HISTORY = "history.jsonl";
@@ -70,9 +71,9 @@ public record RunFolder(Path path) {
   private static final Pattern NAME = Pattern.compile("(\\d{8}T\\d{6}\\.\\d{3})(Z?)(-\\d+)?");
 
   /**
-   * Makes a new folder for a run that begins now.
+   * Creates the folder for a run that starts now.
    *
-   * @throws IOException if that is not possible
+   * @throws IOException if it cannot be created
    */
   public static RunFolder create(Path store, String workload) throws IOException {
     Path parent = Files.createDirectories(store.resolve(workload));
@@ -85,7 +86,7 @@ public record RunFolder(Path path) {
     return made;
   }
 
-  /** Makes a new folder, even if another run begins in the same millisecond. */
+  /** Creates a unique folder, even if another run starts in the same millisecond. */
   private static Path createNew(Path parent, String time) throws IOException {
     for (int i = 1; ; i++) {
       try {
@@ -97,8 +98,8 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * When the run in a folder of such a name began; empty if the name does not tell. Ours are named
-   * by local time, Maelstrom's by universal time, which its Z tells.
+   * Parses a folder name as a start time. The bench uses local time, and Maelstrom uses UTC with
+   * the suffix Z.
    */
   public static Optional<Instant> started(String name) {
     Matcher matcher = NAME.matcher(name);
@@ -114,7 +115,8 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * The folders of all runs in a store, Maelstrom's too. Links and unreadable folders are skipped.
+   * Returns the run folders of a store, including Maelstrom's. Links and unreadable folders are
+   * skipped.
    */
   public static List<Path> all(Path store) {
     return folders(store).flatMap(RunFolder::folders).toList();
@@ -127,12 +129,12 @@ public record RunFolder(Path path) {
         .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS));
   }
 
-  /** What a folder holds, sorted; nothing if it cannot be read. */
+  /** Returns the sorted entries of a folder; empty if it is unreadable. */
   private static Stream<String> names(Path folder) {
     return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of).sorted();
   }
 
-  /** The names of the nodes that have a log; n10 comes after n9. */
+  /** Returns the nodes that have a log, in numeric order. */
   public List<String> loggedNodes() {
     return names(path.resolve(LOGS))
         .filter(name -> name.endsWith(".log"))
@@ -142,9 +144,9 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * A folder for a run in a place of one's choice, without links to it.
+   * Creates a run folder at the given path, without links to it.
    *
-   * @throws IOException if it cannot be made
+   * @throws IOException if it cannot be created
    */
   public static RunFolder at(Path folder) throws IOException {
     Files.createDirectories(folder.resolve(LOGS));
@@ -152,8 +154,8 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * Points a link somewhere else in one step. If the file system has no links, or a folder has the
-   * link's name, the run goes without one.
+   * Replaces a symbolic link atomically. Does nothing if the file system has no links, or if a
+   * folder has the link's name.
    */
   private static void link(Path link, Path target) throws IOException {
     Path fresh =
@@ -194,7 +196,7 @@ public record RunFolder(Path path) {
     Files.move(unfinished, path.resolve(name), ATOMIC_MOVE, REPLACE_EXISTING);
   }
 
-  /** Opens a node's log, which can be read while the run lasts. */
+  /** Opens a node's log for writing. It can be read while the run is in progress. */
   public PrintWriter openLog(String node) {
     try {
       return new PrintWriter(Files.newBufferedWriter(log(node)), true);
@@ -207,14 +209,14 @@ public record RunFolder(Path path) {
     return path.resolve(LOGS).resolve(node + ".log");
   }
 
-  /** Whether a run of this bench left its results there. */
+  /** Returns whether the folder has results written by the bench. */
   public boolean hasResults() {
     return Files.exists(path.resolve(RESULTS));
   }
 
   /**
-   * What clients asked, in the order of invocation. An unfinished run has two lines for an
-   * operation, one for its beginning and one for its end: the last counts.
+   * Returns the operations in the order of invocation. An unfinished run has one line for an
+   * operation's invocation and one for its completion; the later line wins.
    */
   public List<Operation> history() throws IOException {
     SortedMap<Integer, Operation> history = new TreeMap<>();
@@ -232,14 +234,14 @@ public record RunFolder(Path path) {
     return read(TIMED_LOGS, RunLines::log);
   }
 
-  /** What was sent, in the order of sending. */
+  /** Returns the messages in the order of sending. */
   public List<TracedMessage> messages() throws IOException {
     List<TracedMessage> messages = read(MESSAGES, RunLines::message);
     messages.sort(Comparator.comparingLong(TracedMessage::id));
     return messages;
   }
 
-  /** Parses a file's lines. The last line of a run that was killed may be cut off. */
+  /** Parses a file's lines. If the bench was killed, the last line may be truncated. */
   private <T> List<T> read(String name, Function<String, T> parser) throws IOException {
     Path file = path.resolve(name);
     List<T> all = new ArrayList<>();
@@ -264,7 +266,7 @@ public record RunFolder(Path path) {
     writeText(LIMITS, Json.pretty(limits) + "\n");
   }
 
-  /** What the run was held against; no limits if nothing was said of it. */
+  /** Returns the limits that the run was checked against, if any. */
   public Limits limits() throws IOException {
     Path file = path.resolve(LIMITS);
     try {

@@ -29,13 +29,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A judged run with its title and command, ready to be written to its folder. A figure that
- * Maelstrom's results have, too, has the same name in {@code results.json}.
+ * A checked run with its title and command, ready to be stored. Metrics that Maelstrom also reports
+ * have the same keys in {@code results.json}.
  *
- * @param title what was tested, in a line
- * @param command what repeats the run
- * @param plan all that was decided in it, where it can be replayed and that is worth while
- * @param takenAway of a run that was made smaller what was taken away, a sentence each; else empty
+ * @param title a one-line description of the test
+ * @param command the command that reproduces the run
+ * @param plan the run's decisions, if it can be replayed and is worth replaying
+ * @param takenAway for a shrunk run, one sentence for each thing that was removed; otherwise empty
  */
 public record RunReport(
     String title,
@@ -45,17 +45,17 @@ public record RunReport(
     Optional<Plan> plan,
     List<String> takenAway) {
 
-  /** A run without a plan. */
+  /** Creates a report without a plan. */
   public RunReport(String title, String command, boolean isSimulated, SeedRun run) {
     this(title, command, isSimulated, run, Optional.empty(), List.of());
   }
 
-  /** How many nodes there are, for a title. */
+  /** Formats the cluster size for a title. */
   public static String nodes(List<String> nodes) {
     return nodes.size() + (nodes.size() == 1 ? " node" : " nodes");
   }
 
-  /** Writes all files of the run but its page. They replace those of the unfinished run. */
+  /** Writes all files of the run except its HTML report, replacing those of the unfinished run. */
   public FinishedRun write(RunFolder folder) throws IOException {
     RunResult result = run.result();
     if (plan.isPresent()) {
@@ -75,10 +75,10 @@ public record RunReport(
   }
 
   /**
-   * The content of {@code results.json}.
+   * Returns the contents of {@code results.json}.
    *
    * @param historyHash the SHA-256 of the run's history
-   * @param stories how each anomaly came about, in their order
+   * @param stories the trace of each anomaly, in order
    */
   public ObjectNode toJson(String historyHash, List<Trace> stories) {
     Judgement judgement = run.judgement();
@@ -161,7 +161,7 @@ public record RunReport(
     return json;
   }
 
-  /** One thing that happened, as pages draw it. */
+  /** Converts a line of a trace to the form that reports draw. */
   public static ObjectNode toJson(Line line) {
     ObjectNode json = Json.object();
     json.put("time-nanos", line.timeNanos());
@@ -174,7 +174,7 @@ public record RunReport(
     return json;
   }
 
-  /** How an anomaly came about, as its JSON has it; without a line if that could not be told. */
+  /** Reads an anomaly's trace from its JSON. The trace has no lines if none were stored. */
   public static Trace trace(JsonNode anomaly) {
     JsonNode story = anomaly.path("story");
     return new Trace(

@@ -40,13 +40,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Appends what happens in a run of processes to files while it happens, on a thread of its own:
- * whatever becomes of the bench, what was handed to the operating system stays, and {@link #finish}
- * can judge it. The files are in a folder within the run's own. They have the names of the run's
- * files, and their lines in the order in which things became known.
+ * Streams the events of a real-time run to files on a background thread, so that {@link #finish}
+ * can check the run even if the bench is killed. The files are in a subfolder of the run's folder.
+ * They have the same names as the final files, and their lines are in the order of arrival.
  *
- * <p>A full disk spoils no run: the rest is left out here, and the run's own files say so when they
- * cannot be written.
+ * <p>A full disk does not abort the run. Further events are dropped, and the error is reported when
+ * the final files are written.
  */
 public class UnfinishedRun implements RunObserver {
 
@@ -58,7 +57,7 @@ public class UnfinishedRun implements RunObserver {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("files of the run").factory());
 
-  /** The moment at which clients begin, from which times count. */
+  /** The moment at which the clients start, which is time zero. */
   private final CompletableFuture<Long> originNanos = new CompletableFuture<>();
 
   private volatile boolean isWriting;
@@ -71,18 +70,18 @@ public class UnfinishedRun implements RunObserver {
   }
 
   /**
-   * Begins to write down a run of this very process.
+   * Starts to record a run of this process.
    *
-   * @param title what is tested, in a line
-   * @param command what repeats the run
-   * @throws IOException if there is no place for it
+   * @param title a one-line description of the test
+   * @param command the command that reproduces the run
+   * @throws IOException if the files cannot be created
    */
   public void beginFiles(RunFolder run, String title, String command, TestOptions options)
       throws IOException {
     ProcessHandle self = ProcessHandle.current();
     ObjectNode json = Json.object().put("title", title).put("command", command);
     json.put("process", self.pid()).put("processStart", start(self));
-    // The options are written as in a plan in which nothing happens.
+    // The options are stored as an empty plan.
     Plan plan =
         new Plan(
             Clock.REAL,
@@ -148,7 +147,7 @@ public class UnfinishedRun implements RunObserver {
     }
   }
 
-  /** Writes what still waits; nothing may happen any more. */
+  /** Flushes the queued events. No further events may be recorded. */
   public void close() {
     originNanos.complete(0L);
     LINES.forEach(name -> append(name, OutputStream::close));
@@ -156,10 +155,11 @@ public class UnfinishedRun implements RunObserver {
   }
 
   /**
-   * If the bench was killed during a run, judges what it left, and writes the run's files.
+   * Checks and stores a run during which the bench was killed.
    *
-   * @param analysis gives for the number of operations who is told each checker's name
-   * @throws IOException if that cannot be read, or the run is still going on
+   * @param analysis returns, for a number of operations, a listener that receives each checker's
+   *     name
+   * @throws IOException if the files are unreadable, or the run is still in progress
    */
   public static void finish(RunFolder run, IntFunction<Consumer<String>> analysis)
       throws IOException {
@@ -193,7 +193,7 @@ public class UnfinishedRun implements RunObserver {
     }
   }
 
-  /** Takes its files away, when the run's own are complete. */
+  /** Deletes the streamed files, once the final files are complete. */
   static void delete(RunFolder run) throws IOException {
     for (String name : List.of(HISTORY, FAULTS, MESSAGES, RUN, "")) {
       Files.deleteIfExists(in(run).path().resolve(name));

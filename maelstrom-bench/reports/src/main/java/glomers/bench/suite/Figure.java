@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
 
-/** What is measured of a run: its names, units and digits in all tables. */
+/** A metric of a run, with the name, unit and precision that all tables use. */
 public enum Figure {
   MESSAGES(
       "Messages per operation",
@@ -58,16 +58,16 @@ public enum Figure {
   }
 
   /**
-   * A figure of one run.
+   * One metric of one run.
    *
-   * @param value how much, with its unit; {@code none} if the run did not measure it
-   * @param limit what it had to be; empty if no limit was set
-   * @param isKept whether it was; true where there is no limit
-   * @param meaning how it is measured
+   * @param value the value with its unit; {@code none} if it was not measured
+   * @param limit the limit; empty if none was set
+   * @param isKept whether the value is within the limit; true if there is no limit
+   * @param meaning how the metric is measured
    */
   public record Row(String name, String value, String limit, boolean isKept, String meaning) {
 
-    /** It beside its limit. */
+    /** Formats the metric with its limit. */
     String words() {
       return "%s %s, %s%s"
           .formatted(name.toLowerCase(Locale.ROOT), value, isKept ? "" : "NOT ", limit);
@@ -79,7 +79,7 @@ public enum Figure {
     }
   }
 
-  /** All that were measured, or had to be. */
+  /** Returns the metrics that were measured or have a limit. */
   public static List<Row> rows(RunFigures figures, Limits limits) {
     List<Row> rows = new ArrayList<>();
     for (Figure figure : values()) {
@@ -107,17 +107,17 @@ public enum Figure {
     return value.apply(figures);
   }
 
-  /** The figures of those seeds that measured it. */
+  /** Returns this metric's value in each seed that measured it. */
   DoubleStream of(List<RunFigures> seeds) {
     return seeds.stream().map(value).flatMapToDouble(OptionalDouble::stream);
   }
 
-  /** The middle one of the seeds' figures; of an even number the higher of the two. */
+  /** Returns the median over seeds; for an even count, the higher of the two middle values. */
   public OptionalDouble median(List<RunFigures> seeds) {
     return of(seeds).sorted().skip(of(seeds).count() / 2).findFirst();
   }
 
-  /** How much, with its unit; empty if it was not measured. */
+  /** Formats a value with its unit; empty if it was not measured. */
   public String text(OptionalDouble measured) {
     return measured.isPresent() ? format(format, measured.getAsDouble()) : "";
   }

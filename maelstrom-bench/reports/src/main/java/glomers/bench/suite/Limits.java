@@ -12,8 +12,8 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * What a scenario demands beyond a valid history. A figure has to be below its limit; one without a
- * limit may be anything, and one that a limit is set to must be there.
+ * The performance limits of a scenario. A metric that has a limit must be measured, and must be
+ * below the limit.
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record Limits(
@@ -21,11 +21,11 @@ public record Limits(
     @JsonProperty("median-millis") OptionalDouble medianMillis,
     @JsonProperty("max-millis") OptionalDouble maxMillis) {
 
-  /** Nothing beyond a valid history. */
+  /** No limits. */
   public static final Limits NONE =
       new Limits(OptionalDouble.empty(), OptionalDouble.empty(), OptionalDouble.empty());
 
-  /** What the course demands of a broadcast among 25 nodes, 100 ms apart, by its challenges. */
+  /** The limits of the broadcast challenges with 25 nodes and 100 ms of latency, by challenge. */
   private static final Map<String, Limits> OF_COURSE =
       new TreeMap<>(Map.of("3d", of(30, 400, 600), "3e", of(20, 1_000, 2_000)));
 
@@ -35,8 +35,8 @@ public record Limits(
   }
 
   /**
-   * Whether a run has passed those of the course's challenges that set limits, a line for each;
-   * none if it was run with other flags than theirs.
+   * Returns one line for each challenge with limits, which says whether the run met them. Returns
+   * no lines if the run did not use that challenge's flags.
    */
   public static List<String> ofCourse(TestOptions options, RunFigures figures) {
     boolean isMeant =
@@ -65,7 +65,7 @@ public record Limits(
     };
   }
 
-  /** The figures that there are limits to. */
+  /** Returns the metrics that have a limit. */
   public List<Figure.Row> compare(RunFigures figures) {
     return Figure.rows(figures, this).stream().filter(row -> !row.limit().isEmpty()).toList();
   }
@@ -75,8 +75,8 @@ public record Limits(
   }
 
   /**
-   * A limit with all digits that it was given with, and no others: {@code 1,000} or {@code 1.5}.
-   * Rounded, 1.5 would read 2, and a figure of 1.6 that misses it would seem to keep it.
+   * Formats a limit without rounding, such as {@code 1,000} or {@code 1.5}. If 1.5 were shown as 2,
+   * a value of 1.6 would appear to meet it.
    */
   public static String grouped(double limit) {
     int decimals =

@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One test of a list of tests.
+ * One test of a suite.
  *
- * @param name what it is called in the table
- * @param arguments the command line of {@code test}, without the word {@code test}
- * @param limits the options of {@code limits} that hold for it; none if empty
+ * @param name its name in the table of results
+ * @param arguments the arguments of the {@code test} command
+ * @param limits the options of the {@code limits} command; empty for no limits
  */
 public record Scenario(String name, List<String> arguments, List<String> limits) {
 
@@ -23,18 +23,11 @@ public record Scenario(String name, List<String> arguments, List<String> limits)
   private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
 
   /**
-   * Reads a list of scenarios: one a line, its name, its test's options and, if it has any, its
-   * limits, with a bar between.
+   * Parses a suite. Each line has the form {@code name | options of test | options of limits},
+   * where the last part is optional. Spaces separate words, a quoted word may contain spaces and
+   * bars, and a line that starts with {@code #} is a comment.
    *
-   * <pre>
-   * # name | options of test | options of limits
-   * eb-one | -w broadcast --bin broadcast.jar -- --round-millis 250 | --max-millis 600
-   * </pre>
-   *
-   * Blanks separate words; a word in quotes may hold blanks and bars. Lines that begin with {@code
-   * #} are for people.
-   *
-   * @throws IllegalArgumentException if a line cannot be understood, with a sentence that names it
+   * @throws IllegalArgumentException if a line is malformed; the message names the line
    */
   public static List<Scenario> list(List<String> lines) {
     List<Scenario> scenarios = new ArrayList<>();

@@ -12,13 +12,13 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What one seed of a sweep came to, as a line of a file that can be put together with those of
- * other shards.
+ * The outcome of one seed of a sweep, stored as one line so that the files of several shards can be
+ * merged.
  *
- * @param place where the seed stands among the test's seeds, from 0 on
- * @param seconds how long it took, in real time
- * @param features what a swarm drew for it; nothing if it is of no swarm
- * @param command what repeats it
+ * @param place the seed's index within its test
+ * @param seconds the elapsed real time
+ * @param features the configuration that a swarm generated; empty for other sweeps
+ * @param command the command that reproduces the seed
  */
 public record SeedLine(
     @JsonUnwrapped Test test,
@@ -31,15 +31,19 @@ public record SeedLine(
   /**
    * One test of a sweep.
    *
-   * @param sweep which sweep it belongs to: lines of two sweeps cannot be put together
-   * @param order where it stands among the sweep's tests, from 0 on
-   * @param seeds how many seeds it has in all shards together; 0 if that was a matter of time
-   * @param limits what its figures are held against
+   * @param sweep identifies the sweep, because lines of different sweeps must not be merged
+   * @param order the test's index within the sweep
+   * @param seeds the number of seeds in all shards together; 0 if the sweep had a time budget
+   *     instead
+   * @param limits the limits on its metrics
    */
   public record Test(
       String sweep, @JsonProperty("test") String name, int order, int seeds, Limits limits) {}
 
-  /** Whether it is valid and keeps its limits; a swarm's seed has to be repeatable, too. */
+  /**
+   * Returns whether the seed is valid and within its limits. A swarm's seed must also be
+   * reproducible.
+   */
   @JsonIgnore
   public boolean isGood() {
     return features.isEmpty()
@@ -52,9 +56,9 @@ public record SeedLine(
   }
 
   /**
-   * Reads what was written.
+   * Parses a line.
    *
-   * @throws IllegalArgumentException if it is something else
+   * @throws IllegalArgumentException if it is malformed
    */
   public static SeedLine read(String line) {
     JsonNode json;
@@ -64,7 +68,8 @@ public record SeedLine(
       throw new IllegalArgumentException(Json.flaw(e), e);
     }
     try {
-      Json.convert(json, Test.class); // the whole says nothing of what its parts lack
+      Json.convert(
+          json, Test.class); // parsing the whole line does not detect missing fields in its parts
       Json.convert(json, SeedOutcome.class);
       SeedLine seed = Json.convert(json, SeedLine.class);
       require(seed.place() >= 0, "place must not be %d", seed.place());

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The end of a list of scenarios: a row each, figures beside their limits. It is Markdown whose
- * columns are aligned, so it can be read where it is printed and pasted where it is wanted.
+ * The summary of a suite, with one row per scenario. It is a Markdown table with aligned columns,
+ * so it is readable in a terminal and can be pasted into a document.
  */
 public final class SuiteTable {
 
@@ -28,13 +28,13 @@ public final class SuiteTable {
   private SuiteTable() {}
 
   /**
-   * One scenario.
+   * The result of one scenario.
    *
-   * @param verdict what it came to, in words
-   * @param validity how good that is: not {@link Validity#VALID} if a limit was missed
-   * @param figures those to show
-   * @param limits what they were held against
-   * @param seconds how long it took
+   * @param verdict the verdict as text
+   * @param validity the verdict, which is not {@link Validity#VALID} if a limit was exceeded
+   * @param figures the metrics to show
+   * @param limits the limits on those metrics
+   * @param seconds the elapsed time
    */
   public record Row(
       String name,
@@ -51,7 +51,9 @@ public final class SuiteTable {
           : new Row(name, validity.word(), validity, figures, limits, seconds);
     }
 
-    /** That of several seeds: medians, but the worst maximum and the smallest part of successes. */
+    /**
+     * Summarizes several seeds by their medians, the highest maximum and the lowest success rate.
+     */
     public static Row ofSeeds(String name, List<RunFigures> seeds, Limits limits, double seconds) {
       long valid = seeds.stream().filter(RunFigures::isValid).count();
       long over = seeds.stream().filter(seed -> seed.isValid() && !limits.areKept(seed)).count();
@@ -86,9 +88,9 @@ public final class SuiteTable {
   }
 
   /**
-   * The table's lines.
+   * Formats the table.
    *
-   * @param color whether colours may be used
+   * @param color whether to use terminal colours
    */
   public static List<String> lines(List<Row> rows, boolean color) {
     List<String> lines = aligned(HEADINGS, 2, rows.stream().map(Row::cells).toList());
@@ -103,9 +105,10 @@ public final class SuiteTable {
   }
 
   /**
-   * The lines of any table.
+   * Formats any table.
    *
-   * @param texts how many columns are aligned left; numbers follow, aligned right
+   * @param texts the number of left-aligned columns; the remaining columns are numbers, aligned
+   *     right
    */
   static List<String> aligned(List<String> headings, int texts, List<List<String>> rows) {
     String format = "|";
@@ -126,7 +129,7 @@ public final class SuiteTable {
     return lines;
   }
 
-  /** The stable latency if there is a limit to it, else that of the operations. */
+  /** Formats the stable latency if it has a limit, and otherwise the latency of operations. */
   private static String latency(
       OptionalDouble stable, OptionalDouble limit, OptionalDouble ofOperations) {
     OptionalDouble figure = limit.isPresent() ? stable : ofOperations;

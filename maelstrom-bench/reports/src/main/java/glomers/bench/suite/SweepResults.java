@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the seeds of a sweep came to, put together: while it runs, or from the files of its shards,
- * in any order. A seed that comes twice counts once. Thread-safe.
+ * Aggregates the seeds of a sweep, either as they complete or from the files of its shards, in any
+ * order. A duplicate seed counts once. Thread-safe.
  */
 public final class SweepResults {
 
-  /** What a swarm drew: an option's values stand together, smaller numbers first. */
+  /** Sorts a swarm's features by option, and then by numeric value. */
   private static final Comparator<String> FEATURE_ORDER =
       Comparator.comparing((String feature) -> feature.split(" ")[0])
           .thenComparing(String::length)
@@ -34,7 +34,7 @@ public final class SweepResults {
   private static final Pattern PROGRAM =
       Pattern.compile("^(?:java -jar )?(?:'[^']*'|\\\\.|[^\\s'\\\\]++)+ (?=(?:test|swarm) )");
 
-  /** The tests in their order, each with its seeds by their places. */
+  /** The tests in order, each with its seeds by index. */
   private final SortedMap<SeedLine.Test, SortedMap<Integer, SeedLine>> tests =
       new TreeMap<>(Comparator.comparing(SeedLine.Test::order).thenComparing(SeedLine.Test::name));
 
@@ -45,7 +45,7 @@ public final class SweepResults {
   /**
    * Adds a seed.
    *
-   * @throws IllegalArgumentException if it belongs to another sweep than those before
+   * @throws IllegalArgumentException if it belongs to a different sweep than the earlier seeds
    */
   public synchronized void add(SeedLine line) {
     SeedLine.Test test = line.test();
@@ -75,7 +75,7 @@ public final class SweepResults {
     return (int) all().map(SeedLine::outcome).filter(kind).count();
   }
 
-  /** How many seeds failed, or missed a limit. */
+  /** Counts the seeds that failed or exceeded a limit. */
   public synchronized int failed() {
     return failed;
   }
@@ -95,15 +95,15 @@ public final class SweepResults {
     return tests.get(test).values().stream().map(seed -> seed.outcome().figures()).toList();
   }
 
-  /** The last line of a sweep, without its verdict and its end. */
+  /** Formats the counts for a sweep's last line. */
   public String tally() {
     return tally(failed(), count(SeedOutcome::isUndecided));
   }
 
   /**
-   * The same for other counts.
+   * Formats the given counts for a sweep's last line.
    *
-   * @param undecided how many seeds have no verdict
+   * @param undecided the number of seeds without a verdict
    */
   public String tally(int failed, int undecided) {
     int seeds = seeds();
@@ -113,7 +113,7 @@ public final class SweepResults {
             + (undecided == 0 ? "" : ", %,d undecided".formatted(undecided));
   }
 
-  /** How many seeds of those that the sweep has are in no shard's lines. */
+  /** Counts the sweep's seeds that no shard reported. */
   public synchronized int missing() {
     return tests.keySet().stream().mapToInt(this::missing).sum();
   }
@@ -122,14 +122,14 @@ public final class SweepResults {
     return Math.max(0, test.seeds() - tests.get(test).size());
   }
 
-  /** How many lines were of a seed that was there already. */
+  /** Counts the duplicate lines. */
   public synchronized int repeated() {
     return repeated;
   }
 
   /**
-   * The seeds that failed, told by the ways in which they did: for each way how many there are,
-   * what is wrong with the first of them, and the command that repeats it.
+   * Groups the failed seeds by kind of failure. Each group shows its size, and the reason and
+   * command of its first seed.
    */
   public synchronized List<String> failures(boolean color) {
     List<String> lines = new ArrayList<>();
@@ -145,7 +145,7 @@ public final class SweepResults {
     return lines;
   }
 
-  /** Seeds fail alike if the first thing that is wrong with them is of the same type. */
+  /** Returns the key that groups failures, based on the type of the first problem. */
   private static List<Object> kind(SeedLine line) {
     SeedOutcome outcome = line.outcome();
     Optional<String> finding = outcome.findings().stream().findFirst();
@@ -155,7 +155,7 @@ public final class SweepResults {
   private static String describe(SeedLine line, int count, boolean color) {
     SeedOutcome first = line.outcome();
     boolean isOverLimit = first.isValid() && first.findings().isEmpty();
-    // A swarm's seed has failed if it cannot be repeated, whichever rules it is judged by.
+    // A swarm's seed fails if it is not reproducible, under either rule set.
     Validity validity = first.isValid() ? Validity.INVALID : first.validity();
     return "%s  %s, %s%d: %s"
         .formatted(
@@ -173,12 +173,12 @@ public final class SweepResults {
         .collect(Collectors.joining(", "));
   }
 
-  /** Whether each seed has a configuration of its own. */
+  /** Returns whether each seed has its own configuration. */
   public synchronized boolean isSwarm() {
     return all().anyMatch(line -> !line.features().isEmpty());
   }
 
-  /** Seeds and failures of a swarm by what they had: a table, a line each. */
+  /** Returns a table of a swarm's seeds and failures by feature. */
   public synchronized List<String> coverage() {
     SortedMap<String, List<SeedLine>> byFeature = new TreeMap<>(FEATURE_ORDER);
     for (SeedLine line : all().toList()) {
@@ -202,7 +202,7 @@ public final class SweepResults {
     return SuiteTable.Row.ofSeeds(test.name(), figures(test), test.limits(), seconds);
   }
 
-  /** A line for each test of which seeds are missing. */
+  /** Returns one line for each test that has missing seeds. */
   public synchronized List<String> gaps() {
     return tests.keySet().stream().filter(test -> missing(test) > 0).map(this::gap).toList();
   }

@@ -1,5 +1,5 @@
 /**
- * Lists of scenarios, their limits, and the one table that they end with. Pure: who runs them is
- * the command line.
+ * Suites of scenarios, their performance limits, and tables of their results. The command line runs
+ * the scenarios.
  */
 package glomers.bench.suite;

@@ -7,7 +7,6 @@ final class Errno {
   static final int ESRCH = 3;
   static final int EINTR = 4;
   static final int EIO = 5;
-  static final int EBADF = 9;
   static final int EAGAIN = 11;
   static final int EACCES = 13;
   static final int EEXIST = 17;

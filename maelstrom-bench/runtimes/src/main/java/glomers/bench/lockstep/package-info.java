@@ -1,5 +1,5 @@
 /**
- * Nodes in languages that are interpreted: their own interpreter runs them, in a process that goes
- * on only when the simulation says so.
+ * Simulates Python and JavaScript nodes on their own interpreters. A prelude makes the interpreter
+ * process advance only when the simulation tells it to.
  */
 package glomers.bench.lockstep;

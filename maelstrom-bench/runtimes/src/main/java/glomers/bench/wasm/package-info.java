@@ -1,5 +1,5 @@
 /**
- * Nodes in any language on virtual time: programs that were compiled to WebAssembly with WASI, each
- * incarnation an instance with a memory of its own, which runs until it waits.
+ * Simulates programs compiled to WebAssembly with WASI. Each incarnation of a node is an instance
+ * with its own memory, which runs until it blocks.
  */
 package glomers.bench.wasm;

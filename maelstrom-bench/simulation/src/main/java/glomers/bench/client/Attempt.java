@@ -6,26 +6,29 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An operation under way: a client's handle on its node and on the history. */
+/** An operation in progress. A workload uses it to call the node and to record the outcome. */
 public interface Attempt {
 
-  /** The client process that carries it out. After an unknown outcome another one takes over. */
+  /**
+   * Returns the number of the client process. After an unknown outcome, a new process takes over.
+   */
   int process();
 
   /**
-   * Calls the node. An error, a time-out and an answer of another shape end the operation; only a
-   * good answer is handed on.
+   * Sends a request to the node. Only a well-formed reply reaches {@code onReply}; an error, a
+   * timeout or a malformed reply completes the operation.
    *
-   * @param keys what a good answer has besides its type, which is the request's with {@code _ok}
+   * @param keys the fields that the reply must have. Its type must be the request's type followed
+   *     by {@code _ok}
    */
   void call(ObjectNode request, Map<String, ValueShape> keys, Consumer<ObjectNode> onReply);
 
-  /** Says what was asked, where only the client knows it. */
+  /** Replaces the operation's recorded input, for inputs that depend on the client's state. */
   void asked(JsonNode input);
 
-  /** Ends the operation: it happened. */
+  /** Completes the operation successfully. */
   void ok(JsonNode output);
 
-  /** Ends the operation, and with it this client process: it may have happened. */
+  /** Completes the operation with an unknown outcome, which also ends this client process. */
   void unknown(ErrorKind kind, String error);
 }

@@ -3,9 +3,9 @@ package glomers.bench.client;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An operation that a client is to carry out.
+ * An operation for a client to perform.
  *
- * @param function what to ask, for example {@code send}
- * @param input what to ask with; JSON null for nothing
+ * @param function the kind of operation, for example {@code send}
+ * @param input its argument; JSON null if it has none
  */
 public record Invocation(String function, JsonNode input) {}

@@ -15,34 +15,35 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A client on the network: asks one thing at a time and waits for the answer. */
+/** A client on the simulated network, with at most one outstanding request. */
 public final class RpcClient implements Receiver {
 
   public sealed interface Result {
 
-    /** An answer that is no error, and who gave it. */
+    /** A successful reply, and the node that sent it. */
     record Answered(ObjectNode answer, String node) implements Result {}
 
-    /** An error, with its code, or -1 if it had none that is a number, and who gave it. */
+    /**
+     * An error reply, and the node that sent it. The code is -1 if the reply had no numeric code.
+     */
     record Refused(int code, String text, String node) implements Result {
 
-      /** Which of the errors that Maelstrom knows it is; empty if none. */
+      /** Returns the error code, if it is one that Maelstrom defines. */
       public Optional<ErrorCode> known() {
         return Arrays.stream(ErrorCode.values()).filter(each -> each.code() == code).findFirst();
       }
 
-      /** Whether it says that the operation certainly did not happen. */
+      /** Returns whether the error guarantees that the operation did not take effect. */
       public boolean isDefinite() {
         return known().map(ErrorCode::isDefinite).orElse(false);
       }
     }
 
     /**
-     * No answer in time.
+     * No reply arrived in time.
      *
-     * @param stray what the node sent instead, in words that go on after "no answer within 5 s": a
-     *     message that names no request in its {@code in_reply_to}, or one that was never made.
-     *     Empty if it sent none
+     * @param stray describes a message with a missing or unknown {@code in_reply_to} that arrived
+     *     instead, as a continuation of the timeout's message; empty if there was none
      */
     record TimedOut(String stray) implements Result {}
   }
@@ -66,14 +67,14 @@ public final class RpcClient implements Receiver {
   }
 
   /**
-   * Sends a request and waits for its answer. If there are several nodes it sends the same to the
-   * next one when the one before leaves it open what became of it: because it has not answered for
-   * a while, or because its answer says so. The first answer that is certain is the result.
+   * Sends a request and reports its result. With several nodes, it also sends the request to the
+   * next node whenever the previous one is slow or returns an indefinite error. The first definite
+   * reply is the result.
    *
-   * @param body the request's body, which gets its {@code msg_id} here
-   * @param patienceNanos how long to wait before the next node is asked as well
-   * @param timeoutNanos how long to wait after the last question
-   * @throws IllegalStateException if an answer is still waited for
+   * @param body the request's body, to which this method adds the {@code msg_id}
+   * @param patienceNanos how long to wait before also trying the next node
+   * @param timeoutNanos how long to wait after the last send
+   * @throws IllegalStateException if another request is outstanding
    */
   public void call(
       List<String> nodes,
@@ -122,7 +123,7 @@ public final class RpcClient implements Receiver {
     }
   }
 
-  /** The number of the request that it answers; one that no request has if it names none. */
+  /** Returns a reply's {@code in_reply_to}, or an ID that no request has if it is missing. */
   static long inReplyTo(ObjectNode answer) {
     JsonNode number = answer.path("in_reply_to");
     return number.isIntegralNumber() && number.canConvertToLong()

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** What a value in a reply has to look like. */
+/** A constraint on a value in a reply, with a description for error messages. */
 public record ValueShape(String description, Predicate<JsonNode> isMet) {
 
   public static final ValueShape ANY = new ValueShape("any value", value -> true);
@@ -17,8 +17,8 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
           value -> value.isIntegralNumber() && value.canConvertToLong());
 
   /**
-   * A list of values that each have the given shape. As on Maelstrom null passes for an empty one;
-   * that it is none is for the checkers to say.
+   * Returns the shape of a list whose elements have the given shape. As on Maelstrom, null is
+   * accepted; the checkers report it separately.
    */
   public static ValueShape listOf(ValueShape element) {
     return new ValueShape(
@@ -26,7 +26,7 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
         value -> value.isNull() || value.isArray() && element.isMetByAll(value));
   }
 
-  /** A list of as many values as there are shapes, each of its own. */
+  /** Returns the shape of a list with exactly one element for each given shape. */
   public static ValueShape tuple(ValueShape... shapes) {
     return new ValueShape(
         Stream.of(shapes)
@@ -39,7 +39,7 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
                     .allMatch(i -> shapes[i].isMet.test(value.get(i))));
   }
 
-  /** An object with any keys, whose values each have the given shape. */
+  /** Returns the shape of an object with any keys, whose values have the given shape. */
   public static ValueShape mapTo(ValueShape element) {
     return new ValueShape(
         "an object, each value " + element.description,

@@ -5,23 +5,23 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A component of a record that people write as an option: {@code --name value}. */
+/** Marks a record component as a command-line option of the form {@code --name value}. */
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Flag {
 
-  /** Its names, the longest last. */
+  /** The option's names, the longest last. */
   String[] value();
 
-  /** What stands for its value in a command's help. */
+  /** The placeholder for its value in help texts. */
   String label();
 
-  /** Its value if none is given. */
+  /** The default value. */
   String preset() default "";
 
-  /** Whether a number has to be above 0. None may be below. */
+  /** Whether a number must be greater than 0. Negative numbers are never allowed. */
   boolean isPositive() default false;
 
-  /** The largest number that it may be. */
+  /** The largest allowed number. */
   double max() default Double.MAX_VALUE;
 }

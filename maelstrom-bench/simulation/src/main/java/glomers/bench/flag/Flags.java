@@ -20,12 +20,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes records of options and their values, and says in a sentence what is wrong with one. */
+/** Builds records from command-line options, with a readable error for each invalid value. */
 public final class Flags {
 
   private Flags() {}
 
-  /** The flags of a record, and of the records in it. */
+  /** Returns the flags of a record and of its nested records. */
   public static List<Flag> of(Class<?> type) {
     return components(type).stream()
         .flatMap(component ->
@@ -40,9 +40,9 @@ public final class Flags {
   }
 
   /**
-   * Options and their values, as they stand in a text such as {@code --loss 0.2 --nemesis kill}.
+   * Splits a string such as {@code --loss 0.2 --nemesis kill} into options and their values.
    *
-   * @throws IllegalArgumentException if one has no value
+   * @throws IllegalArgumentException if an option has no value
    */
   public static Map<String, String> split(String text) {
     Map<String, String> values = new LinkedHashMap<>();
@@ -55,16 +55,16 @@ public final class Flags {
     return values;
   }
 
-  /** Constants as the value of an option. */
+  /** Formats enum constants as an option's value. */
   public static String text(Collection<? extends Enum<?>> constants) {
     return constants.stream().map(PlainText::label).collect(Collectors.joining(","));
   }
 
   /**
-   * Makes a record of options.
+   * Builds a record from options.
    *
-   * @param values those that are given, by any of their names
-   * @throws IllegalArgumentException if one makes no sense, with a sentence
+   * @param values the given options, under any of their names
+   * @throws IllegalArgumentException if a value is invalid
    */
   public static <R extends Record> R read(Class<R> type, Map<String, String> values) {
     requireKnown(type, values);
@@ -72,9 +72,9 @@ public final class Flags {
   }
 
   /**
-   * The same record with other values for some options.
+   * Returns a copy of a record with some options changed.
    *
-   * @throws IllegalArgumentException if one makes no sense, with a sentence
+   * @throws IllegalArgumentException if a value is invalid
    */
   public static <R extends Record> R with(R record, Map<String, String> values) {
     @SuppressWarnings("unchecked")
@@ -83,7 +83,7 @@ public final class Flags {
     return type.cast(record(type, values, Optional.of(record)));
   }
 
-  /** What a record says: its options' values by their names, without dashes; no empty ones. */
+  /** Returns a record's non-empty option values, by name without the leading dashes. */
   public static Map<String, Object> values(Record record) {
     Map<String, Object> values = new LinkedHashMap<>();
     for (Field component : components(record.getClass())) {
@@ -105,7 +105,9 @@ public final class Flags {
     return values;
   }
 
-  /** The fields that are a record's components, in their order: a page knows nothing else. */
+  /**
+   * Returns a record's components as fields, in order, because TeaVM's reflection has only fields.
+   */
   private static List<Field> components(Class<?> type) {
     return Stream.of(type.getDeclaredFields())
         .filter(field -> !Modifier.isStatic(field.getModifiers()))
@@ -128,7 +130,10 @@ public final class Flags {
     }
   }
 
-  /** A record of values; of a former record's where none is given, or else of presets. */
+  /**
+   * Builds a record. A value that is not given comes from the former record, or else from its
+   * default.
+   */
   private static Object record(Class<?> type, Map<String, String> values, Optional<?> former) {
     List<Field> components = components(type);
     Class<?>[] types = new Class<?>[components.size()];
@@ -196,7 +201,7 @@ public final class Flags {
     return list.isBlank() ? Stream.empty() : Stream.of(list.strip().split("\\s*,\\s*", -1));
   }
 
-  /** The constant of that name, as command lines have it. */
+  /** Returns the enum constant with the given command-line spelling. */
   private static Object constant(Flag flag, Class<?> type, String name) {
     Map<String, Object> known = new LinkedHashMap<>();
     for (Object constant : type.getEnumConstants()) {
@@ -216,7 +221,10 @@ public final class Flags {
     return number;
   }
 
-  /** Throws an {@link IllegalArgumentException} with the formatted sentence unless it holds. */
+  /**
+   * Throws an {@link IllegalArgumentException} with the formatted message if the condition is
+   * false.
+   */
   public static void require(boolean condition, String sentence, Object... parts) {
     if (!condition) {
       throw new IllegalArgumentException(sentence.formatted(parts));

@@ -51,35 +51,37 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * The seeds of a {@link Simulated} test: what is expected of a program under its conditions. Each
- * method fails the test if it is otherwise, and says with which seed, why, and how to repeat that
- * seed alone; and where its page is, if the bench's program is on the class path.
+ * The seeds and conditions of a {@link Simulated} test, with assertions about a program. A failed
+ * assertion gives the seed, the reason, and the command that reproduces it. If {@code
+ * maelstrom-bench} is on the class path, it also writes an HTML report.
  *
- * <p>A node's {@code main} runs as in the bench's command {@code test}: no node shares static
- * fields with another, or with the test, and an endless loop ends. A {@link NodeProgram} is an
- * object of the test's, and so are its classes, which all nodes share. So is a {@code main} that
- * refers to something of the test's.
+ * <p>A node's {@code main} runs as in the {@code test} command: nodes share no static fields with
+ * each other or with the test, and an endless loop is stopped. A {@link NodeProgram}, or a {@code
+ * main} that captures variables of the test, runs in the test's own classes, which all nodes share.
  */
 public final class Seeds {
 
-  /** Besides the checkers' types of anomaly: a node has found its own invariant broken. */
+  /** The anomaly type for a node that ends itself because it finds an invariant violated. */
   public static final String ENDED_ITSELF = "ended-itself";
 
-  /** Messages are lost, repeated and held back, and clients ask twice, all at once. */
+  /**
+   * Loses, duplicates and reorders messages, and retries client requests, each with probability
+   * 0.2.
+   */
   public static final LinkFaults LOSSY = new LinkFaults(0.2, 0.2, 0.2, 0.2);
 
-  /** How many seeds to try, as the command has it. */
+  /** The option for the number of seeds. */
   private static final String RUNS = "--runs";
 
   private static final String SEED_PROPERTY = "simulated.seed";
 
-  /** How many times as many seeds to try as the test says. */
+  /** Multiplies the number of seeds. */
   private static final String TIMES_PROPERTY = "simulated.times";
 
-  /** With how many seeds at most to try what has to hold with each. */
+  /** Caps the number of seeds for assertions that must hold for every seed. */
   private static final String MAX_SEEDS_PROPERTY = "simulated.maxSeeds";
 
-  /** For how many seconds a seed that failed is made smaller. */
+  /** The time budget for shrinking a failed seed, in seconds. */
   private static final String SHRINK_PROPERTY = "simulated.shrinkSeconds";
 
   private static final int DEFAULT_SHRINK_SECONDS = 20;
@@ -89,10 +91,10 @@ public final class Seeds {
   private final long count;
   private final List<String> arguments;
 
-  /** The test that tries them: its class, a {@code #}, its method. */
+  /** The test method, as {@code Class#method}. */
   private final Optional<String> test;
 
-  /** How the run goes; by chance, from the seeds, if empty. */
+  /** The plan to replay; if empty, runs are generated from the seeds. */
   private final Optional<Plan> plan;
 
   private Seeds(
@@ -122,12 +124,15 @@ public final class Seeds {
     return new Seeds(options, first, count, arguments, Optional.of(test), Optional.empty());
   }
 
-  /** Seeds from 1 on, under conditions that several tests share. */
+  /** Returns the seeds from 1 to {@code seeds}, for conditions that several tests share. */
   public static Seeds of(TestOptions options, int seeds) {
     return new Seeds(options, 1, seeds, List.of(), Optional.empty(), Optional.empty());
   }
 
-  /** The one run of a plan, as in a failed run's {@code plan.json}, with its command line. */
+  /**
+   * Returns the single run of a plan, such as a failed run's {@code plan.json}, with its node
+   * arguments.
+   */
   public static Seeds of(Path plan) {
     try {
       Plan read = PlanFile.read(Files.readString(plan));
@@ -140,9 +145,8 @@ public final class Seeds {
   }
 
   /**
-   * How many a test looks at of what it could look at without end: as many as it says, and for a
-   * long night, with {@code simulated.times}, that many times as many; but no more than {@code
-   * simulated.maxSeeds}.
+   * Scales a number of test cases by the system property {@code simulated.times}, and caps it at
+   * {@code simulated.maxSeeds}.
    */
   public static long times(int few) {
     return atMost(multiplied(few));
@@ -152,26 +156,26 @@ public final class Seeds {
     return (long) few * Integer.getInteger(TIMES_PROPERTY, 1);
   }
 
-  /** So many seeds, but no more than {@code simulated.maxSeeds}. */
+  /** Caps a number of seeds at the system property {@code simulated.maxSeeds}. */
   public static long atMost(long seeds) {
     return Math.min(seeds, Math.max(1, Long.getLong(MAX_SEEDS_PROPERTY, Long.MAX_VALUE)));
   }
 
-  /** The seeds with which to try what has to hold with each. */
+  /** Returns the seeds to use for an assertion that must hold for every seed. */
   private Seeds limited() {
     return new Seeds(options, firstSeed, atMost(count), arguments, test, plan);
   }
 
   /**
-   * The first of these seeds, {@link #times} so many: for what holds with each, where what holds
-   * with one of them takes more.
+   * Returns the first few of these seeds, scaled by {@link #times}. Use this for assertions about
+   * every seed, which need fewer seeds than a search for one failure.
    */
   public Seeds first(int few) {
     return new Seeds(
         options, firstSeed, plan.isPresent() ? 1 : multiplied(few), arguments, test, plan);
   }
 
-  /** A latency that varies, so that messages overtake each other. */
+  /** Returns an exponentially distributed latency, which reorders messages. */
   public static Latency exponential(long meanMillis) {
     return new Latency(meanMillis, Latency.Distribution.EXPONENTIAL);
   }
@@ -181,7 +185,7 @@ public final class Seeds {
         other, firstSeed, count, arguments, test, plan.map(one -> one.withOptions(other)));
   }
 
-  /** The same on another network, with other faults. */
+  /** Returns a copy with another network and other faults. */
   public Seeds with(
       Latency latency, LinkFaults faults, double intervalSeconds, NemesisKind... nemeses) {
     return with(
@@ -189,12 +193,15 @@ public final class Seeds {
             new Adversity(latency, faults, Set.of(nemeses), intervalSeconds, OptionalInt.empty())));
   }
 
-  /** The same with other options of the command {@code test}, such as {@code --max-stale 3}. */
+  /**
+   * Returns a copy with additional options of the {@code test} command, such as {@code --max-stale
+   * 3}.
+   */
   public Seeds with(String others) {
     return with(options.with(others));
   }
 
-  /** The same under another load. */
+  /** Returns a copy with another load. */
   public Seeds with(Load load) {
     return with(options.withLoad(load));
   }
@@ -214,7 +221,7 @@ public final class Seeds {
     return withBoundedStaleness();
   }
 
-  /** The same, and every operation has to succeed. */
+  /** Returns a copy that requires every operation to succeed. */
   public Seeds totallyAvailable() {
     return with(options.withTotalAvailability());
   }
@@ -274,12 +281,12 @@ public final class Seeds {
     return options.containsKey("--concurrency") ? read : read.with("--concurrency " + clients);
   }
 
-  /** Every seed is valid. */
+  /** Asserts that every seed is valid. */
   public void areValid(Main<?> main) {
     expectValid(sourceOf(main));
   }
 
-  /** Every seed is valid. */
+  /** Asserts that every seed is valid. */
   public void areValid(NodeProgram<?, ?> program) {
     expectValid(ProgramSource.of(program));
   }
@@ -291,8 +298,8 @@ public final class Seeds {
   }
 
   /**
-   * Some seed shows an anomaly of the given type; for what goes wrong only if faults come at a bad
-   * moment.
+   * Asserts that at least one seed shows an anomaly of the given type. Use this for bugs that
+   * depend on the timing of faults.
    */
   public void show(String anomaly, Main<?> main) {
     expectAnomaly(anomaly, sourceOf(main));
@@ -311,7 +318,7 @@ public final class Seeds {
     }
   }
 
-  /** Every seed shows an anomaly of the given type, and perhaps of others besides. */
+  /** Asserts that every seed shows an anomaly of the given type. Other anomalies are allowed. */
   public void allShow(String anomaly, Main<?> main) {
     expectInAll(anomaly, false, sourceOf(main));
   }
@@ -320,7 +327,7 @@ public final class Seeds {
     expectInAll(anomaly, false, ProgramSource.of(program));
   }
 
-  /** Every seed shows anomalies of the given type, and of no other. */
+  /** Asserts that every seed shows anomalies of the given type, and of no other. */
   public void allShowOnly(String anomaly, Main<?> main) {
     expectInAll(anomaly, true, sourceOf(main));
   }
@@ -336,14 +343,14 @@ public final class Seeds {
         .ifPresent(run -> fail("seed " + seed(run) + flaw + anomaly + ", but " + types(run)));
   }
 
-  /** The types of all anomalies that the seeds show together. */
+  /** Returns the types of the anomalies in all seeds. */
   public Set<String> anomalies(NodeProgram<?, ?> program) {
     try (Stream<Set<String>> types = runs(ProgramSource.of(program), Seeds::types)) {
       return types.flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
   }
 
-  /** The seeds' histories, for what is to be said of them besides the checkers' verdicts. */
+  /** Returns each seed's history, for assertions beyond those of the checkers. */
   public List<List<Operation>> histories(NodeProgram<?, ?> program) {
     try (Stream<List<Operation>> histories =
         runs(ProgramSource.of(program), run -> run.result().history())) {
@@ -364,14 +371,17 @@ public final class Seeds {
     }
   }
 
-  /** The first seed's run of which something holds; those behind it are not waited for. */
+  /** Returns the first run that matches a predicate, without waiting for later seeds. */
   private Optional<SeedRun> first(ProgramSource program, Predicate<SeedRun> isWanted) {
     try (Stream<Optional<SeedRun>> runs = runs(program, run -> Optional.of(run).filter(isWanted))) {
       return runs.filter(Optional::isPresent).findFirst().flatMap(run -> run);
     }
   }
 
-  /** What is made of each seed's run, on all cores, in the seeds' order. To be closed. */
+  /**
+   * Runs the seeds on all cores, and maps their runs in seed order. The caller must close the
+   * stream.
+   */
   private <T> Stream<T> runs(ProgramSource program, Function<SeedRun, T> outcome) {
     return SeedPool.inOrder(
         LongStream.range(firstSeed, firstSeed + count)
@@ -389,7 +399,7 @@ public final class Seeds {
     return run.options().seed();
   }
 
-  /** The types of a run's anomalies. */
+  /** Returns the types of a run's anomalies. */
   private static Set<String> types(SeedRun run) {
     if (run.judgement().validity() == Validity.CRASHED) {
       return Set.of(ENDED_ITSELF);
@@ -403,7 +413,7 @@ public final class Seeds {
     return firstSeed + (count == 1 ? "" : " to " + (firstSeed + count - 1));
   }
 
-  /** What runs one test again, with the build tool that runs it now. */
+  /** Returns the command that reruns one test, for the build tool in use. */
   private static String command(String test) {
     String name = test.contains("$") ? "'" + test + "'" : test; // a nested class's
     if (System.getProperty("org.gradle.test.worker") == null) {
@@ -445,7 +455,7 @@ public final class Seeds {
     AssertionFailureBuilder.assertionFailure().message(text).buildAndThrow();
   }
 
-  /** Keeps a run, and says where its page is. */
+  /** Stores a run, and returns the text that points to its report. */
   private static String page(
       RunArchive archive,
       Path folder,

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that simulates a cluster under a workload with many seeds, on all cores. Its method takes
- * a {@link Seeds}, and tells that which program to run and what is expected of it:
+ * Marks a JUnit test that simulates a cluster with many seeds, on all cores. The method takes a
+ * {@link Seeds} parameter, and calls one of its assertions with the program to test:
  *
  * <pre>{@code
  * @Simulated("--workload broadcast --nemesis kill,partition --loss 0.2")
@@ -19,13 +19,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>The words are options of the bench's command {@code test}: all that say what happens in a run,
- * and {@code --runs}. Some are elements, too. What neither says is as in that command, but for the
- * elements' own defaults.
+ * <p>The value accepts {@code --runs} and every option of the {@code test} command that describes a
+ * run. Common options are also available as elements, whose defaults replace those of the command.
  *
- * <p>With the system property {@code simulated.seed} that one seed is run and no other; with {@code
- * simulated.times}, for a long night, that many times as many seeds. {@code simulated.maxSeeds}
- * shortens a test of what has to hold with each seed.
+ * <p>The system property {@code simulated.seed} runs only that seed, {@code simulated.times}
+ * multiplies the number of seeds, and {@code simulated.maxSeeds} caps it for assertions that must
+ * hold for every seed.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,63 +33,66 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface Simulated {
 
   /**
-   * Options as that command has them, for example {@code -w broadcast --loss 0.2}. They override
-   * the elements below.
+   * Options of the {@code test} command, for example {@code -w broadcast --loss 0.2}. They override
+   * the other elements.
    */
   String value() default "";
 
-  /** What clients ask: one of the bench's workloads. */
+  /** The name of the workload. */
   String workload() default "";
 
-  /** How many nodes there are. */
+  /** The number of nodes. */
   int nodes() default 5;
 
-  /** How many workers ask at the same time; as many as nodes if 0. */
+  /** The number of concurrent clients; 0 for one per node. */
   int concurrency() default 0;
 
-  /** How many operations a second they begin. */
+  /** The number of operations per second, over all clients. */
   double rate() default 20;
 
-  /** For how many seconds they ask. */
+  /** How long the clients run, in seconds. */
   int timeLimit() default 20;
 
-  /** For how many seconds the nodes are left alone, all faults healed, before the last reads. */
+  /** The time between healing all faults and the final reads, in seconds. */
   double recovery() default 10;
 
-  /** Which faults are injected. */
+  /** The faults to inject. */
   NemesisKind[] faults() default {};
 
-  /** The mean time in seconds between a fault's begin and end, and the next begin. */
+  /** The mean duration of a fault, and of the gap between faults, in seconds. */
   double nemesisInterval() default 5;
 
-  /** How many nodes may be down at the same time; a minority if 0. */
+  /** The maximum number of nodes that are down at once; 0 for a minority. */
   int maxDown() default 0;
 
-  /** How likely a message between nodes is lost. */
+  /** The probability that a message between nodes is lost. */
   double loss() default 0;
 
-  /** How likely it comes twice. */
+  /** The probability that a message between nodes is duplicated. */
   double duplicate() default 0;
 
-  /** How likely it is held back, so that others overtake it. */
+  /** The probability that a message between nodes is delayed, and thereby reordered. */
   double reorder() default 0;
 
-  /** How likely a client's request comes once more. */
+  /** The probability that a client's request is delivered again. */
   double retry() default 0;
 
-  /** The mean of the time that messages take between nodes, in milliseconds; exponential. */
+  /** The mean latency between nodes, in milliseconds. Latencies are exponentially distributed. */
   long latency() default 0;
 
-  /** What transactions have to keep, by the names of the field; the workload's default if none. */
+  /** The consistency models that transactions must satisfy; empty for the workload's default. */
   String[] consistencyModels() default {};
 
-  /** How many keys are in use at once; the workload's own number if 0. */
+  /** The number of keys in use at once; 0 for the workload's default. */
   int keyCount() default 0;
 
-  /** After how many seconds what was acknowledged has to be in all reads; any time if 0. */
+  /**
+   * The time within which an acknowledged write must be visible to all reads, in seconds; 0 for no
+   * limit.
+   */
   double maxStale() default 0;
 
-  /** For how many seconds all requests of a kind may stay without success; any time if 0. */
+  /** The longest time for which all requests of one kind may fail, in seconds; 0 for no limit. */
   double maxStall() default 0;
 
   /** Whether every operation has to succeed. */
@@ -99,7 +101,7 @@ public @interface Simulated {
   /** The first seed. */
   long seed() default 1;
 
-  /** How many seeds are tried. */
+  /** The number of seeds. */
   int seeds() default 100;
 
   /** The nodes' command line. */

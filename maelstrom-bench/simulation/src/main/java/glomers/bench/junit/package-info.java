@@ -1,5 +1,2 @@
-/**
- * JUnit tests of nodes on the bench's simulation: {@link glomers.bench.junit.Simulated} for those
- * that try many seeds. Needs JUnit 5 on the class path.
- */
+/** Runs simulations from JUnit 5. Start with {@link glomers.bench.junit.Simulated}. */
 package glomers.bench.junit;

@@ -16,10 +16,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the network has to know of a message.
+ * The routing information of a message.
  *
- * @param isPlain whether it is sender, receiver and body, and nothing that others would stumble on
- * @param rest what follows the message on its line, which Maelstrom does not read
+ * @param isPlain whether the line has only the sender, receiver and body, so that it can be
+ *     forwarded unchanged
+ * @param rest the text after the message on its line, which Maelstrom ignores
  */
 record Envelope(String src, String dest, boolean isPlain, String rest) {
 
@@ -42,13 +43,14 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
     }
   }
 
-  /** Keys of messages, which logs seldom have. */
+  /** Matches keys that are typical of messages and rare in logs. */
   private static final Pattern PIECE = Pattern.compile("\"(src|dest|body|msg_id|in_reply_to)\"|}}");
 
   /**
-   * Reads a line no further than the network has to, and takes what Maelstrom takes.
+   * Parses only as much of a line as routing needs, and accepts the same lines as Maelstrom.
    *
-   * @throws IllegalArgumentException if it is no message: what the node did instead, and the mend
+   * @throws IllegalArgumentException if the line is not a message; the text says why, and how to
+   *     fix the node
    */
   static Envelope read(byte[] line) {
     if (line.length > OutputLines.MAX_LINE_BYTES) {
@@ -121,7 +123,7 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
         : "it has a key with more than " + limits.getMaxNameLength() + " characters";
   }
 
-  /** What there is to say of a line that is no object. */
+  /** Returns the error for a line that is not a JSON object. */
   private static IllegalArgumentException noObject(String line, String reason) {
     if (line.startsWith("{'")) {
       return new IllegalArgumentException(
@@ -140,7 +142,9 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
         : noMessage(reason + ". Print logs to STDERR");
   }
 
-  /** {@code got {'type': 'echo'}}: no piece of a message has words before its first brace. */
+  /**
+   * Recognizes log output such as {@code got {'type': 'echo'}} by the words before the first brace.
+   */
   private static boolean isLog(String line) {
     int brace = line.indexOf('{');
     return brace > 0 && line.substring(0, brace).indexOf('"') < 0;
@@ -160,10 +164,7 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
     return false;
   }
 
-  /**
-   * A message as all others write it: sender, receiver and body, without what is on the line
-   * besides.
-   */
+  /** Rewrites a line as a standard message with only the sender, receiver and body. */
   static byte[] plain(byte[] line) {
     try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line)) {
       parser.nextToken();

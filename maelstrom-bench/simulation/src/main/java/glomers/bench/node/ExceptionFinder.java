@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the first exception in what a program tells people, and the line of its source: the traces
- * of Java, JavaScript, Python, Ruby, Go and Rust. The first is the cause of others, as often as
- * not. Thread-safe.
+ * Finds the first exception in a program's STDERR, and its source line. It understands the stack
+ * traces of Java, JavaScript, Python, Ruby, Go and Rust. Only the first is kept, because it often
+ * causes the later ones. Thread-safe.
  */
 final class ExceptionFinder {
 
-  /** Java, JavaScript and Go say first what happened, then where, the innermost place first. */
+  /** Java, JavaScript and Go print the message first, then the stack, innermost frame first. */
   private static final Pattern WHAT =
       Pattern.compile(
           "(?:Exception in thread \".*?\" |Uncaught )?"
@@ -25,18 +25,21 @@ final class ExceptionFinder {
   private static final Pattern GO_AT =
       Pattern.compile("\\t(?!.*/(?:src/(?:runtime|internal)|pkg/mod)/)(?:.*/)?(.+\\.go:\\d+).*");
 
-  /** Python says first where, the innermost place last. */
+  /** Python prints the stack first, innermost frame last. */
   private static final Pattern PYTHON =
       Pattern.compile("(?<!Group )Traceback \\(most recent call last\\):");
 
-  /** The exceptions of a group stand behind a bar. The first of them says more than the group. */
+  /**
+   * The members of an exception group follow a bar. The first member is more informative than the
+   * group.
+   */
   private static final Pattern PYTHON_GROUP = Pattern.compile("^ +\\| ");
 
   private static final Pattern PYTHON_AT =
       Pattern.compile(
           "\\s+File \"(?!.*/(?:lib/python|python/lockstep/))(?:.*/)?(.+?)\", line (\\d+).*");
 
-  /** What does not even compile has a place, and no trace. */
+  /** A syntax error has a location but no stack trace. */
   private static final Pattern PYTHON_SYNTAX =
       Pattern.compile("\\s+File \"(?:.*/)?(.+?)\", line (\\d+)");
 
@@ -56,7 +59,7 @@ final class ExceptionFinder {
   private String what = "";
   private String place = "";
 
-  /** Whether the next line that is not indented says what happened. */
+  /** Whether the next unindented line is the exception's message. */
   private boolean isWhatNext;
 
   private boolean isFound;
@@ -113,7 +116,7 @@ final class ExceptionFinder {
     place = at;
   }
 
-  /** The first exception, and where it comes from; empty if there was none. */
+  /** Returns the first exception with its location, if there was one. */
   synchronized Optional<String> first() {
     return isFound ? Optional.of(place.isEmpty() ? what : what + " at " + place) : Optional.empty();
   }

@@ -8,28 +8,30 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A node's program, from a start to the next kill: whatever it is written in, {@link ServerNode}
- * needs no more of it than this. Unless it is a process it does nothing by itself: it is driven by
- * what comes and by time, on the loop's thread, and each call returns when it has nothing left to
- * do but wait. What it throws is the node's end.
+ * One incarnation of a node's program, from a start to the next kill. This is all that {@link
+ * ServerNode} needs from a runtime, whatever the language.
+ *
+ * <p>Except for a real process, a guest is passive. Messages and timers drive it on the event
+ * loop's thread, and each call returns when the program blocks. An exception from a call crashes
+ * the node.
  */
 public interface Guest {
 
-  /** Runs it until it first waits for something. */
+  /** Runs the program until it first blocks. */
   default void start() {}
 
-  /** A message has come. It is handed over when the node reacts, a little later. */
+  /** Announces a message, which {@link #receive} delivers after the node's reaction time. */
   default void arrives(Packet packet) {}
 
-  /** Hands it a message, and runs it until it waits again. */
+  /** Delivers a message, and runs the program until it blocks again. */
   void receive(Packet packet);
 
-  /** Runs what is due by now, until it waits again. */
+  /** Fires the timers that are due, and runs the program until it blocks again. */
   void runTimers();
 
   /**
-   * When it wants {@link #runTimers} to be called, on {@link World#nanoTime}'s clock; {@code
-   * Long.MAX_VALUE} if only a message can wake it.
+   * Returns when {@link #runTimers} should next be called, on {@link World#nanoTime}'s clock, or
+   * {@code Long.MAX_VALUE} if no timer is set.
    */
   long nextTimerNanos();
 
@@ -42,12 +44,12 @@ public interface Guest {
     return "";
   }
 
-  /** The thread to interrupt if it does not come back. */
+  /** Returns the thread to interrupt if the program hangs. */
   default Thread thread() {
     return Thread.currentThread();
   }
 
-  /** Stops what runs by itself, or lets it go on. */
+  /** Suspends or resumes a program that runs on its own, such as a process. */
   default void setPaused(boolean isPaused) {}
 
   /** See {@link ServerNode#awaitSystem}. */
@@ -56,12 +58,12 @@ public interface Guest {
   /** See {@link ServerNode#checkIsUp}. */
   default void checkIsUp() {}
 
-  /** Frees what it holds: it is dead. */
+  /** Releases the resources of a program that has ended. */
   default void end() {}
 
   /**
-   * Why a guest cannot go on, as a sentence that begins behind the node's name. An error, so that
-   * programs that catch all exceptions do not catch it.
+   * Ends a guest. The message is a sentence that follows the node's name. It is an {@code Error} so
+   * that programs that catch all exceptions do not catch it.
    */
   final class Breakdown extends Error {
     private static final long serialVersionUID = 1L;
@@ -84,14 +86,15 @@ public interface Guest {
   }
 
   /**
-   * All that a guest has of the world.
+   * A guest's environment.
    *
-   * @param clockOriginNanos what its clock shows at the loop's 0: another time after every start
+   * @param clockOriginNanos the guest's clock reading at the loop's time zero, which differs for
+   *     each incarnation
    * @param decisions the decisions about this incarnation, whose name is prefixed to each subject
-   * @param disk the file of its journal, which outlives it
-   * @param output takes all that it says
-   * @param whenSafe runs an action when all changes to its journal are safe, unless it is killed
-   *     before
+   * @param disk holds the journal, which survives kills
+   * @param output receives the guest's messages and log lines
+   * @param whenSafe runs an action once all journal writes are durable, unless the node is killed
+   *     first
    */
   record World(
       EventLoop loop,
@@ -115,12 +118,12 @@ public interface Guest {
       return EPOCH_NANOS + loop.nowNanos();
     }
 
-    /** Sends a message when all changes to its journal are safe; see {@link NodeOutput#send}. */
+    /** Sends a message once all journal writes are durable; see {@link NodeOutput#send}. */
     void send(String src, String dest, byte[] json) {
       whenSafe.accept(() -> output.send(src, dest, json));
     }
 
-    /** Takes a line for people. */
+    /** Logs a line with a timestamp. */
     public void log(String line) {
       // String.format would take longer than the rest of a message's simulation.
       long micros = (loop.nowNanos() + 500) / 1_000;

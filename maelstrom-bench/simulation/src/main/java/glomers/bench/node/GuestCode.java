@@ -24,11 +24,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Changes a program's code so that it can run within the bench, and end there without ending it.
+ * Rewrites a Java node's bytecode so that it can neither hang nor exit the bench's JVM.
  *
- * <p>Nothing in Java stops a thread that takes no notice. So at each jump back, and where a method
- * begins, which somebody else's loop may call, code asks {@link Watchdog#turn}. And where it calls
- * {@link System#exit}, or the like, it calls {@link Watchdog#exit} instead.
+ * <p>Java cannot stop an uncooperative thread, so every backward jump and method entry calls {@link
+ * Watchdog#turn}. Method entries matter because the loop may be in library code. Calls to {@link
+ * System#exit} and its equivalents become calls to {@link Watchdog#exit}.
  */
 final class GuestCode implements CodeTransform {
 
@@ -38,7 +38,10 @@ final class GuestCode implements CodeTransform {
   private static final MethodTypeDesc EXIT =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
 
-  /** What to call instead of a method that ends the process. It takes the object, if any, too. */
+  /**
+   * The replacement for each method that exits the JVM. It takes the receiver, if any, as its first
+   * argument.
+   */
   private static final Map<String, MethodTypeDesc> EXITS =
       Map.of(
           "System.exit", EXIT,
@@ -47,7 +50,7 @@ final class GuestCode implements CodeTransform {
 
   private final Set<Label> passed = new HashSet<>();
 
-  /** A class so changed; as it was if it is an odd one. */
+  /** Returns the rewritten class, or the original if it cannot be rewritten. */
   static byte[] change(byte[] classFile, ClassHierarchyResolver types) {
     try {
       ClassFile files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(types));
@@ -92,7 +95,7 @@ final class GuestCode implements CodeTransform {
         : null;
   }
 
-  /** A reference to a method is a constant. */
+  /** Rewrites method references, which are constants rather than calls. */
   private static ConstantDesc changed(ConstantDesc constant) {
     return constant instanceof DirectMethodHandleDesc method
             && exit(method.owner(), method.methodName()) instanceof MethodTypeDesc type

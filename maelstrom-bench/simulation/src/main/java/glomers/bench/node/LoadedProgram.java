@@ -24,9 +24,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * A node's program, loaded for simulations. Every start of a node gets a program object of its own.
- * The classes are shared by all, which lets the compiler's work pay, unless they keep something in
- * static fields that can change: then every start gets its own, as every process has. Thread-safe.
+ * A Java node's program, loaded for simulation. Each incarnation gets its own program object.
+ * Incarnations share their classes, so that the JIT compiles them once, unless the classes have
+ * mutable static state. In that case each incarnation loads its own, as a process would.
+ * Thread-safe.
  */
 public final class LoadedProgram implements ProgramSource {
 
@@ -59,7 +60,7 @@ public final class LoadedProgram implements ProgramSource {
     return new LoadedProgram(classes, classes.again(), changingField, arguments).tried();
   }
 
-  /** Makes the program once, so that a failure is reported before any run begins. */
+  /** Instantiates the program once, so that a failure is reported before any run begins. */
   private LoadedProgram tried() throws ReflectiveOperationException {
     classes.codecFor(classes.program(arguments));
     return this;
@@ -68,10 +69,10 @@ public final class LoadedProgram implements ProgramSource {
   /**
    * Loads a program from a jar or a folder.
    *
-   * @param mainClass the class whose {@code main} runs it
-   * @throws IllegalArgumentException if there is no such {@code main}, if it runs no node, or if
-   *     the command line makes no sense to it
-   * @throws LinkageError if it was built against something else than the bench has
+   * @param mainClass the class whose {@code main} starts the node
+   * @throws IllegalArgumentException if there is no {@code main}, if it starts no node, or if it
+   *     rejects the arguments
+   * @throws LinkageError if the program was built against incompatible libraries
    */
   public static LoadedProgram load(Path bin, String mainClass, List<String> arguments)
       throws IOException, ReflectiveOperationException {
@@ -82,13 +83,12 @@ public final class LoadedProgram implements ProgramSource {
   }
 
   /**
-   * Loads a program that is on the class path, as tests are.
+   * Loads a program from the class path, as JUnit tests need.
    *
-   * @param main runs it
-   * @return nothing if that cannot be called in other classes than those that it is from: it is no
-   *     static method, or refers to something from outside of it
-   * @throws IllegalArgumentException if it runs no node, or if the command line makes no sense to
-   *     it
+   * @param main starts the node
+   * @return empty if {@code main} cannot be called in freshly loaded classes, because it is not
+   *     static or captures variables
+   * @throws IllegalArgumentException if it starts no node, or if it rejects the arguments
    */
   public static Optional<LoadedProgram> load(Main<?> main, List<String> arguments)
       throws ReflectiveOperationException {
@@ -102,7 +102,7 @@ public final class LoadedProgram implements ProgramSource {
     return Optional.empty();
   }
 
-  /** What Java would serialize in its place: of a lambda, which method it calls. */
+  /** Returns a lambda's serialized form, which identifies the method that it calls. */
   private static Object serialized(Main<?> main) {
     try {
       Method writeReplace = main.getClass().getDeclaredMethod("writeReplace");
@@ -114,10 +114,9 @@ public final class LoadedProgram implements ProgramSource {
   }
 
   /**
-   * The same program with another command line. Its classes are the same too, and what the compiler
-   * has made of them.
+   * Returns a copy with other arguments, which shares the loaded and compiled classes.
    *
-   * @throws IllegalArgumentException if the command line makes no sense to it
+   * @throws IllegalArgumentException if the program rejects the arguments
    */
   public LoadedProgram with(List<String> otherArguments) throws ReflectiveOperationException {
     return otherArguments.equals(arguments)
@@ -125,12 +124,12 @@ public final class LoadedProgram implements ProgramSource {
         : new LoadedProgram(classes, others, changingField, otherArguments).tried();
   }
 
-  /** Whether a class has a {@code main} that can be called. */
+  /** Returns whether a class has a callable {@code main}. */
   public static boolean hasMain(Class<?> type) {
     return findMain(type, MAIN).isPresent();
   }
 
-  /** As Java's own launcher takes it (JLS 12.1.4): with the command line or without it. */
+  /** Finds {@code main} as Java's launcher does (JLS 12.1.4), with or without a parameter. */
   private static Optional<Method> findMain(Class<?> type, String name) {
     return Arrays.stream(type.getDeclaredMethods())
         .filter(method -> method.getName().equals(name))
@@ -160,7 +159,7 @@ public final class LoadedProgram implements ProgramSource {
             + " which takes longer.");
   }
 
-  /** Each guest is made for the command line with which the program was loaded. */
+  /** Ignores {@code arguments}: guests use the command line that the program was loaded with. */
   @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
     return world -> {
@@ -179,9 +178,10 @@ public final class LoadedProgram implements ProgramSource {
   }
 
   /**
-   * A program's classes, loaded once.
+   * One loaded copy of a program's classes.
    *
-   * @param codecs a codec for each pair of families of verbs that some command line's program has
+   * @param codecs a codec for each pair of request and peer message types, which may depend on the
+   *     command line
    */
   private record Classes(OwnClasses own, Method main, Map<List<Class<?>>, MessageCodec> codecs) {
 
@@ -202,7 +202,7 @@ public final class LoadedProgram implements ProgramSource {
       }
     }
 
-    /** The program that {@code main} runs. */
+    /** Returns the program that {@code main} starts. */
     NodeProgram<?, ?> program(List<String> commandLine) throws ReflectiveOperationException {
       try {
         return Nodes.programOf(this::callMain, commandLine.toArray(String[]::new));

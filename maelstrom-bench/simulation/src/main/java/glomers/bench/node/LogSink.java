@@ -2,7 +2,7 @@ package glomers.bench.node;
 
 import java.io.Closeable;
 
-/** Where a node's words for people go. Used by one thread at a time. */
+/** The destination of a node's log lines. Used by one thread at a time. */
 @FunctionalInterface
 public interface LogSink extends Closeable {
 

@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The files of a simulated node that takes itself for a process, in a folder that is made with the
- * first of them. A kill takes them all, or, if they are kept, some of what was not synced: of what
- * has changed since a file's last sync its beginning is left, or all. Names are safe at once.
+ * The files of a simulated process, in a folder that is created on first use. By default a kill
+ * deletes them. If they are kept, a kill loses only unsynced data: a prefix of each file's unsynced
+ * changes survives, or all of them. Changes to directory entries are durable at once.
  */
 public final class NodeFiles {
 
@@ -25,14 +25,14 @@ public final class NodeFiles {
   private final Path folder;
   private final boolean areKept;
 
-  /** What is safe of each file, by its number, as it may have got another name since. */
+  /** The durable contents of each file, by inode, because files can be renamed. */
   private final Map<Long, byte[]> safe = new HashMap<>();
 
   /**
-   * No files yet.
+   * Creates an empty set of files.
    *
-   * @param parent where its folder is to be
-   * @param areKept whether they outlive a kill; what is not synced may be lost even so
+   * @param parent the folder in which to create the node's folder
+   * @param areKept whether synced data survives a kill
    */
   public NodeFiles(Path parent, boolean areKept) {
     this.folder = parent.resolve("node-" + COUNT.incrementAndGet());
@@ -47,7 +47,7 @@ public final class NodeFiles {
     return areKept;
   }
 
-  /** Says that all that a file holds now is safe. */
+  /** Records that a file's present contents are durable. */
   public void synced(long inode) {
     try {
       for (Path file : all()) {
@@ -60,7 +60,7 @@ public final class NodeFiles {
     }
   }
 
-  /** Records that the present content of all files is safe. */
+  /** Records that the present contents of all files are durable. */
   public void syncedAll() {
     try {
       for (Path file : all()) {
@@ -91,7 +91,7 @@ public final class NodeFiles {
     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** The number of a file, which it keeps under another name. */
+  /** Returns a file's inode number, which survives renaming. */
   public static long inode(Path file) {
     try {
       return (long) Files.getAttribute(file, "unix:ino");
@@ -100,7 +100,7 @@ public final class NodeFiles {
     }
   }
 
-  /** All files and folders, each folder before what is in it. */
+  /** Returns all files and folders, each folder before its contents. */
   private List<Path> all() throws IOException {
     if (!Files.exists(folder)) {
       return List.of();
@@ -110,7 +110,7 @@ public final class NodeFiles {
     }
   }
 
-  /** The node is killed: its disk decides what is left, and all that is left is safe. */
+  /** Applies a kill. The simulated disk decides what survives, and that becomes durable. */
   public void killed(Guest.World world) {
     try {
       List<Path> files = all().stream().filter(NodeFiles::isPlainFile).toList();

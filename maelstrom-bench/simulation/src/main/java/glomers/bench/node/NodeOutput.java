@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What becomes of all that a node says, whatever it is made of: messages go to the network, words
- * for people to its log, and with the first line of any other kind the node has broken the rules.
- * Lives on the loop's thread, but for the log.
+ * Routes the output of a node in any runtime. Messages go to the network and STDERR goes to the
+ * log; any other line on STDOUT is a protocol violation. Except for logging, it must be used on the
+ * event loop's thread.
  */
 public final class NodeOutput {
 
@@ -29,20 +29,19 @@ public final class NodeOutput {
   private final FailureListener listener;
   private long originNanos;
 
-  /** Hears that a node has failed for good. */
+  /** Receives a node's fatal failure. */
   @FunctionalInterface
   public interface FailureListener {
 
     /**
-     * A run cannot go on.
+     * Reports a failure that aborts the run.
      *
-     * @param isCrash whether the node did not start or is dead, rather than broke the rules
-     * @param sentence what happened, naming the node; with its last lines, where there are some
+     * @param isCrash true if the node died or did not start, false if it violated the protocol
+     * @param sentence what happened, with the node's name and its last lines of output
      */
     void failed(boolean isCrash, String sentence);
   }
 
-  /** The output of a node that is on a network, or going to be. */
   public NodeOutput(
       String name, EventLoop loop, Network network, LogSink log, FailureListener listener) {
     this.name = name;
@@ -74,9 +73,9 @@ public final class NodeOutput {
   }
 
   /**
-   * Takes a line for people. Thread-safe if the log is.
+   * Records a line of STDERR. Thread-safe if the log is.
    *
-   * @param logged how it stands in the log
+   * @param logged the line as it should appear in the log
    */
   void log(String line, String logged) {
     exceptions.look(line);
@@ -84,7 +83,7 @@ public final class NodeOutput {
     log.line(logged);
   }
 
-  /** The first exception that the node told people of, and where it comes from. */
+  /** Returns the first exception in the node's STDERR, with its location. */
   Optional<String> exception() {
     return exceptions.first();
   }
@@ -93,22 +92,22 @@ public final class NodeOutput {
     log.close();
   }
 
-  /** A sentence on how the node has ended just now, with its first exception. */
+  /** Describes how the node has just ended, including its first exception. */
   String ending(String how) {
     return name + " " + how + " at " + now() + exception().map(": "::concat).orElse("") + ".";
   }
 
-  /** Says that the node has written a file, at a path within its own folder. */
+  /** Reports that the node has written a file within its own folder. */
   void wrote(String path, String fileName) {
     network.statistics().countFile(name, path, fileName);
   }
 
-  /** Says that the node is dead, or did not start. */
+  /** Reports that the node has died or did not start. */
   void crashed(String sentence) {
     listener.failed(true, sentence);
   }
 
-  /** Sends a message that is known to be one. */
+  /** Sends a message that has already been validated. */
   void send(String src, String dest, byte[] json) {
     if (!network.knows(dest)) {
       misbehaved("sent a message to '" + dest + "', but there is no such node", json, () -> "");
@@ -122,10 +121,10 @@ public final class NodeOutput {
   }
 
   /**
-   * Takes a line of STDOUT.
+   * Handles a line of STDOUT.
    *
-   * @param line without its end
-   * @param lastWords what the node said before, as paragraphs, should they be needed
+   * @param line the line without its newline
+   * @param lastWords supplies the node's recent output for an error message
    */
   public void take(byte[] line, Supplier<String> lastWords) {
     Envelope envelope;
@@ -153,7 +152,7 @@ public final class NodeOutput {
         envelope.src(), envelope.dest(), envelope.isPlain() ? line : Envelope.plain(line));
   }
 
-  /** Takes what there is of a line of STDOUT whose newline will never come. */
+  /** Handles an unterminated line of STDOUT whose newline will never come. */
   public void takeOpen(byte[] start, Supplier<String> lastWords) {
     if (holdsMessage(start)) {
       misbehaved(
@@ -171,7 +170,7 @@ public final class NodeOutput {
     return "%s %s.\n  The line, at %s: %s".formatted(name, what, now(), shown);
   }
 
-  /** Whether a line whose end has not come yet holds a message, or several. Thread-safe. */
+  /** Returns whether an unterminated line contains a complete message. Thread-safe. */
   static boolean holdsMessage(byte[] line) {
     try {
       return line.length > 0 && line[line.length - 1] == '}' && Envelope.read(line) != null;

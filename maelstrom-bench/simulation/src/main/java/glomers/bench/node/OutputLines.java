@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A stream that a program writes to: makes lines of what comes bit by bit, hands them out, and
- * remembers the last few for when something goes wrong. One thread writes; any may ask.
+ * Splits a program's output stream into lines, and keeps the last few for error reports. One thread
+ * writes, and any thread may read.
  */
 public final class OutputLines extends OutputStream {
 
-  /** Lines get longer than this by mistake only, and memory has an end: they are cut there. */
+  /** Longer lines are truncated, to bound memory. */
   public static final int MAX_LINE_BYTES = 16 << 20;
 
-  /** Enough for what most languages say when they give up, whose first line says most. */
+  /** Enough to include the first line, which matters most, of a typical stack trace. */
   private static final int MAX_KEPT_LINES = 30;
 
   private static final int MAX_KEPT_CHARS = 300;
@@ -38,9 +38,9 @@ public final class OutputLines extends OutputStream {
   private long lineCount;
 
   /**
-   * A stream.
+   * Creates a stream.
    *
-   * @param lines takes each line, without its end
+   * @param lines receives each line, without its newline
    */
   public OutputLines(String name, Consumer<byte[]> lines) {
     this.name = name;
@@ -98,12 +98,12 @@ public final class OutputLines extends OutputStream {
     return lineCount;
   }
 
-  /** What there is of a line whose end is still to come. */
+  /** Returns the current, unterminated line. */
   public synchronized byte[] open() {
     return open.toByteArray();
   }
 
-  /** Enough to show it: no character takes more than four bytes. */
+  /** Returns enough bytes of a line to display it, at up to four bytes per character. */
   private static byte[] beginning(byte[] line) {
     return Arrays.copyOf(line, Math.min(line.length, 4 * MAX_KEPT_CHARS + 4));
   }
@@ -112,14 +112,14 @@ public final class OutputLines extends OutputStream {
     return shown(new String(beginning(line), StandardCharsets.UTF_8), MAX_KEPT_CHARS);
   }
 
-  /** A line as people can be shown it, cut. */
+  /** Returns a printable, truncated form of a line. */
   static String shown(String line, int maxChars) {
     return line.length() <= maxChars
         ? PlainText.line(line)
         : PlainText.line(line.substring(0, maxChars)) + "…";
   }
 
-  /** The last lines as a paragraph under a heading. */
+  /** Formats the last lines as a paragraph with a heading. */
   String paragraph() {
     return paragraph(MAX_KEPT_LINES);
   }
@@ -144,7 +144,7 @@ public final class OutputLines extends OutputStream {
             : "\n  It wrote this to " + name + " without a newline:\n    " + shown(open()));
   }
 
-  /** What a program said last on both streams, as paragraphs. */
+  /** Formats the last lines of both streams. */
   public static String lastWords(OutputLines errors, OutputLines output) {
     return errors.paragraph() + output.paragraph(MAX_QUOTED_MESSAGES);
   }

@@ -28,13 +28,13 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A program's own classes, which can be loaded as often as wanted. They are found where the bench's
- * are found too, and told from those by their jar or folder: core's and Jackson's are always the
- * bench's, so that both speak of the same types. Thread-safe.
+ * Loads a program's own classes, any number of times. They share a class path with the bench, and
+ * are distinguished by their jar or folder. Core and Jackson are never reloaded, so that the
+ * program and the bench use the same types. Thread-safe.
  */
 final class OwnClasses {
 
-  /** One class for each jar or folder that the bench and programs speak of the same types of. */
+  /** One class from each jar or folder that programs share with the bench. */
   private static final Set<Class<?>> SHARED =
       Set.of(
           NodeProgram.class,
@@ -44,7 +44,7 @@ final class OwnClasses {
           JsonParser.class,
           JsonTypeName.class);
 
-  /** What a test uses, and no node: to look through it would take longer than to run the test. */
+  /** Test libraries, which nodes do not use. Scanning them would take longer than the test. */
   private static final List<String> TESTING =
       List.of("org.junit.", "org.assertj.", "org.hamcrest.", "org.mockito.", "org.opentest4j.");
 
@@ -52,13 +52,13 @@ final class OwnClasses {
   private final Set<String> sharedPlaces;
   private final ClassHierarchyResolver types;
 
-  /** Class files by name, changed so that they can run within the bench; empty if not its own. */
+  /** The rewritten class files by name; empty for a class that is not the program's own. */
   private final Map<String, Optional<byte[]>> files = new ConcurrentHashMap<>();
 
   /**
-   * Nothing is read yet.
+   * Creates a lazy view of a class path.
    *
-   * @param all finds the program's classes and the bench's
+   * @param all finds both the program's classes and the bench's
    */
   OwnClasses(ClassLoader all) {
     this.all = all;
@@ -71,7 +71,7 @@ final class OwnClasses {
     return name.replace('.', '/') + ".class";
   }
 
-  /** The jar or folder that a class is from; empty if there is no such class. */
+  /** Returns the jar or folder of a class; empty if the class does not exist. */
   private String place(String name) {
     URL url = all.getResource(entry(name));
     return url == null ? "" : url.toString().replace(entry(name), "");
@@ -96,7 +96,7 @@ final class OwnClasses {
     }
   }
 
-  /** A class, those that it names, those that these name, and so on, as far as they are own. */
+  /** Returns a class and the program's classes that it references, transitively. */
   Set<String> usedBy(String user) {
     Set<String> found = new TreeSet<>();
     Queue<String> next = new ArrayDeque<>(List.of(user));
@@ -110,7 +110,10 @@ final class OwnClasses {
     return found;
   }
 
-  /** A class names the one around it even if it uses nothing of that, such as the test it is in. */
+  /**
+   * Returns the classes that a class uses. A mere mention of the enclosing class, such as a test,
+   * does not count.
+   */
   private static Set<String> namedIn(ClassModel type) {
     Set<String> names = new HashSet<>();
     for (PoolEntry entry : type.constantPool()) {
@@ -132,7 +135,7 @@ final class OwnClasses {
     return type.asInternalName().replace('/', '.');
   }
 
-  /** Loads the classes anew, each when it is first used. */
+  /** Returns a loader that loads fresh copies of the classes on demand. */
   ClassLoader newLoader() {
     return new ClassLoader(all) {
       static {

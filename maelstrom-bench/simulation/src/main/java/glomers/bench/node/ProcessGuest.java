@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A process of the operating system, and the three threads that serve its streams: any program that
- * speaks lines of JSON on them.
+ * Runs any program as an operating-system process that exchanges JSON lines, with one thread for
+ * each standard stream.
  */
 final class ProcessGuest implements Guest {
 
@@ -29,8 +29,8 @@ final class ProcessGuest implements Guest {
   private final NodeOutput output;
 
   /**
-   * Does things to the node's processes, one after the other. The system takes its time with each,
-   * and the loop has all other nodes to serve meanwhile.
+   * Starts and signals the node's processes in order. These calls are slow, and must not block the
+   * event loop.
    */
   private final Executor deeds;
 
@@ -39,7 +39,7 @@ final class ProcessGuest implements Guest {
   private final OutputLines messages;
   private final NewlineWatch newlines;
 
-  /** Null until it has been started, and for ever if it cannot be. */
+  /** Null until the process has started, and permanently if it cannot start. */
   private volatile Process process;
 
   private Thread errorReader;
@@ -55,7 +55,7 @@ final class ProcessGuest implements Guest {
     this.newlines = new NewlineWatch(messages, output, errors::paragraph);
   }
 
-  /** Makes the processes of one node, from words of which the first is an absolute path. */
+  /** Returns a factory for one node's processes. The command must start with an absolute path. */
   static Function<World, Guest> starter(List<String> command) {
     Executor deeds =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("deeds").factory());
@@ -130,7 +130,7 @@ final class ProcessGuest implements Guest {
     deeds.execute(this::kill);
   }
 
-  /** To the process and what it has started. */
+  /** Sends a signal to the process and its descendants. */
   private void signal(String signal) {
     if (process == null) {
       return;
@@ -145,7 +145,7 @@ final class ProcessGuest implements Guest {
     }
   }
 
-  /** SIGKILL, to the process and what it has started; what it said before is logged. */
+  /** Sends SIGKILL to the process and its descendants. Earlier output is still logged. */
   private void kill() {
     if (process != null) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -156,7 +156,7 @@ final class ProcessGuest implements Guest {
     }
   }
 
-  /** Waits until the process has ended and all that it told people is logged. */
+  /** Waits until the process has exited and its STDERR has been logged. */
   private void awaitEnd(long maxMillis) {
     try {
       process.waitFor(maxMillis, TimeUnit.MILLISECONDS);
@@ -176,7 +176,10 @@ final class ProcessGuest implements Guest {
     return Thread.ofPlatform().daemon().name(output.name() + " " + stream).start(body);
   }
 
-  /** Has the loop do something, unless this process has been killed by then. */
+  /**
+   * Schedules an action on the event loop, which is skipped if this process has been killed by
+   * then.
+   */
   private void post(Runnable action) {
     output.loop.post(() -> {
       if (!isOver) {
@@ -203,7 +206,7 @@ final class ProcessGuest implements Guest {
   /**
    * Reads a stream to its end.
    *
-   * @param onPause called when nothing more comes for now
+   * @param onPause called whenever no more input is available
    */
   private static void read(InputStream stream, OutputLines lines, Runnable onPause) {
     try (stream) {

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says why a file cannot run as a program on this machine. What the system cannot run is handed to
- * a shell, as on Maelstrom, and the shell's complaint says nothing of the cause; or it finds words
- * in the file that it takes for commands.
+ * Diagnoses why a file cannot be executed on this machine. As on Maelstrom, a file that the kernel
+ * cannot execute is passed to a shell, which gives a misleading error or runs the file's contents
+ * as commands.
  */
 public final class ProgramFile {
 
@@ -29,14 +29,14 @@ public final class ProgramFile {
   private static final Map<String, String> INTERPRETERS =
       Map.of("py", "python3", "js", "node", "mjs", "node", "rb", "ruby", "pl", "perl");
 
-  /** What runs on a processor besides its own programs, as a rule. */
+  /** Platforms whose programs usually also run on another platform. */
   private static final List<String> COMPATIBLE =
       List.of(
           "linux/386 on linux/amd64", "linux/arm on linux/arm64", "darwin/amd64 on darwin/arm64");
 
   private ProgramFile() {}
 
-  /** Why the file cannot run here, and the mend, as a sentence; empty if nothing is known. */
+  /** Returns why the file cannot run here, and how to fix that; empty if no reason is known. */
   public static Optional<String> obstacle(Path program) {
     try (InputStream in = Files.newInputStream(program)) {
       byte[] start = in.readNBytes(LOOKED_AT);
@@ -51,9 +51,9 @@ public final class ProgramFile {
   }
 
   /**
-   * The same for another machine.
+   * Diagnoses a file for a given platform.
    *
-   * @param here the machine, as Go names it, for example {@code linux/amd64}
+   * @param here the platform in Go's notation, for example {@code linux/amd64}
    */
   static Optional<String> obstacle(Path program, byte[] start, String here) {
     if (new String(start, StandardCharsets.ISO_8859_1).startsWith("PK\003\004")) {
@@ -75,7 +75,7 @@ public final class ProgramFile {
 
   // ------------------------------------------------------------------------------------- programs
 
-  /** For which machine a program was built, as Go names it; this one if that is not known. */
+  /** Returns a program's target platform in Go's notation, or this platform if it is unknown. */
   private static String target(byte[] start, String here) {
     ByteBuffer bytes = ByteBuffer.wrap(start).order(ByteOrder.LITTLE_ENDIAN);
     return switch (start.length < HEADER_BYTES ? 0 : bytes.getInt(0)) {
@@ -85,7 +85,7 @@ public final class ProgramFile {
     };
   }
 
-  /** What Go calls a processor, by ELF's or Mach-O's number for it. */
+  /** Returns Go's name for an ELF or Mach-O processor number. */
   private static String processor(int number) {
     return switch (number) {
       case 3 -> "386";
@@ -97,8 +97,8 @@ public final class ProgramFile {
   }
 
   /**
-   * Whether the system has been taught to run such files, as emulators do: it is given one that
-   * begins like it, and then tells a shell to end with a status of its own. Only a shell would.
+   * Returns whether the kernel has a handler for such files, such as an emulator. The probe is a
+   * file with the same header, followed by an exit command that only a shell would execute.
    */
   private static boolean isKnownToSystem(byte[] start) {
     try {
@@ -138,7 +138,7 @@ public final class ProgramFile {
         .map(name -> "needs " + name + ", which is not installed: " + line);
   }
 
-  /** What a first line names and this machine lacks. */
+  /** Returns the interpreter that a shebang line names, if it is not installed. */
   private static Optional<String> missing(String[] words) {
     if (words[0].startsWith("/") && !Files.isExecutable(Path.of(words[0]))) {
       return Optional.of(words[0]);
@@ -154,7 +154,7 @@ public final class ProgramFile {
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
   }
 
-  /** Whether a shell can read it; it runs nothing of it. */
+  /** Returns whether a shell can parse the file, without executing it. */
   private static boolean isShellScript(Path program) {
     try {
       return status("sh", "-n", program.toAbsolutePath().toString()) == 0;
@@ -169,7 +169,7 @@ public final class ProgramFile {
         .allMatch(c -> c >= ' ' || Character.isWhitespace(c));
   }
 
-  /** Runs a command without input or output, and returns its status; 0 if it takes too long. */
+  /** Runs a command without input or output, and returns its exit status, or 0 after a timeout. */
   static int status(String... command) throws IOException {
     Process process =
         new ProcessBuilder(command)

@@ -21,29 +21,30 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Where nodes get their program from. Thread-safe. */
+/** A program under test, from which nodes are created. Thread-safe. */
 public interface ProgramSource {
 
   /**
-   * What makes the guests of one node of one run, one after the other; each waits for {@link
-   * Guest#start}. What outlives a guest, such as files, is its own.
+   * Returns a factory for the successive incarnations of one node in one run. Each waits for {@link
+   * Guest#start}. State that survives a kill, such as files, belongs to the factory.
    */
   Function<Guest.World, Guest> starter(List<String> arguments);
 
-  /** On which clock its nodes run. */
+  /** Returns the clock that the nodes run on. */
   default Clock clock() {
     return Clock.VIRTUAL;
   }
 
-  /** What a run of its nodes happens on. */
+  /** Creates the event loop for a run. */
   default EventLoop newLoop() {
     return new VirtualEventLoop();
   }
 
   /**
-   * What makes the nodes of a run.
+   * Returns the factory for a run's nodes.
    *
-   * @param count how many share the machine; 0 if each is to react at once
+   * @param count the number of nodes that share the simulated machine; 0 for nodes that react
+   *     instantly
    */
   default ServerNode.Factory nodes(int count, List<String> arguments) {
     ReactionTime reactionTime = new ReactionTime(clock() == Clock.VIRTUAL ? count : 0);
@@ -52,34 +53,34 @@ public interface ProgramSource {
   }
 
   /**
-   * The same with its classes loaded anew, as a new start of the bench would; itself if there is
-   * nothing that could make a difference.
+   * Returns a copy with freshly loaded classes, as after a restart of the bench, or this source if
+   * that would make no difference.
    */
   default ProgramSource withFreshClasses() {
     return this;
   }
 
-  /** The program as an object, which can be asked about itself; empty if it is not Java's. */
+  /** Returns the program object of a Java node; empty for other languages. */
   default Optional<NodeProgram<?, ?>> program() {
     return Optional.empty();
   }
 
-  /** What its clusters promise. */
+  /** Returns the guarantees that the program claims. */
   default Promises promises(List<String> arguments) {
     return program().map(one -> one.promises(Options.parse(arguments))).orElse(Promises.DEFAULTS);
   }
 
-  /** The options with which the promises may be put to the test, each with its values. */
+  /** Returns the program's options that a swarm may vary, with their values. */
   default List<Tunable> tunables() {
     return program().map(NodeProgram::tunables).orElse(List.of());
   }
 
-  /** The names of the steps of which it is one, in their order; none if it is alone. */
+  /** Returns the names of the program's steps in order; empty if it has no steps. */
   default List<String> steps() {
     return program().map(NodeProgram::steps).orElse(List.of());
   }
 
-  /** What somebody who simulates it should know first, as a sentence. */
+  /** Returns a notice to show before the program is simulated. */
   default Optional<String> remark() {
     return Optional.empty();
   }
@@ -92,7 +93,7 @@ public interface ProgramSource {
     return Optional.empty();
   }
 
-  /** One program for all. */
+  /** Returns a source whose nodes all share one program object. */
   static ProgramSource of(NodeProgram<?, ?> program) {
     MessageCodec codec = NodeHost.codecFor(program);
     return new ProgramSource() {
@@ -109,9 +110,9 @@ public interface ProgramSource {
   }
 
   /**
-   * A program of the operating system, each node of which is a process.
+   * Returns a source that runs each node as a process.
    *
-   * @param program the words that start it, the first of them an absolute path
+   * @param program the command, which must start with an absolute path
    */
   static ProgramSource ofProcesses(List<String> program) {
     return new ProgramSource() {
@@ -134,8 +135,8 @@ public interface ProgramSource {
   }
 
   /**
-   * The same arguments, with another folder for the nodes' journals if an earlier run has left some
-   * there: FOLDER-2, FOLDER-3 and so on. Each run is about a new cluster.
+   * Changes the journal folder in the arguments to FOLDER-2, FOLDER-3 and so on if an earlier run
+   * left journals in it, because each run must start with a new cluster.
    */
   private static List<String> withCleanFolder(List<String> arguments) {
     int place = arguments.indexOf(Journal.OPTION) + 1;

@@ -4,42 +4,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * How long a simulated node takes until it does something about a message, or about a timer: as
- * long as a process that shares two busy cores with the rest of its cluster.
+ * Models how long a node takes to react to a message or a timer, when its cluster shares two busy
+ * cores.
  *
- * <p>Measured on such a machine with 25 nodes: half of all answers to clients within 4 ms, 90 %
- * within 23, 99 % within 43. Most of that is waking up, together with all others whom the same
- * round of messages wakes; a process that is at it anyway goes on within a fraction of a
- * millisecond. A simulation in which everybody reacts at once shows none of what that does to a
- * protocol: a message that just misses its round misses it never, or each time.
+ * <p>With 25 processes on such a machine, 50 % of replies to clients took up to 4 ms, 90 % up to 23
+ * ms, and 99 % up to 43 ms. Most of that time is spent waking up in competition with other nodes; a
+ * process that is already running reacts within a fraction of a millisecond. Without this jitter, a
+ * message that narrowly misses a round would miss it either never or always.
  *
- * @param nodes how many share the machine; 0 if it reacts at once
+ * @param nodes the number of nodes that share the machine; 0 for instant reactions
  */
 public record ReactionTime(int nodes) {
 
-  /** A process that did something so recently is still at it. */
+  /** A process that was active this recently is still running. */
   private static final long AWAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private static final long MIN_NANOS = 10_000;
   private static final long MAX_AWAKE_NANOS = 200_000;
 
-  /** For each node, what a wake-up takes at most as a rule: half a core's work among two cores. */
+  /** The usual upper bound of a wake-up's duration, per node in the cluster. */
   private static final long MAX_WAKE_UP_NANOS_PER_NODE = 700_000;
 
-  /** Now and then there is a collection of garbage, a compilation, or another program. */
+  /** The probability of a longer delay, such as garbage collection or JIT compilation. */
   private static final double HITCH_PROBABILITY = 0.02;
 
   private static final double MEAN_HITCH_NANOS_PER_NODE = 300_000;
 
-  /** How long it takes if nothing out of the ordinary happens. */
+  /** Returns the default reaction time, for a plan that does not specify one. */
   long usualNanos() {
     return nodes == 0 ? 0 : (MIN_NANOS + MAX_AWAKE_NANOS) / 2;
   }
 
   /**
-   * Draws one.
+   * Samples a reaction time.
    *
-   * @param idleNanos for how long the node has had nothing to do
+   * @param idleNanos how long the node has been idle
    */
   long drawNanos(RandomGenerator random, long idleNanos) {
     if (nodes == 0) {

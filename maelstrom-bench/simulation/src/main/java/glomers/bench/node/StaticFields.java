@@ -18,12 +18,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Looks for static fields whose content can change. What cannot be shown to stay the same counts as
- * changing: the price of a wrong guess that way is time, and the other way it is the truth.
+ * Finds static fields whose contents may change. The analysis is conservative: a false positive
+ * only slows the simulation down, whereas a false negative would let nodes share state.
  */
 final class StaticFields {
 
-  /** Classes and packages of the platform whose objects never change. */
+  /** The immutable classes and packages of the JDK. */
   private static final List<String> FIXED =
       List.of(
           "java.lang.Object",
@@ -43,7 +43,7 @@ final class StaticFields {
 
   private StaticFields() {}
 
-  /** Such fields, with their classes. No class is looked at before its turn comes. */
+  /** Returns the mutable static fields with their classes. Classes are inspected lazily. */
   static Stream<String> changing(Collection<String> classes, ClassLoader loader) {
     var look = new StaticFields();
     return classes.stream()

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * A guest that takes itself for a process: it waits for lines on STDIN or for a time, in the middle
- * of whatever it does, and writes to STDOUT and STDERR.
+ * A simulated guest that behaves like a process: it blocks on STDIN or on a timer at any point, and
+ * writes to STDOUT and STDERR.
  */
 public abstract class StreamGuest implements Guest {
 
@@ -17,10 +17,10 @@ public abstract class StreamGuest implements Guest {
 
   private final Queue<Packet> pipe = new ArrayDeque<>();
 
-  /** Whether it waits for something on STDIN. */
+  /** Whether the program is blocked on STDIN. */
   protected boolean wantsInput;
 
-  /** Until when it waits, on {@link World#nanoTime}'s clock. */
+  /** When the program's sleep ends, on {@link World#nanoTime}'s clock. */
   protected long wakeUpNanos;
 
   /** The number of the last line of STDOUT that held a complete message but no newline. */
@@ -46,13 +46,13 @@ public abstract class StreamGuest implements Guest {
             });
   }
 
-  /** Puts a line into its STDIN. */
+  /** Appends a line to the program's STDIN. */
   protected abstract void addInput(byte[] line);
 
   /**
-   * Lets it go on until it waits for what is not there.
+   * Runs the program until it blocks.
    *
-   * @return how it has ended, to stand behind its name; empty if it waits
+   * @return how it ended, as text that follows the node's name; empty if it is blocked
    */
   protected abstract String goOn();
 
@@ -91,7 +91,7 @@ public abstract class StreamGuest implements Guest {
     pipe.add(packet);
   }
 
-  /** A process that wakes up finds all lines that have come by then, so one read may bring many. */
+  /** Queues a message. As for a real process, one read may return several lines. */
   @Override
   public final void receive(Packet packet) {
     if (pipe.peek() != packet) {

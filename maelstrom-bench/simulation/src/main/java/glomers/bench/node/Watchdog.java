@@ -11,19 +11,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a node's code that runs within the bench, and not the bench with it: when it calls {@link
- * #exit}, and when it may never come to an end. That is when the bench's thread has taken too much
- * of a processor's time, which other programs on the same machine take no part in, or has slept for
- * as long. There is one for each thread that runs nodes.
+ * Stops a Java node without stopping the bench, when the node calls {@link #exit} or hangs. A hang
+ * is measured in the thread's processor time plus its sleeping time, so load from other programs
+ * cannot cause one. Each thread that runs nodes has its own watchdog.
  */
 public final class Watchdog {
 
-  /** What a node does at once takes a fraction of a millisecond. */
+  /** The limit for one step of a node. A normal step takes a fraction of a millisecond. */
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * The same where one did not come back before: it is run again, and again to make it smaller. But
-   * others run as well, and some take a second to start.
+   * The limit after a first hang. It is lower because shrinking repeats the hang many times, but
+   * some healthy nodes need a second to start.
    */
   private static final long MAX_NANOS_AGAIN = TimeUnit.SECONDS.toNanos(2);
 
@@ -32,7 +31,7 @@ public final class Watchdog {
   private static final Set<Watchdog> ALL = ConcurrentHashMap.newKeySet();
   private static final ThreadLocal<Watchdog> OF_THREAD = ThreadLocal.withInitial(Watchdog::new);
 
-  /** Whether anything has ever had to end: until then a turn costs next to nothing. */
+  /** Whether any node has ever been stopped. Until then, {@link #turn} is almost free. */
   private static volatile boolean hasEndedAny;
 
   static {
@@ -42,7 +41,7 @@ public final class Watchdog {
 
   private final Thread thread = Thread.currentThread();
 
-  /** Who is interrupted if the code does not come back; null while none runs. */
+  /** The thread to interrupt if the node hangs; null while no node is running. */
   private Thread worker;
 
   private long runs;
@@ -50,7 +49,7 @@ public final class Watchdog {
   private long firstSeenNanos;
   private long sleptNanos;
 
-  /** Why the code has to end; null if it may go on. */
+  /** Why the node must stop; null if it may continue. */
   private Breakdown end;
 
   private boolean isOverdue;
@@ -60,9 +59,9 @@ public final class Watchdog {
   }
 
   /**
-   * Has a guest do something, on this thread.
+   * Runs one step of a guest on this thread.
    *
-   * @throws Breakdown if it had to end, whatever it threw itself
+   * @throws Breakdown if the guest was stopped, whatever it threw itself
    */
   static void run(Guest guest, Runnable step) {
     Watchdog watchdog = OF_THREAD.get();
@@ -79,9 +78,9 @@ public final class Watchdog {
   }
 
   /**
-   * What code calls at every turn of its loops that is to be stopped there.
+   * Checks whether the node must stop. Rewritten code calls this in every loop iteration.
    *
-   * @throws Breakdown if it has to end
+   * @throws Breakdown if the node must stop
    */
   public static void turn() {
     if (hasEndedAny) {
@@ -90,22 +89,20 @@ public final class Watchdog {
   }
 
   /**
-   * What {@link System#exit} is to code that runs within the bench.
+   * Replaces {@link System#exit} in rewritten code.
    *
-   * @throws Breakdown in any case. Code that catches it has to end all the same
+   * @throws Breakdown always. The node is stopped even if it catches this
    */
   public static void exit(int status) {
     throw OF_THREAD.get().exited(new Breakdown("exited with status " + status));
   }
 
-  /** The same for {@link Runtime}'s methods. */
+  /** Replaces the exit methods of {@link Runtime} in rewritten code. */
   public static void exit(Runtime runtime, int status) {
     exit(status);
   }
 
-  /**
-   * Names the line of the program's own source from which it did not come back, if there is one.
-   */
+  /** Returns the error for a hang, with the program's source line if it is known. */
   private Breakdown hung() {
     Optional<String> place =
         Arrays.stream(thread.getStackTrace())
@@ -136,10 +133,10 @@ public final class Watchdog {
   }
 
   /**
-   * The code has come back.
+   * Ends the supervision of a step.
    *
-   * @param told how it has ended by its own words, which tell the place better than a look from
-   *     outside; null if it did not
+   * @param told the error that the node's own thread threw, which locates a hang more precisely
+   *     than a stack sample; null if there was none
    */
   private synchronized void finish(Breakdown told) {
     worker = null;
@@ -162,7 +159,10 @@ public final class Watchdog {
     ALL.removeIf(watchdog -> !watchdog.thread.isAlive());
   }
 
-  /** To ask for a thread's time takes long: it is asked for when it is still the same run. */
+  /**
+   * Checks for a hang. Reading a thread's processor time is slow, so it is done only if the same
+   * step is still running.
+   */
   private synchronized void check() {
     if (worker == null) {
       return;
@@ -182,7 +182,7 @@ public final class Watchdog {
     }
   }
 
-  /** A thread that waits uses none: the time that it is seen to wait counts as well. */
+  /** Returns the thread's processor time plus the time for which it was seen waiting. */
   private long usedNanos() {
     if (thread.getState() != Thread.State.RUNNABLE) {
       sleptNanos += TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);

@@ -43,7 +43,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Puts a run before all checkers and sums up what they say. */
+/** Runs all checkers on a run, and combines their verdicts. */
 public final class Judge {
 
   private final TestOptions options;
@@ -68,10 +68,10 @@ public final class Judge {
   }
 
   /**
-   * The same.
+   * Checks a run.
    *
-   * @param isBrief whether figures that take long are left out, as of one of thousands of runs
-   * @param progress told the name of each checker as it begins
+   * @param isBrief whether to skip expensive metrics, as in a sweep of thousands of runs
+   * @param progress receives each checker's name when it starts
    */
   public static Judgement judge(
       TestOptions options, RunResult run, boolean isBrief, Consumer<String> progress) {
@@ -152,8 +152,8 @@ public final class Judge {
   }
 
   /**
-   * A crash ends a run of Maelstrom, too. From a node that breaks the rules of its output it reads
-   * nothing more and goes on; what would have come of that nobody knows.
+   * Combines the verdicts. A crash also aborts a run on Maelstrom. After invalid output, Maelstrom
+   * ignores the node and continues, so its verdict is unknown.
    */
   private Judgement summedUp(Optional<Remark> smallMachine) {
     if (run.failure().isPresent()) {
@@ -179,7 +179,7 @@ public final class Judge {
     remarks.add(new Remark(kind, sentence));
   }
 
-  /** On what breaks a run of Maelstrom's, and none of this bench. */
+  /** Adds remarks on protocol errors that fail a run on Maelstrom but not on this bench. */
   private void remarkOnProtocolErrors() {
     // As on Maelstrom every request comes once, so that each answer is the only one.
     boolean canBeLate =
@@ -229,7 +229,7 @@ public final class Judge {
     };
   }
 
-  /** Whether the real Maelstrom would have asked for an operation, too. */
+  /** Returns whether Maelstrom would also have invoked an operation. */
   private boolean isMaelstroms(Operation operation) {
     return operation.finalRound() == 0
         || operation.finalRound() == 1 && workload.isFinalPhaseMaelstroms();

@@ -15,15 +15,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What was made of a run.
+ * The combined verdict of all checkers on a run.
  *
- * @param rules by which rules it is judged
- * @param validities what it came to by each set of rules
- * @param remarks what there is to say besides the anomalies
- * @param anomalies the violations that were found, the first few of each type; Maelstrom's come
- *     before those of stricter rules, and what ended a request in the middle before all
- * @param anomalyCounts how many there are of each type, those not listed too
- * @param results all figures by checker, in the order to print
+ * @param rules the rule set that decides the verdict
+ * @param validities the verdict under each rule set
+ * @param remarks the findings that are not anomalies
+ * @param anomalies the first few violations of each type. Errors that interrupted a request come
+ *     first, then violations of Maelstrom's rules, then those of stricter rules
+ * @param anomalyCounts the total of each type, including those not listed
+ * @param results the metrics by checker, in the order to print
  * @param evidence the digest of a failed run, as lines; empty if none was made
  */
 public record Judgement(
@@ -57,8 +57,8 @@ public record Judgement(
   }
 
   /**
-   * The same with one more violation of our rules, which no checker could find, before all others.
-   * It makes a valid run invalid; a run that was not valid stays what it was.
+   * Returns a copy with a violation that no checker could find, listed first. A valid run becomes
+   * invalid, and any other verdict is unchanged.
    */
   public Judgement with(Anomaly anomaly) {
     List<Anomaly> allAnomalies = new ArrayList<>(anomalies);
@@ -74,7 +74,7 @@ public record Judgement(
     return new Judgement(rules, validities, remarks, anomalies, anomalyCounts, results, lines);
   }
 
-  /** What the run came to by the rules that it is judged by. */
+  /** Returns the verdict under the deciding rule set. */
   public Validity validity() {
     return validity(rules);
   }
@@ -83,7 +83,7 @@ public record Judgement(
     return validities.get(other);
   }
 
-  /** The verdict in words: by both sets of rules if they differ. */
+  /** Formats the verdict, under both rule sets if they disagree. */
   public String words() {
     Validity ours = validity(RuleSet.ALL);
     Validity maelstroms = validity(RuleSet.MAELSTROM);
@@ -92,7 +92,7 @@ public record Judgement(
         : maelstroms.word() + " by Maelstrom's rules, " + ours.word() + " by ours";
   }
 
-  /** Why it is not valid, a sentence each, the cause first if it is known; none if it is valid. */
+  /** Returns the reasons why the run is not valid, starting with the cause if it is known. */
   public List<String> reasons() {
     List<String> reasons = new ArrayList<>(sentences(Remark.Kind.HINT));
     toldAnomalies().forEach(anomaly -> reasons.add(anomaly.reason()));
@@ -105,8 +105,8 @@ public record Judgement(
   }
 
   /**
-   * One of each type, and of what is about the same value or operation. Where the cause is known,
-   * only the first: the others follow from it.
+   * Selects the anomalies to print: one per type, and one per value or operation. If the cause is
+   * known, the later anomalies are its consequences and are omitted.
    */
   private List<Anomaly> toldAnomalies() {
     Map<String, Anomaly> firsts = new LinkedHashMap<>();
@@ -127,12 +127,12 @@ public record Judgement(
         : each;
   }
 
-  /** That a run does not repeat is news of its own, whatever else went wrong. */
+  /** Nondeterminism is always reported, because it is not a consequence of another anomaly. */
   private static boolean followsFromNothing(Anomaly anomaly) {
     return anomaly.type().equals("not-repeatable");
   }
 
-  /** How many anomalies there are beside those among the reasons, by type. */
+  /** Counts the anomalies that are not among the reasons, by type. */
   public Map<String, Long> untoldCounts() {
     Map<String, Long> counts = new LinkedHashMap<>(anomalyCounts);
     toldAnomalies()
@@ -154,7 +154,10 @@ public record Judgement(
     return sentences(Remark.Kind.HINT).stream().findFirst();
   }
 
-  /** The same with what caused the failure, and with the anomaly first that this speaks of. */
+  /**
+   * Returns a copy with the cause of the failure, and with the anomaly that it explains listed
+   * first.
+   */
   public Judgement because(String cause, Optional<Anomaly> first) {
     List<Remark> allRemarks = new ArrayList<>(remarks);
     allRemarks.addFirst(new Remark(Remark.Kind.HINT, cause));
@@ -163,7 +166,7 @@ public record Judgement(
     return new Judgement(rules, validities, allRemarks, sorted, anomalyCounts, results, evidence);
   }
 
-  /** The anomaly that is the first reason for the verdict, if one is. */
+  /** Returns the anomaly that is the first reason for the verdict, if any. */
   public Optional<Anomaly> decisiveAnomaly() {
     return anomalies.stream()
         .findFirst()

@@ -3,31 +3,31 @@ package glomers.bench.run;
 import glomers.bench.text.PlainText;
 
 /**
- * What there is to say about a run besides its anomalies.
+ * A finding about a run that is not an anomaly.
  *
- * @param sentence the same for people
+ * @param sentence the text to show
  */
 public record Remark(Kind kind, String sentence) {
 
-  /** One that can be shown, whatever nodes said. */
+  /** Makes the text printable, because it may quote a node's output. */
   public Remark {
     sentence = PlainText.lines(sentence);
   }
 
   public enum Kind {
-    /** A known slip of the nodes. Of a failure it is the cause. */
+    /** A known bug in the nodes. In a failed run, it is the cause. */
     HINT,
-    /** The run did not get to its end. */
+    /** The run was aborted. */
     BROKEN_OFF,
     /** A checker could not decide something. */
     UNDECIDED,
-    /** A checker of this bench broke down, which is the bench's own fault. */
+    /** A checker crashed, which is a bug in the bench. */
     CHECKER_BROKE_DOWN,
-    /** Nodes did what may break a run of Maelstrom's, and breaks none of this bench. */
+    /** The nodes did something that this bench tolerates, but Maelstrom may not. */
     RISKY_ON_MAELSTROM,
-    /** The machine had too little time for the nodes: what they did late is not their fault. */
+    /** The machine was overloaded, so the nodes are not to blame for late replies. */
     SMALL_MACHINE,
-    /** One of Maelstrom's checkers was not satisfied with a run of its own. */
+    /** In a run on Maelstrom, one of its checkers failed. */
     MAELSTROMS_CHECKER
   }
 }

@@ -4,18 +4,17 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
- * The figures of a finished run that tables show and limits are set to, whichever harness ran it.
- * What a run did not measure is empty: Maelstrom's results have no latencies of operations and
- * count no bytes.
+ * The metrics of a run of the bench or of Maelstrom. A metric that was not measured is empty;
+ * Maelstrom reports neither operation latencies nor bytes.
  *
  * @param isValid whether the harness found the run valid
- * @param messagesPerOperation the messages between servers, per operation of a client
- * @param bytesPerOperation how long these messages were, per operation of a client
+ * @param messagesPerOperation the messages between servers, per client operation
+ * @param bytesPerOperation the size of those messages, per client operation
  * @param medianMillis the median of the workload's stable latencies
  * @param maxMillis the maximum of the workload's stable latencies
- * @param operationMedianMillis the median latency of the operations that succeeded
- * @param operationMaxMillis the maximum latency of the operations that succeeded
- * @param okFraction the part of all operations that succeeded
+ * @param operationMedianMillis the median latency of successful operations
+ * @param operationMaxMillis the maximum latency of successful operations
+ * @param okFraction the fraction of operations that succeeded
  */
 public record RunFigures(
     boolean isValid,
@@ -27,10 +26,10 @@ public record RunFigures(
     OptionalDouble operationMaxMillis,
     OptionalDouble okFraction) {
 
-  /** The figures of a run that measured nothing. */
+  /** The metrics of a run that measured nothing. */
   public static final RunFigures NONE = of(false, Map.of());
 
-  /** Picks the figures out of a run's results, arranged as in {@code results.json}. */
+  /** Extracts the metrics from results in the format of {@code results.json}. */
   public static RunFigures of(boolean isValid, Map<?, ?> results) {
     return new RunFigures(
         isValid,

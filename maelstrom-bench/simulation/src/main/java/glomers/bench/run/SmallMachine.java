@@ -7,23 +7,26 @@ import glomers.bench.history.Operation.ErrorKind;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells a machine that was too small for a test from nodes that are slow: by what was measured. */
+/** Uses measurements to distinguish an overloaded machine from slow nodes. */
 final class SmallMachine {
 
-  /** Processors that are less busy had time for the nodes. */
+  /** Below this utilization, the processors had time for the nodes. */
   private static final double BUSY = 0.85;
 
-  /** Half of the time within which a node has to answer {@code init}. */
+  /** Half of the timeout for {@code init}. */
   private static final double LONG_START_SECONDS = 5;
 
   private static final double MANY_UNANSWERED = 0.02;
 
-  /** Where a machine is the reason, those answers are late, too, that come in time. */
+  /** On an overloaded machine, even the replies that do not time out are this slow. */
   private static final double LATE_NANOS = 5e8;
 
   private SmallMachine() {}
 
-  /** What there is to say; empty if nothing was late, or nobody knows why. */
+  /**
+   * Returns a remark if the machine was overloaded; empty if nothing was late or the reason is
+   * unknown.
+   */
   static Optional<Remark> remark(int nodes, RunResult run) {
     double busyPart = run.busyPart().orElse(0);
     double startSeconds = run.beganNanos() / 1e9;

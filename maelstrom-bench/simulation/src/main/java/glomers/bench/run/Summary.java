@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The end of a run in a few lines: the verdict first. */
+/** Formats the terminal summary of a run, verdict first. */
 public final class Summary {
 
   private static final int MAX_ITEMS = 8;
@@ -20,9 +20,9 @@ public final class Summary {
   private Summary() {}
 
   /**
-   * The lines.
+   * Returns the summary's lines.
    *
-   * @param story the lines to print below the decisive anomaly
+   * @param story the trace to print below the decisive anomaly
    */
   public static List<String> lines(
       String title, Judgement judgement, List<String> story, boolean color) {
@@ -67,7 +67,7 @@ public final class Summary {
     return lines;
   }
 
-  /** A history that others brought has no messages. */
+  /** Formats the message counts; empty for an imported history, which has none. */
   private static Optional<String> messages(Map<String, Object> net) {
     if (net.get("all") instanceof Map<?, ?> all && all.get("send-count").equals(0L)) {
       return Optional.empty();

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import glomers.bench.checker.Verdict.Outcome;
 import glomers.bench.text.PlainText;
 
-/** What a run came to, best first: with Jepsen's exit status, and in a word that says it all. */
+/** The verdict of a run, ordered from best to worst, with Jepsen's exit status for it. */
 public enum Validity {
   VALID(0, "VALID", "32"),
   UNKNOWN(2, "UNKNOWN", "33"),
   INVALID(1, "INVALID", "31"),
-  /** The run could not be carried out: a node died, or never got up. */
+  /** The run was aborted, because a node died or did not start. */
   CRASHED(255, "BROKEN OFF", "31");
 
   private final int exitStatus;
@@ -26,7 +26,7 @@ public enum Validity {
     return valueOf(outcome.name());
   }
 
-  /** Its name in files. */
+  /** Returns the verdict's name in files. */
   @JsonValue
   public String label() {
     return PlainText.label(this);
@@ -40,12 +40,12 @@ public enum Validity {
     return word;
   }
 
-  /** The word for it, painted if colours may be used. */
+  /** Returns the verdict's word for the terminal, optionally in colour. */
   public String word(boolean color) {
     return paint(word, color);
   }
 
-  /** Any text in the verdict's colour, green, yellow or red, if colours may be used. */
+  /** Optionally colours a string green, yellow or red, according to the verdict. */
   public String paint(String text, boolean color) {
     return color ? "\u001b[1;" + colorCode + "m" + text + "\u001b[0m" : text;
   }

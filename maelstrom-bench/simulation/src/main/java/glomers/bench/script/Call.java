@@ -5,7 +5,7 @@ import glomers.core.message.ErrorReply;
 import glomers.core.runtime.Inbound;
 import java.util.Optional;
 
-/** A client's request and, once it came, its answer. */
+/** A client's request and, once it has arrived, the reply. */
 public final class Call<T extends Body> {
 
   private final Class<T> replyType;
@@ -24,20 +24,20 @@ public final class Call<T extends Body> {
     }
   }
 
-  /** Whether an answer, good or bad, has come. */
+  /** Returns whether a reply or an error has arrived. */
   public boolean isDone() {
     return reply != null || error != null;
   }
 
-  /** Whether a good answer has come. */
+  /** Returns whether a successful reply has arrived. */
   public boolean isOk() {
     return reply != null;
   }
 
   /**
-   * The answer.
+   * Returns the successful reply.
    *
-   * @throws AssertionError if none has come, or none that is good
+   * @throws AssertionError if none has arrived
    */
   public T reply() {
     if (reply == null) {
@@ -47,17 +47,17 @@ public final class Call<T extends Body> {
   }
 
   /**
-   * The error, if one has come. What was asked at two nodes may get a good answer of one and an
-   * error of the other.
+   * Returns the error, if one has arrived. A request sent to two nodes may get both a reply and an
+   * error.
    */
   public Optional<ErrorReply> errorIfAny() {
     return Optional.ofNullable(error);
   }
 
   /**
-   * The error.
+   * Returns the error.
    *
-   * @throws AssertionError if none has come
+   * @throws AssertionError if none has arrived
    */
   public ErrorReply error() {
     if (error == null) {

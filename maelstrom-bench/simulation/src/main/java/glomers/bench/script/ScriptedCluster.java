@@ -38,8 +38,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of one program's nodes, with Maelstrom's services, on virtual time, for tests that read
- * like a script. A node that breaks down fails the test.
+ * A cluster on virtual time, with Maelstrom's services, that a test drives step by step. If a node
+ * crashes unexpectedly, the test fails.
  */
 public final class ScriptedCluster {
 
@@ -79,22 +79,22 @@ public final class ScriptedCluster {
   }
 
   /**
-   * A cluster of nodes n0, n1, …, each of which has answered {@code init}.
+   * Creates and initializes a cluster of nodes n0, n1 and so on.
    *
-   * @param seed where the nodes' chance and the network's comes from
+   * @param seed seeds the randomness of the nodes and the network
    */
   public static ScriptedCluster of(
       NodeProgram<?, ?> program, int size, long seed, String... arguments) {
     return new ScriptedCluster(program, size, seed, arguments);
   }
 
-  /** Sets how long a message between nodes takes from now on: whole milliseconds. */
+  /** Sets a constant latency between nodes, in whole milliseconds. */
   public ScriptedCluster latency(Duration latency) {
     network.setLatency(new Latency(latency.toMillis(), Latency.Distribution.CONSTANT));
     return this;
   }
 
-  /** The same as a mean: now less, now more, so that some messages overtake others. */
+  /** Sets an exponentially distributed latency between nodes, which reorders messages. */
   public ScriptedCluster exponentialLatency(Duration mean) {
     network.setLatency(new Latency(mean.toMillis(), Latency.Distribution.EXPONENTIAL));
     return this;
@@ -161,24 +161,24 @@ public final class ScriptedCluster {
     network.setPartition(Partition.NONE);
   }
 
-  /** Kills a node: its memory and its timers are gone, and what is sent to it is lost. */
+  /** Kills a node. It loses its memory and timers, and messages to it are dropped. */
   public void crash(String node) {
     nodes.get(node).kill();
   }
 
-  /** Stops a node for a while: it keeps its memory, and what is sent to it waits. */
+  /** Pauses a node. It keeps its memory, and messages to it are queued. */
   public void pause(String node) {
     nodes.get(node).pause();
   }
 
-  /** Lets a paused node go on: it first reads what has come, then looks at its timers. */
+  /** Resumes a paused node, which handles its queued messages before its timers. */
   public void resume(String node) {
     nodes.get(node).resume();
   }
 
   /**
-   * Starts a crashed node with empty memory, and introduces it to the cluster. With {@code --data}
-   * this takes as long as its disk needs.
+   * Restarts and initializes a crashed node with empty memory. With {@code --data}, virtual time
+   * advances while it waits for its disk.
    */
   public void restart(String node) {
     nodes.get(node).start();
@@ -194,7 +194,7 @@ public final class ScriptedCluster {
     return ask("c1", ++lastMsgId, node, request, replyType);
   }
 
-  /** Sends a client's request under the client's name and a number of its choice. */
+  /** Sends a request with the given client name and {@code msg_id}. */
   public <T extends Body> Call<T> ask(
       String client, long msgId, String node, Request request, Class<T> replyType) {
     Call<T> call = new Call<>(replyType);
@@ -223,7 +223,7 @@ public final class ScriptedCluster {
     }
   }
 
-  /** Sends a request and returns its answer, which must come before any time passes. */
+  /** Sends a request and returns the reply, which must arrive without any time passing. */
   public <T extends Body> T askNow(String node, Request request, Class<T> replyType) {
     return ask(node, request, replyType).reply();
   }
@@ -236,12 +236,14 @@ public final class ScriptedCluster {
     return Duration.ofNanos(loop.nowNanos());
   }
 
-  /** How many messages nodes have sent to one another, lost ones included, and to services. */
+  /**
+   * Counts the messages that nodes have sent to each other and to services, including lost ones.
+   */
   public long messagesBetweenNodes() {
     return messagesBetweenNodes;
   }
 
-  /** What nodes have sent to one another since this was last asked: {@code n0 -> n1 {"type":…}}. */
+  /** Returns the messages between nodes since the last call, as {@code n0 -> n1 {"type":…}}. */
   public List<String> takeTrace() {
     List<String> taken = trace.stream().map(ScriptedCluster::line).toList();
     trace.clear();
@@ -258,7 +260,7 @@ public final class ScriptedCluster {
     return List.copyOf(nodes.keySet());
   }
 
-  /** Keeps what nodes say to others than clients. */
+  /** Records the messages that are not addressed to clients. */
   private void see(Packet packet, Fate fate, long nowNanos) {
     if (fate == Fate.PENDING && !packet.involvesClient() && nodes.containsKey(packet.src())) {
       messagesBetweenNodes++;
@@ -266,7 +268,7 @@ public final class ScriptedCluster {
     }
   }
 
-  /** A failure in a node is a failed test, not a line that nobody reads. */
+  /** Fails the test if a node logs a failure, which would otherwise go unnoticed. */
   private static void checkLog(String node, String line) {
     if (line.contains(" failed on ")) {
       fail(node + " " + line);

@@ -1,6 +1,5 @@
 /**
- * A cluster that does what a test says, step by step: ask, let time pass, cut, heal, look at what
- * was said. The network, the services and the nodes are those of the simulation, but nothing
- * happens by chance unless it is asked for, and everybody reacts at once.
+ * A cluster that a unit test drives step by step. It uses the simulation's network, services and
+ * nodes, but nodes react instantly, and nothing is random unless the test asks for it.
  */
 package glomers.bench.script;

@@ -1,2 +1,5 @@
-/** Where old programs find the checker of lists, which is {@link glomers.bench.checker.txn}'s. */
+/**
+ * The former location of the checker for list-append transactions, kept for compatibility. The
+ * implementation is in {@link glomers.bench.checker.txn}.
+ */
 package glomers.bench.checker.append;

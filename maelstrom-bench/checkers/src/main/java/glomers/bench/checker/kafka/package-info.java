@@ -1,8 +1,7 @@
 /**
- * The checker of the {@code kafka} workload: are the logs that clients saw one append-only log for
- * each key?
+ * Checks that the clients of the {@code kafka} workload observed one append-only log per key.
  *
- * <p>{@link glomers.bench.checker.kafka.KafkaChecker} is the way in. A history is read once into
- * one {@code KeyLog} for each key. {@code LogRules} say what holds for it.
+ * <p>{@link glomers.bench.checker.kafka.KafkaChecker} is the entry point. It reads a history into
+ * one {@code KeyLog} per key, and applies {@code LogRules} to each.
  */
 package glomers.bench.checker.kafka;

@@ -1,8 +1,8 @@
 /**
- * What holds while a run goes on: nodes that are up and connected catch up with each other within a
- * given time. Final reads forgive everything that happened before; these checkers don't.
+ * Checks bounded staleness: nodes that are up and connected must catch up with each other within a
+ * given time. Final reads alone cannot show this.
  *
- * <p>{@link glomers.bench.checker.stale.Freshness} says which acknowledgements a read has to know
- * of; a checker for each workload says what it is to know of them.
+ * <p>{@link glomers.bench.checker.stale.Freshness} determines which acknowledged writes a read must
+ * reflect, and each workload has a checker that tests whether it does.
  */
 package glomers.bench.checker.stale;

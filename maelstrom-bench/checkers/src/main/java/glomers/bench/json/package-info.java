@@ -1,0 +1,2 @@
+/** Builds, parses and formats JSON values. */
+package glomers.bench.json;

@@ -1,0 +1,2 @@
+/** Formats durations, numbers and untrusted strings for reports. */
+package glomers.bench.text;

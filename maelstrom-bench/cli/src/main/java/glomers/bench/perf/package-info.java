@@ -1,0 +1,2 @@
+/** Measures an echo node's start-up time, memory and throughput. */
+package glomers.bench.perf;

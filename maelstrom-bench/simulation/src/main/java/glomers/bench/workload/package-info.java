@@ -1,0 +1,5 @@
+/**
+ * The workloads. Each generates operations, turns them into requests, and chooses the checker for
+ * their history.
+ */
+package glomers.bench.workload;

@@ -1,0 +1,2 @@
+/** Conflict-free replicated data types. */
+package glomers.core.crdt;
