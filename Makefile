@@ -1,30 +1,31 @@
-# `make` alone explains itself.
+# Run `make` without arguments to list the targets.
 #
-# A scenario runs on the real Maelstrom if there is one, and on this project's own bench if there is none.
-# The two take the same command line, so only the program differs.
+# A scenario runs on Maelstrom if it is installed, and otherwise on this project's test bench. Both accept the same
+# command line.
 
 .DEFAULT_GOAL := help
 
-# One thing after the other, whatever -j says: two Mavens spoil each other's files, and two scenarios each other's figures.
+# Ignore -j: parallel Maven builds would overwrite each other's files, and parallel scenarios would skew each other's
+# measurements.
 .NOTPARALLEL:
 
-# As one word of the shell, whatever is in it.
+# Quotes any string as a single shell word.
 quoted = '$(subst ','\'',$(1))'
-# The same, but shown as it is if nothing in it is special.
+# Quotes a string only if it contains a space or a single quote, so that printed commands stay readable.
 word-of-shell = $(if $(findstring ',$(1))$(word 2,$(1)),$(quoted),$(1))
 
-# Where a program is. Without the semicolon GNU make 4.2 starts no shell, and finds no `command`.
+# Finds a program on the PATH. The semicolon makes GNU make 4.2 start a shell, which `command` needs.
 on-path = $(shell command -v $(1);)
 
-# In folders with an accent Java needs a locale that knows it.
+# Java needs a suitable locale to handle paths that contain non-ASCII characters.
 export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_locale; echo "$$LC_ALL")
 
-# Maven runs on a JDK 25 or newer, wherever it is: the first Java on the PATH may be older.
+# Search for JDK 25 or later to run Maven, because the first Java on the PATH may be older.
 JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
 MVN := JAVA_HOME=$(call quoted,$(JDK)) MAVEN_OPTS='--sun-misc-unsafe-memory-access=allow' \
 	mvn --batch-mode --no-transfer-progress
 
-# Runs Maven, and shows what it is at and its errors: a first build downloads, and takes minutes.
+# Runs Maven and prints only its progress and errors. The first build downloads dependencies, which takes minutes.
 build-with = @$(MVN) $(1) | { status=1; while read -r line; do case "$$line" in \
 	*' Building '*']') echo "  $${line\#* Building }" ;; \
 	'[ERROR]'*) echo "$$line" >&2 ;; \
@@ -33,19 +34,20 @@ build-with = @$(MVN) $(1) | { status=1; while read -r line; do case "$$line" in 
 
 BENCH := maelstrom-bench/target/maelstrom-bench.jar
 
-# The released Maelstrom, for those who are online.
+# The Maelstrom release that `make maelstrom` downloads.
 RELEASE := v0.2.4
 RELEASE_URL := https://github.com/jepsen-io/maelstrom/releases/download/$(RELEASE)/maelstrom.tar.bz2
 RELEASE_SHA256 := 301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548e5799
 
-# What runs a scenario: the program named by MAELSTROM, the downloaded one, the one on the PATH, our bench.
-# Our bench alone simulates.
+# The test tool that runs a scenario, in order of preference: the program named by MAELSTROM, the downloaded Maelstrom,
+# Maelstrom on the PATH, and the bench. Only the bench supports --simulate.
 HARNESS := $(or $(MAELSTROM),$(if $(findstring --simulate,$(ARGS)),$(BENCH)),$(wildcard maelstrom/maelstrom),$(call on-path,maelstrom),$(BENCH))
-HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),our own bench,Maelstrom at $(HARNESS))
+HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $(HARNESS))
 
 # ---------------------------------------------------------------------------------------- scenarios
 
-# Their flags are the course's own. NAME, CHALLENGE, MODULE, FLAGS, LIMITS (checked after the run), NODE OPTIONS.
+# Each scenario defines its challenge number, its module and the course's flags. It can also define options for the
+# node, and performance limits that are checked after the run.
 echoer.challenge := 1
 echoer.module := echo
 echoer.flags := -w echo --node-count 1 --time-limit $(or $(TIME_LIMIT),10)
@@ -67,14 +69,14 @@ ftb.challenge := 3c
 ftb.module := broadcast
 ftb.flags := -w broadcast --node-count 5 --time-limit $(or $(TIME_LIMIT),20) --rate 10 --nemesis partition
 
-# A round of 260 ms: 24 / (0.26 * 100) = 0.9 messages per operation for rounds, and half a one for reports.
+# With 260 ms rounds, the rounds cost 24 / (0.26 * 100) = 0.9 messages per operation. Reports to the hub add about 0.5.
 eb-one.challenge := 3d
 eb-one.module := broadcast
 eb-one.flags := -w broadcast --node-count 25 --time-limit $(or $(TIME_LIMIT),20) --rate 100 --latency 100
 eb-one.options := --round-millis 260
 eb-one.limits := --messages-per-operation 30 --median-millis 400 --max-millis 600
 
-# A round of 1100 ms: 24 / (1.1 * 100) = 0.22 messages per operation for rounds, and at most half a one for reports.
+# With 1100 ms rounds, the rounds cost 24 / (1.1 * 100) = 0.22 messages per operation. Reports add at most 0.5.
 eb-two.challenge := 3e
 eb-two.module := broadcast
 eb-two.flags := $(eb-one.flags)
@@ -119,8 +121,9 @@ tarct.flags := -w txn-rw-register --node-count 2 --concurrency 2n --time-limit $
 SCENARIOS := echoer unique-id snb mnb ftb eb-one eb-two goc sn-kafka mn-kafka e-kafka \
 	sn-tat tarut tarut-partition tarct
 
-# DISK=1 gives the nodes a disk, and kills them, sometimes all at once. No request succeeds at a dead node. Each run gets
-# a new folder, which the nodes make in the system's temporary one, where they run.
+# DISK=1 enables persistence and kills nodes, sometimes all at once. It drops --availability total, because a killed
+# node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
+# system's temporary directory.
 DISK :=
 STORING := broadcast g-counter kafka-log txn-rw-register
 has-disk = $(and $(DISK),$(filter $(STORING),$($(1).module)))
@@ -131,15 +134,16 @@ with-kills = $(subst --nemesis partition,,$(subst --availability total,,$(1))) $
 flags = $(if $(call has-disk,$(1)),$(call with-kills,$($(1).flags)),$($(1).flags))
 limits = $(if $(call has-disk,$(1)),,$($(1).limits))
 
-# The flags' last word: ARGS adds any of the harness's own, for example ARGS='--simulate --seed 7'.
-# STEP asks for another of the module's solutions than the best one, which alone takes the options.
+# ARGS appends options for the test tool, for example ARGS='--simulate --seed 7'.
+# STEP selects an earlier solution. The scenario's node options apply only to the final solution.
 STEP :=
 node-options = $(if $(STEP),--step $(STEP),$($(1).options)) \
 	$(if $(call has-disk,$(1)),--data glomers/$(1)-$(shell date +%Y%m%dT%H%M%S))
 arguments = $(strip $(call flags,$(1)) --bin $($(1).module)/target/$($(1).module).jar $(ARGS) \
 	$(if $(strip $(call node-options,$(1))),-- $(call node-options,$(1))))
 
-# What is in store/latest may be another scenario's: a sweep of many seeds leaves no run.
+# Runs a command only if the scenario saved a run. A simulation with --runs may save none, and store/latest then still
+# points to an earlier run.
 if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" || $(1)
 
 .PHONY: $(SCENARIOS)
@@ -151,11 +155,11 @@ $(SCENARIOS):
 	$(call word-of-shell,$(HARNESS)) test $(call arguments,$@)
 	$(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(call limits,$@)))
 
-# The course's name for a scenario runs it, and a module's name runs all of its scenarios.
+# Aliases: a challenge number runs that challenge, and a module name runs all of the module's scenarios.
 .PHONY: $(sort $(foreach s,$(SCENARIOS),$($(s).challenge) $($(s).module)))
 $(foreach s,$(SCENARIOS),$(eval $($(s).challenge) $($(s).module): $(s)))
 
-# All of them, as the list that `maelstrom-bench suite` takes.
+# The list of all scenarios, in the format that `maelstrom-bench suite` reads.
 LIST := target/scenarios.txt
 entry = $(1) | $(call arguments,$(1))$(if $(call limits,$(1)), | $(call limits,$(1)))
 
@@ -166,15 +170,16 @@ list: build
 
 all: list
 	@$(find-harness)
-	@echo "The fifteen scenarios on $(HARNESS_NAME): this takes up to a quarter of an hour"
+	@echo "Running all 15 scenarios on $(HARNESS_NAME). This takes up to 15 minutes."
 	$(BENCH) suite $(LIST) --harness $(call word-of-shell,$(HARNESS))
 
 SEEDS := 20
 simulate: list
 	$(BENCH) suite $(LIST) --simulate --runs $(SEEDS)
 
-# A search through whatever each program promises to survive, so many seconds in all, or so many RUNS of each. SHARD
-# is one of several equal parts of these, for another machine each, which leave their seeds' lines in target/swarm.
+# Tests each program under the faults that it claims to tolerate. The search takes TIME seconds in total, or tries RUNS
+# seeds per program. SHARD=K/N runs one of N parts, so that several machines can share the work, and writes that
+# part's results to target/swarm.
 TIME := 60
 SWARM_SEED :=
 RUNS :=
@@ -189,38 +194,50 @@ swarm: build
 	$(if $(RUNS),--runs $(RUNS),--time $$(( ($(TIME) + 5) / 6 ))) \
 	$(if $(SHARD),--shard $(SHARD) --results "target/swarm/$$module.jsonl") || status=1; done; exit $$status
 
-# -------------------------------------------------------------------------------------------- chores
+# ------------------------------------------------------------------------------------- other targets
 
 .PHONY: help build test format format-check javadoc sbom bundle artifacts scenarios modules clean perf serve play maelstrom site need-jdk
 
 help: ## Show this help
-	@echo "Gossip Glomers: the fifteen scenarios, on $(HARNESS_NAME)."
+	@echo "Gossip Glomers in Java. Scenarios run on $(HARNESS_NAME)."
 	@echo
-	@echo "  make all        run them all, one after the other, and print one table: up to a quarter of an hour"
-	@echo "  make simulate   the same on virtual time, $(SEEDS) seeds of each"
-	@echo "  make swarm      search for failures in configurations drawn at random, $(TIME) s in all"
-	@echo "  make play       be the network yourself, on a local page: lose messages and kill nodes; STEP=flood takes that solution"
-	@echo "  make serve      show all runs on a local page, http://localhost:$(PORT)/"
-	@echo "  make site       write the course as a static web site, in $(SITE): play and lessons, with no Java to install"
-	@echo "  make build      build every program (each scenario does it by itself)"
-	@echo "  make test       run the quick tests and the format check; MODULE=kafka-log tests that module alone"
-	@echo "  make format     format the sources"
-	@echo "  make javadoc    make the API's pages, in target/reports/apidocs"
-	@echo "  make sbom       write the bench's bill of materials (CycloneDX)"
-	@echo "  make bundle     pack the bench with a Java of its own, for machines without one"
-	@echo "  make artifacts  build the libraries for your own projects, in target/artifacts"
-	@echo "  make perf       measure start-up, memory and throughput of the echo node"
-	@echo "  make maelstrom  download the released Maelstrom $(RELEASE) into ./maelstrom"
-	@echo "  make clean      remove what was built, but not the runs in ./store"
+	@echo "Run the solutions:"
+	@echo "  make 3b         Run one challenge (see the list below)"
+	@echo "  make all        Run all 15 scenarios and print a summary (up to 15 minutes)"
+	@echo "  make simulate   Simulate all scenarios on virtual time, with $(SEEDS) seeds each"
+	@echo "  make swarm      Search for failures in random configurations for $(TIME) s"
+	@echo "  make play       Open the playground, where you drop messages and crash nodes yourself"
+	@echo "  make serve      Browse past runs at http://localhost:$(PORT)/"
+	@echo "  make perf       Measure the echo node's startup time, memory and throughput"
+	@echo "  make maelstrom  Download Maelstrom $(RELEASE) into ./maelstrom"
 	@echo
-	@echo "Scenarios, each with the course's own flags (make 3b is make mnb, make broadcast runs 3a to 3e):"
+	@echo "Build and test:"
+	@echo "  make build      Build all programs (scenarios build what they need automatically)"
+	@echo "  make test       Run the quick tests and check the formatting"
+	@echo "  make format     Format the source code"
+	@echo "  make site       Build the lessons and the playground as a static website in $(SITE)"
+	@echo "  make bundle     Build a standalone archive of the bench that needs no installed Java"
+	@echo "  make artifacts  Build the libraries for use in your own projects, in target/artifacts"
+	@echo "  make javadoc    Generate the API documentation in target/reports/apidocs"
+	@echo "  make sbom       Generate the bench's software bill of materials (CycloneDX)"
+	@echo "  make clean      Delete the build output, but keep the saved runs in ./store"
+	@echo
+	@echo "Scenarios and their flags. Select one by number (make 3b) or name (make mnb), or run a whole module (make broadcast):"
 	@$(foreach s,$(SCENARIOS),printf '  %-2s  %-15s %s\n' '$($(s).challenge)' '$(s)' '$(strip $($(s).flags))';)
 	@echo
-	@echo "Settings: STEP=<solution>  DISK=1  MAELSTROM=<program>  TIME_LIMIT=<seconds>  ARGS='<more flags>'  SEEDS=<number>  TIME=<seconds>  PORT=<number>"
-	@echo "Simulated, a hundred seeds:  make 3b ARGS='--simulate --runs 100'"
+	@echo "Variables:"
+	@echo "  STEP=<solution>       Run or play an earlier solution, such as STEP=flood"
+	@echo "  DISK=1                Enable persistence and crash nodes (challenges 3 to 6)"
+	@echo "  MAELSTROM=<program>   Run scenarios on this copy of Maelstrom"
+	@echo "  TIME_LIMIT=<seconds>  Change how long a scenario runs"
+	@echo "  ARGS='<flags>'        Add flags to a scenario, such as ARGS='--simulate --runs 100'"
+	@echo "  SEEDS=<number>        Set the number of seeds for make simulate"
+	@echo "  TIME=<seconds>        Set the search time for make swarm"
+	@echo "  PORT=<number>         Set the port for make play and make serve"
+	@echo "  MODULE=<directory>    Limit make test to one module, such as MODULE=kafka-log"
 
-find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "There is no program $(HARNESS): MAELSTROM has to name\
- Maelstrom's script; leave it out for our own bench, or download Maelstrom with: make maelstrom" >&2; exit 1; }
+find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot find $(HARNESS). Set MAELSTROM to the path of\
+ Maelstrom's script, unset it to use the test bench, or download Maelstrom with: make maelstrom" >&2; exit 1; }
 
 need-jdk:
 	@sh maelstrom-core/src/main/packaging/need-jdk.sh
@@ -230,19 +247,19 @@ SOURCES := pom.xml $(wildcard */pom.xml */*/pom.xml) $(shell find . -path './mae
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
 
 target/built: $(SOURCES) | need-jdk
-	@echo "Building all programs: a minute, the first time two or three"
+	@echo "Building all programs. This takes about a minute, or up to three minutes the first time."
 	$(call build-with,package -DskipTests)
 	@mkdir -p target && touch $(MODULES:%=target/built-%) $@
 
-# What one scenario needs, and no more: its program and the bench, side by side.
+# Builds only what one scenario needs: its program and the bench, in parallel.
 target/built-%: $(SOURCES) | need-jdk
-	@echo "Building $* and the bench: half a minute, the first time a minute or two"
+	@echo "Building $* and the bench. This takes about 30 seconds, or up to two minutes the first time."
 	$(call build-with,--threads 2 package -Dmaven.test.skip --projects $*$(comma)maelstrom-bench/cli --also-make)
 	@mkdir -p target && touch $@
 
 build: target/built
 
-# MODULE=kafka-log, or any other folder with a POM, tests that module alone. Others are compiled if it needs them.
+# MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested.
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 test: need-jdk
 	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=thorough -Dsimulated.maxSeeds=1 \
@@ -252,26 +269,27 @@ javadoc: need-jdk
 	$(MVN) --quiet javadoc:aggregate
 	@echo "See target/reports/apidocs/index.html"
 
-# The bench's bill of materials, in maelstrom-bench/target/sbom.
+# Writes the bench's software bill of materials to maelstrom-bench/target/sbom.
 sbom: need-jdk
 	$(MVN) --quiet package -DskipTests cyclonedx:makeBom --projects maelstrom-bench/cli --also-make
 
-# With the course as a list for `suite`: ./run.sh is somebody's own, and gets the challenge, such as 3a.
+# The bundle includes the course's scenarios as a list for `suite`. Each scenario starts the user's ./run.sh with the
+# challenge number, such as 3a.
 course-entry = $($(1).challenge)$(findstring -partition,$(1)) | $(strip $($(1).flags)) --bin ./run.sh -- $($(1).challenge)$(if \
 	$($(1).limits), | $($(1).limits))
 bundle: build
 	@{ $(foreach s,$(SCENARIOS),printf '%s\n' $(call quoted,$(call course-entry,$(s)));) } > target/course.txt
 	@maelstrom-bench/cli/src/main/packaging/bundle.sh
 
-# The libraries with sources, Javadoc and POMs, as a Maven repository. To publish them, REPOSITORY names the owner and
-# the repository on GitHub; it stands in the POMs.
+# Writes the libraries, with sources, Javadoc and POMs, as a Maven repository. For a release, set REPOSITORY to the
+# GitHub <owner>/<name>, which is recorded in the POMs.
 ARTIFACTS := $(CURDIR)/target/artifacts
 REPOSITORY := local/gossip-glomers
 artifacts: need-jdk
 	$(MVN) --quiet deploy -Prelease -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
 		-DaltDeploymentRepository=$(call quoted,libraries::file:$(ARTIFACTS)) \
 		--projects maelstrom-bench/cli,:maelstrom-wasm --also-make
-	@echo "The libraries are in $(ARTIFACTS). A Maven project uses them with:"
+	@echo "The libraries are in $(ARTIFACTS). To use them, add the following to your POM:"
 	@echo "  <repositories><repository><id>glomers</id><url>file://$(ARTIFACTS)</url></repository></repositories>"
 	@echo "  <dependency><groupId>glomers</groupId><artifactId>maelstrom-core</artifactId><version>$$(.ci/version)</version></dependency>"
 
@@ -288,27 +306,27 @@ modules:
 	@echo $(MODULES)
 
 PORT := 8080
-# What the bench advises if that port is taken.
+# If the port is in use, the bench's error message suggests PORT= instead of --port.
 serve play: export PORT_OPTION := PORT=
 serve: build
 	@mkdir -p store
 	$(BENCH) serve --port $(PORT)
 
-# All programs of the swarm are there to play, broadcast first. STEP begins with the first solution of that name.
+# The playground offers every program in SWARMS, with broadcast first. It opens the first solution named STEP.
 jar = $(lastword $(subst :, ,$(1)))/target/$(lastword $(subst :, ,$(1))).jar
 playable = -w $(firstword $(subst :, ,$(1))) --bin $(call jar,$(1))
 play: build
 	$(BENCH) play --port $(PORT) $(foreach each,$(filter broadcast:%,$(SWARMS)) $(filter-out broadcast:%,$(SWARMS)),\
 		$(call playable,$(each))) $(if $(STEP),-- --step $(STEP))
 
-# Compiles the solutions and the bench's game to JavaScript, and writes the pages around them.
+# Compiles the solutions and the playground to JavaScript, and generates the website.
 SITE := maelstrom-bench/web/target/site
 site: need-jdk
-	@echo "Building the web site: a few minutes"
+	@echo "Building the website. This takes a few minutes."
 	$(MVN) --quiet test-compile -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
 	@echo "See $(SITE)/index.html"
 
-# Others to measure in the same run: make perf BESIDE='path/to/a/rust/node path/to/a/go/node'
+# BESIDE lists other echo nodes to compare, for example: make perf BESIDE='path/to/a/rust/node path/to/a/go/node'
 BESIDE :=
 perf: target/built-echo
 	$(BENCH) perf --bin echo/target/echo.jar $(BESIDE:%=--beside %)
@@ -318,11 +336,11 @@ maelstrom:
 	curl --fail --location --output target/maelstrom.tar.bz2 $(RELEASE_URL)
 	@echo '$(RELEASE_SHA256)  target/maelstrom.tar.bz2' | \
 		$(if $(call on-path,sha256sum),sha256sum,shasum --algorithm 256) --check || \
-		{ echo "This is not the released Maelstrom $(RELEASE): nothing was unpacked." >&2; exit 1; }
+		{ echo "The download does not match the checksum of Maelstrom $(RELEASE), so it was not unpacked." >&2; exit 1; }
 	tar --extract --bzip2 --file target/maelstrom.tar.bz2
 
 clean:
 	rm -rf target */target
 
 .DEFAULT:
-	@echo "There is no target '$@'; make alone lists them all." >&2; exit 2
+	@echo "There is no target '$@'. Run make without arguments to list the targets." >&2; exit 2
