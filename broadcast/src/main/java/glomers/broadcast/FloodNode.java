@@ -57,6 +57,9 @@ public final class FloodNode implements Node<Request, FloodNode.Forward> {
 
   @Override
   public void onPeerMessage(Message<Forward> message) {
+    if (values.isOverfull()) {
+      return; // stay behind instead of running out of memory
+    }
     deliver(message.body().value(), message.src());
   }
 

@@ -80,7 +80,9 @@ public final class GossipNode implements Node<Request, GossipNode.Gossip> {
   public void onPeerMessage(Message<Gossip> message) {
     // Replace the vector instead of merging it: a restarted peer has fewer values than before.
     knownByPeer.put(message.src(), message.body().known());
-    message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
+    if (!values.isOverfull()) {
+      message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
+    }
     if (message.body().wantsReply()) {
       sendGossip(message.src(), false);
     }

@@ -40,6 +40,9 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
 
+  /** The memory of a pending call, which lasts for as long as the neighbor is unreachable. */
+  private static final int CALL_BYTES = 400;
+
   private final Context context;
   private final ValueSet values = new ValueSet();
   private List<String> neighbors;
@@ -68,6 +71,9 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
 
   @Override
   public void onPeerMessage(Message<Forward> message) {
+    if (values.isOverfull()) {
+      return; // stay behind instead of running out of memory
+    }
     deliver(message.body().value(), message.src());
     context.reply(message, new ForwardOk());
   }
@@ -82,7 +88,12 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
   }
 
   private void forward(String neighbor, JsonNode value) {
+    values.reserve(CALL_BYTES);
     context.call(
-        neighbor, new Forward(value), ForwardOk.class, UNTIL_ACKNOWLEDGED, acknowledged -> {});
+        neighbor,
+        new Forward(value),
+        ForwardOk.class,
+        UNTIL_ACKNOWLEDGED,
+        acknowledged -> values.reserve(-CALL_BYTES));
   }
 }

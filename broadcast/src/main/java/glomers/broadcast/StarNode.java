@@ -80,7 +80,9 @@ public final class StarNode implements Node<Request, Gossip> {
   @Override
   public void onPeerMessage(Message<Gossip> message) {
     knownByPeer.put(message.src(), message.body().known()); // replaces our estimate
-    message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
+    if (!values.isOverfull()) {
+      message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
+    }
     if (message.body().wantsReply()) {
       sendGossip(message.src(), false);
     }

@@ -60,6 +60,11 @@ public final class ValueSet {
     return isNew;
   }
 
+  /** Counts other memory, such as pending calls, against the limit. A negative size releases it. */
+  void reserve(long bytes) {
+    heapBytes += bytes;
+  }
+
   /**
    * Returns whether the set is so far above its limit that more values would exhaust the heap. This
    * can happen when both sides of a partition have filled their sets.

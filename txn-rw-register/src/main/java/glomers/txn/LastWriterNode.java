@@ -98,6 +98,9 @@ final class LastWriterNode implements Node<Request, Written> {
 
   @Override
   public void onPeerMessage(Message<Written> message) {
+    if (registers.isOverfull()) {
+      return; // stay behind instead of running out of memory
+    }
     clock = Math.max(clock, message.body().timestamp().time());
     apply(message.body());
   }

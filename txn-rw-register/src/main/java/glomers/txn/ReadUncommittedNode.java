@@ -40,6 +40,7 @@ final class ReadUncommittedNode implements Node<Request, Written> {
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(4));
 
   private final Context context;
+  private final Backlog backlog;
   private final RegisterMap<Written> registers = new RegisterMap<>(Written::value);
 
   /** A Lamport clock: at least the timestamp of every write that this node has seen. */
@@ -47,6 +48,7 @@ final class ReadUncommittedNode implements Node<Request, Written> {
 
   ReadUncommittedNode(Context context) {
     this.context = context;
+    this.backlog = new Backlog(context);
   }
 
   @Override
@@ -59,6 +61,7 @@ final class ReadUncommittedNode implements Node<Request, Written> {
 
   private List<Operation> execute(List<Operation> operations) {
     registers.requireRoomFor(operations);
+    backlog.requireRoomFor(operations);
     // All writes of a transaction share one clock value. Otherwise two concurrent transactions that
     // both write x and y could each win one key, which is a write cycle (G0).
     clock++;
@@ -72,7 +75,7 @@ final class ReadUncommittedNode implements Node<Request, Written> {
               Timestamp timestamp = new Timestamp(clock, context.self(), executed.size());
               Written written = new Written(timestamp, operation.key(), operation.value());
               apply(written);
-              context.peers().forEach(peer -> replicate(peer, written));
+              replicate(written);
               yield operation;
             }
           });
@@ -80,12 +83,18 @@ final class ReadUncommittedNode implements Node<Request, Written> {
     return executed;
   }
 
-  private void replicate(String peer, Written written) {
-    context.call(peer, written, WrittenOk.class, UNTIL_ACKNOWLEDGED, acknowledged -> {});
+  private void replicate(Written written) {
+    Backlog.Pending pending = backlog.add(written);
+    for (String peer : context.peers()) {
+      context.call(peer, written, WrittenOk.class, UNTIL_ACKNOWLEDGED, _ -> pending.acknowledge());
+    }
   }
 
   @Override
   public void onPeerMessage(Message<Written> message) {
+    if (registers.isOverfull()) {
+      return; // stay behind instead of running out of memory
+    }
     clock = Math.max(clock, message.body().timestamp().time());
     apply(message.body());
     context.reply(message, new WrittenOk());

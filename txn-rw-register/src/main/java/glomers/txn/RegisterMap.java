@@ -80,6 +80,14 @@ public final class RegisterMap<V> {
     return heapBytes;
   }
 
+  /**
+   * Returns whether the map is so far above its limit that more writes from peers could exhaust the
+   * heap. This can happen when both sides of a partition have filled their maps.
+   */
+  public boolean isOverfull() {
+    return heapBytes > maxHeapBytes * 3 / 2;
+  }
+
   /** Returns the size at which this map refuses transactions that would make it grow. */
   public long maxHeapBytes() {
     return maxHeapBytes;

@@ -8,6 +8,7 @@ import glomers.core.message.TxnVerbs.Operation;
 import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
+import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.txn.WholeStateNode.State;
@@ -47,6 +48,10 @@ final class WholeStateNode implements Node<Request, State> {
     boolean isAfter(Register other) {
       return time != other.time ? time > other.time : writer.compareTo(other.writer) > 0;
     }
+
+    long wireBytes() {
+      return FIELD_BYTES + WireSize.of(key) + WireSize.of(value) + WireSize.of(writer);
+    }
   }
 
   /** All of the sender's registers. */
@@ -54,6 +59,12 @@ final class WholeStateNode implements Node<Request, State> {
   record State(@JsonProperty(required = true) List<Register> registers) implements PeerMessage {}
 
   private static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /** The length of a register's field names and time in JSON. */
+  private static final int FIELD_BYTES = 50;
+
+  /** Leaves room in the line for the other fields of the message. */
+  private static final long MAX_STATE_BYTES = WireSize.MAX_LINE_BYTES - 1_000;
 
   private final Context context;
   private final RegisterMap<Register> registers = new RegisterMap<>(Register::value);
@@ -105,15 +116,22 @@ final class WholeStateNode implements Node<Request, State> {
 
   private void gossip() {
     List<String> peers = context.peers();
-    if (!peers.isEmpty()) {
+    if (!peers.isEmpty() && fitsIntoOneMessage()) {
       String peer = peers.get(context.random().nextInt(peers.size()));
       context.send(peer, new State(List.copyOf(registers.values())));
     }
     context.after(INTERVAL, this::gossip);
   }
 
+  private boolean fitsIntoOneMessage() {
+    return registers.values().stream().mapToLong(Register::wireBytes).sum() <= MAX_STATE_BYTES;
+  }
+
   @Override
   public void onPeerMessage(Message<State> message) {
+    if (registers.isOverfull()) {
+      return; // stay behind instead of running out of memory
+    }
     message.body().registers().forEach(this::apply);
   }
 }

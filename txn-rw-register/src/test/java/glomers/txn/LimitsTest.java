@@ -1,5 +1,6 @@
 package glomers.txn;
 
+import static glomers.txn.Txns.json;
 import static glomers.txn.Txns.r;
 import static glomers.txn.Txns.readTexts;
 import static glomers.txn.Txns.run;
@@ -10,12 +11,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.ErrorCode;
+import glomers.core.message.TxnVerbs.Function;
 import glomers.core.message.TxnVerbs.Operation;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** A transaction that would exhaust a node's memory is aborted, and has no effect. */
 final class LimitsTest {
@@ -42,6 +47,66 @@ final class LimitsTest {
 
     assertThat(start(cluster, "n0", operations).error().is(ErrorCode.ABORT)).isTrue();
     assertThat(readTexts(cluster, "n0", "x")).containsExactly("null");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read-uncommitted", "read-committed"})
+  void a_full_backlog_refuses_writes_until_the_peer_has_acknowledged_it(String step) {
+    ScriptedCluster cluster = ScriptedCluster.of(step(step), 2, 1);
+    cluster.isolate("n1");
+    Operation write = new Operation(Function.WRITE, json("'x'"), bulky());
+    for (int i = 0; i < 4; i++) {
+      run(cluster, "n0", write);
+    }
+
+    var refused = start(cluster, "n0", w("y", "1"));
+    assertThat(refused.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+    assertThat(readTexts(cluster, "n0", "y")).containsExactly("null");
+
+    cluster.heal();
+    cluster.run(Duration.ofSeconds(1));
+    run(cluster, "n0", w("y", "2"));
+    cluster.run(Duration.ofSeconds(1));
+    assertThat(readTexts(cluster, "n1", "y")).containsExactly("2");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"last-writer", "read-uncommitted", "read-committed", "whole-state"})
+  void an_overfull_node_ignores_its_peers_and_still_serves_reads(String step) {
+    ScriptedCluster cluster = ScriptedCluster.of(step(step), 5, 1);
+    // The writers receive nothing, so each of them has room. Only n0 receives everything.
+    List<String> writers = List.of("n1", "n2", "n3", "n4");
+    writers.forEach(cluster::isolateInbound);
+    for (String writer : writers) {
+      for (int i = 0; i < 3; i++) {
+        run(cluster, writer, new Operation(Function.WRITE, json("'" + writer + i + "'"), bulky()));
+      }
+    }
+    cluster.run(Duration.ofSeconds(1));
+    run(cluster, "n3", w("late", "1"));
+    cluster.run(Duration.ofSeconds(1));
+
+    assertThat(readTexts(cluster, "n0", "late")).containsExactly("null");
+    assertThat(readTexts(cluster, "n0", "n10")).containsExactly(bulky().toString());
+  }
+
+  @Test
+  void whole_state_keeps_running_when_its_registers_no_longer_fit_into_a_message() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("whole-state"), 2, 1);
+    for (String key : List.of("a", "b", "c", "d", "e", "f")) {
+      run(cluster, "n0", w(key, "'" + "v".repeat(6_000_000) + "'"));
+    }
+    cluster.run(Duration.ofMillis(150));
+
+    run(cluster, "n0", w("c", "1"), w("d", "1"), w("e", "1"), w("f", "1"));
+    cluster.run(Duration.ofMillis(100));
+    assertThat(readTexts(cluster, "n1", "c")).containsExactly("1");
+  }
+
+  /** Returns a short value that counts as 14 MiB in a register, and as 20 MiB in a backlog. */
+  private static JsonNode bulky() {
+    return json("[" + "[],".repeat(90_000) + "0]");
   }
 
   @Test
