@@ -163,6 +163,29 @@ final class ConfigurationSourceTest {
         .hasSizeGreaterThan(5);
   }
 
+  @Test
+  void the_values_of_a_set_fit_into_one_read_whichever_part_of_the_load_is_given() {
+    for (Map<String, String> given :
+        List.of(
+            Map.of("--rate", "100"),
+            Map.of("--time-limit", "60"),
+            Map.of("--rate", "100", "--time-limit", "60"))) {
+      var source = source(ProgramSource.of(new HubProgram()), given);
+      assertThat(LongStream.range(0, 500).mapToObj(source::draw))
+          .filteredOn(one -> number(one, "--value-bytes") > 0)
+          .isNotEmpty()
+          .allMatch(one -> 2 * sends(one) * number(one, "--value-bytes") < 16 << 20);
+    }
+  }
+
+  @Test
+  void some_seeds_combine_quick_restarts_with_big_values() {
+    var source = source(ProgramSource.of(new HubProgram()), Map.of());
+    assertThat(LongStream.range(0, 5_000).mapToObj(source::draw))
+        .filteredOn(one -> one.nodeArguments().contains("--data"))
+        .anyMatch(one -> number(one, "--value-bytes") == 1_000_000);
+  }
+
   private static double bytesPerRoundTrip(Configuration one) {
     double writesPerSecond = number(one, "--rate") / 2;
     return writesPerSecond * number(one, "--value-bytes") * 2 * number(one, "--latency") / 1_000;

@@ -109,6 +109,12 @@ public record ConfigurationSource(
     /** Whether each read returns every value that was ever added. */
     private final boolean isSet = workload.equals("broadcast") || workload.equals("g-set");
 
+    /**
+     * Whether the scenario needs long transactions on a few registers. A stale or resurrected value
+     * shows only if reads and writes of several keys establish which version is newer.
+     */
+    private final boolean needsLinkedRegisters;
+
     private int nodes;
     private double latencyMillis;
     private long valueBytes;
@@ -117,6 +123,10 @@ public record ConfigurationSource(
       this.seed = seed;
       this.chance = new Chance(seed);
       this.scenario = scenario();
+      this.needsLinkedRegisters =
+          workload.equals("txn-rw-register")
+              && (scenario == Scenario.SUSTAINED_WRITES
+                  || scenario == Scenario.RETRIES_ACROSS_RESTARTS);
       this.arguments = arguments();
       this.promises = program.promises(arguments);
       options.put("--workload", workload);
@@ -124,6 +134,10 @@ public record ConfigurationSource(
     }
 
     Configuration draw() {
+      if (needsLinkedRegisters && scenario == Scenario.SUSTAINED_WRITES) {
+        // Two nodes mostly read their own writes, and many nodes each receive too few writes.
+        set("--node-count", count("nodes under sustained writes", 3, 5));
+      }
       nodes = (int) set("--node-count", oneOf("nodes", NODE_COUNTS));
       data();
       network();
@@ -263,17 +277,17 @@ public record ConfigurationSource(
       if (scenario == Scenario.LATE_MESSAGES) {
         drawnBytes = 20 * KILOBYTE;
       } else if (scenario == Scenario.SUSTAINED_WRITES) {
-        drawnBytes = smallestMessageBytes() * 2 / 5;
-      } else if (scenario != Scenario.RETRIES_ACROSS_RESTARTS && happens("big values", 0.025)) {
-        // With quick restarts, replaying a journal of big values hundreds of times takes minutes.
+        // Most writes go to two or three hot keys, so a message must hold only one register.
+        drawnBytes = smallestMessageBytes() * (needsLinkedRegisters ? 3 : 2) / 5;
+      } else if (!hasManyRestarts() && happens("big values", 0.025)) {
         drawnBytes =
-            happens("huge values", 0.5) ? MEGABYTE : count("value bytes", KILOBYTE, 20 * KILOBYTE);
+            fittingGivenLoad(
+                happens("huge values", 0.5)
+                    ? MEGABYTE
+                    : count("value bytes", KILOBYTE, 20 * KILOBYTE));
       }
-      if (isSet && given.containsKey("--rate") && given.containsKey("--time-limit")) {
-        // The load cannot shrink to let all values fit into one read, so the values must.
-        double rate = Double.parseDouble(given.get("--rate"));
-        double operations = rate * Double.parseDouble(given.get("--time-limit"));
-        drawnBytes = Math.min(drawnBytes, (long) (12 * MEGABYTE / operations));
+      if (isSet) {
+        drawnBytes = fittingGivenLoad(drawnBytes);
       }
       if (drawnBytes > 0 && hasValues()) {
         set("--value-bytes", drawnBytes);
@@ -284,14 +298,42 @@ public record ConfigurationSource(
         case "kafka" -> keys();
         case "txn-rw-register", "txn-list-append" -> {
           keys();
-          set("--max-txn-length", count("transaction length", 1, 8));
+          set("--max-txn-length", needsLinkedRegisters ? 8 : count("transaction length", 1, 8));
         }
         default -> {}
       }
     }
 
+    /**
+     * Returns whether a given time limit can stretch quick restarts into hundreds. Replaying a
+     * journal of big values that often would exceed the time that a seed may take.
+     */
+    private boolean hasManyRestarts() {
+      return scenario == Scenario.RETRIES_ACROSS_RESTARTS && given.containsKey("--time-limit");
+    }
+
+    /**
+     * Shrinks values until all of them fit into one line, if a given rate prevents fewer writes.
+     */
+    private long fittingGivenLoad(long bytes) {
+      if (!given.containsKey("--rate")) {
+        return bytes;
+      }
+      double operations = Double.parseDouble(given.get("--rate")) * shortestSeconds();
+      return Math.min(bytes, (long) (12 * MEGABYTE / operations));
+    }
+
+    /** Returns the lowest time limit that the given options allow. */
+    private double shortestSeconds() {
+      return given.containsKey("--time-limit")
+          ? Double.parseDouble(given.get("--time-limit"))
+          : (long) givenDelaySeconds() + 1;
+    }
+
     private void keys() {
-      if (scenario == Scenario.LATE_MESSAGES || scenario == Scenario.SUSTAINED_WRITES) {
+      if (scenario == Scenario.LATE_MESSAGES
+          || scenario == Scenario.SUSTAINED_WRITES
+          || needsLinkedRegisters) {
         // The state then takes several chunks, but not hundreds.
         set("--key-count", 12);
         set("--max-writes-per-key", 10_000);
@@ -352,6 +394,9 @@ public record ConfigurationSource(
         drawn = Math.min(drawn, (double) most / seconds);
       } else if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
         drawn = Math.max(drawn, Math.min(most, STEADY_RATE));
+      }
+      if (valueBytes > 0 && (isSet || scenario != Scenario.SUSTAINED_WRITES)) {
+        drawn = Math.min(drawn, most / shortestSeconds());
       }
       double rate = set("--rate", drawn);
       if (rate * seconds > most) {
@@ -480,7 +525,9 @@ public record ConfigurationSource(
     private void schedule(double seconds) {
       if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
         // A retry follows its request within 200 ms, and the restart must fall between the two.
-        set("--nemesis-interval", magnitude("quick restarts", 0.03, 0.15));
+        // Each restart replays the journal, so huge values allow only the longest interval.
+        double interval = valueBytes >= MEGABYTE ? 0.15 : magnitude("quick restarts", 0.03, 0.15);
+        set("--nemesis-interval", interval);
       }
       set(
           "--nemesis-interval",
