@@ -126,7 +126,7 @@ public final class Log {
   public void truncate(long newEnd) {
     if (newEnd < highWaterMark) {
       throw new IllegalStateException(
-          "cutting at "
+          "truncating at "
               + newEnd
               + " would lose records below the high-water mark "
               + highWaterMark);
@@ -145,7 +145,7 @@ public final class Log {
   public void advanceHighWaterMark(long mark) {
     if (mark < highWaterMark || mark > end()) {
       throw new IllegalStateException(
-          "the high-water mark cannot go from " + highWaterMark + " to " + mark + " of " + end());
+          "the high-water mark cannot move from " + highWaterMark + " to " + mark + " in a log that ends at " + end());
     }
     highWaterMark = mark;
   }

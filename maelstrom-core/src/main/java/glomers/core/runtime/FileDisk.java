@@ -98,7 +98,7 @@ final class FileDisk implements Disk {
     if (opened.tryLock() != null) {
       return opened;
     }
-    log.accept("waiting for another process, which uses " + path);
+    log.accept("waiting for another process to release " + path);
     try (opened) {
       opened.lock();
     }
@@ -109,7 +109,7 @@ final class FileDisk implements Disk {
     String reason =
         switch (e) {
           case AccessDeniedException _ -> "permission denied";
-          case FileAlreadyExistsException _ -> "its folder is a file";
+          case FileAlreadyExistsException _ -> "its parent is not a directory";
           case FileSystemException known when known.getReason() != null -> known.getReason();
           default -> e.getMessage();
         };

@@ -148,7 +148,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
     for (; line != null; line = reader.nextLine()) {
       boolean wasSynced = emptyLines > 0 ? isEmpty(line) : isComplete(line);
       if (wasSynced) {
-        throw unusable("line " + lineNumber + " is damaged, or an earlier line is missing");
+        throw unusable("line " + lineNumber + " is corrupt, or an earlier line is missing");
       }
       truncatedBytes += line.length;
     }
@@ -158,7 +158,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
       throw new UncheckedIOException("cannot write " + disk + ": " + e.getMessage(), e);
     }
     if (truncatedBytes > 0) {
-      log.accept("cut off an incomplete end of %s, %d bytes".formatted(disk, truncatedBytes));
+      log.accept("truncated an incomplete write at the end of %s (%d bytes)".formatted(disk, truncatedBytes));
     }
   }
 
@@ -170,7 +170,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
     String name = start == 0 ? defaultName : new String(line, 0, start - 1, StandardCharsets.UTF_8);
     Class<? extends R> type = typesByName.get(name);
     if (type == null) {
-      throw unusable("it contains '%.80s' records, which this program lacks".formatted(name));
+      throw unusable("it contains '%.80s' records, which this program does not define".formatted(name));
     }
     return codec.bindStored(line, start, ChecksummedLine.contentLength(line) - start, type);
   }

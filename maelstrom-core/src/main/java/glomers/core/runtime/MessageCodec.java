@@ -158,7 +158,7 @@ public final class MessageCodec {
     if (type == null) {
       return envelope.rejected(
           ErrorCode.NOT_SUPPORTED,
-          "this node does not know the verb '" + shorten(envelope.verb) + "'");
+          "this node does not support the message type '" + shorten(envelope.verb) + "'");
     }
     try {
       long taken =
@@ -166,7 +166,7 @@ public final class MessageCodec {
       if (taken > WireSize.MAX_REQUEST_BYTES) {
         return tooLarge(
             envelope,
-            "this one takes %d, with %d for each JSON token"
+            "its size is %d, counting %d for each JSON token"
                 .formatted(taken, WireSize.TOKEN_BYTES));
       }
       return envelope.delivered(bind(raw, type));
@@ -233,7 +233,7 @@ public final class MessageCodec {
 
   private static Inbound tooLarge(Envelope envelope, String size) {
     return envelope.malformed(
-        "a request may take %d bytes, and %s".formatted(WireSize.MAX_REQUEST_BYTES, size));
+        "a request is limited to %d bytes, but %s".formatted(WireSize.MAX_REQUEST_BYTES, size));
   }
 
   private static String reason(JacksonException e) {

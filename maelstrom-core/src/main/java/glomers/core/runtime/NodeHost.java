@@ -180,7 +180,7 @@ public final class NodeHost {
   private void dispatchPeerMessage(Message<PeerMessage> message) {
     try {
       if (!context.members().contains(message.src())) {
-        throw new RequestFailed(ErrorCode.NOT_SUPPORTED, "only nodes may send this");
+        throw new RequestFailed(ErrorCode.NOT_SUPPORTED, "only nodes may send this message type");
       }
       node.onPeerMessage(message);
     } catch (RequestFailed e) {
@@ -216,7 +216,7 @@ public final class NodeHost {
   private void complete(Inbound.Response response) {
     PendingCall<?> call = calls.get(response.inReplyTo());
     if (call != null && call.dest.equals(response.src())) {
-      run(() -> "the answer of " + response.src(), call.open, () -> call.complete(response));
+      run(() -> "the reply from " + response.src(), call.open, () -> call.complete(response));
     }
   }
 
@@ -434,7 +434,7 @@ public final class NodeHost {
                 : new CallResult.Answered<>(response.body().as(replyType));
       } catch (JacksonException e) {
         // Treat an unreadable response as lost, so that the call is retried.
-        platform.log("the answer of " + dest + " is malformed: " + e.getOriginalMessage());
+        platform.log("the reply from " + dest + " is malformed: " + e.getOriginalMessage());
         return;
       }
       finish(result);

@@ -92,11 +92,11 @@ public final class Nodes {
     return switch (programs.size()) {
       case 0 ->
           throw new IllegalArgumentException(
-              "main runs no node: it must call glomers.core.runtime.Nodes.run");
+              "main does not start a node: it must call glomers.core.runtime.Nodes.run");
       case 1 -> programs.getFirst();
       default ->
           throw new IllegalArgumentException(
-              "main runs a second node: use steps to choose one, see glomers.core.runtime.Step");
+              "main starts a second node: to choose between nodes, use glomers.core.runtime.Step");
     };
   }
 }

@@ -34,7 +34,7 @@ public interface Platform {
    * change to the journal must be held back until that change is durable.
    */
   default Disk disk(String folder, String file) {
-    throw new UnsupportedOperationException("there is no disk here");
+    throw new UnsupportedOperationException("this platform has no disk");
   }
 
   /** Writes a line to the node's log. */

@@ -126,11 +126,11 @@ public final class StdioRuntime {
       Runtime.getRuntime().halt(STATUS_OUTPUT_BROKEN);
     } catch (NodeFailure e) {
       // The host has logged the stack trace, and all earlier output has been flushed.
-      System.err.println("the node has ended: it " + e);
+      System.err.println("the node is exiting because it " + e);
       Runtime.getRuntime().halt(STATUS_NODE_FAILED);
     } catch (RuntimeException | Error e) {
       try {
-        System.err.println("the node has ended: " + e);
+        System.err.println("the node is exiting: " + e);
         e.printStackTrace();
       } finally { // printing may fail if the heap is exhausted
         Runtime.getRuntime().halt(STATUS_NODE_FAILED);

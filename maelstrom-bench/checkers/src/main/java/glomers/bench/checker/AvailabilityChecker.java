@@ -28,7 +28,7 @@ public record AvailabilityChecker(
       if (okFraction < required || rule == Rule.MAELSTROM) {
         List<Operation> notOk = history.stream().filter(operation -> !operation.isOk()).toList();
         AnomalyType type = new AnomalyType("unavailable", rule);
-        String words = "%d of %d operations did not succeed; the first: %s";
+        String words = "%d of %d operations did not succeed; first failure: %s";
         anomalies
             .add(type, words, notOk.size(), history.size(), notOk.getFirst().failure())
             .shownBy(notOk.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());

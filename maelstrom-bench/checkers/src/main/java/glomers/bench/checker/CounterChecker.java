@@ -53,7 +53,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     try {
       return judge(history);
     } catch (ArithmeticException e) {
-      throw new IllegalArgumentException("a sum has more than 64 bits", e);
+      throw new IllegalArgumentException("a sum does not fit in 64 bits", e);
     }
   }
 
@@ -78,7 +78,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     Map<String, Object> finalReads = new LinkedHashMap<>();
     if (history.stream().noneMatch(Operation::isFinal)) {
       anomalies.addUndecided(
-          "no read is final (:final? true), and no other has to have the whole sum", Rule.OURS);
+          "the history has no final read (:final? true), and only final reads must return the complete sum", Rule.OURS);
     }
     SetChecker.checkFinalReads(
         history,
@@ -96,7 +96,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
                 .shownBy(read);
           } else if (!acceptable.contains(sum.getAsLong())) {
             String words =
-                "%d additions of unknown outcome have too many sums to say whether %s is one, with which %s ended";
+                "%d additions of unknown outcome allow too many possible sums to check the final value %s at %s";
             anomalies.addUndecided(
                 words.formatted(indeterminate.size(), read.output(), read.node()),
                 Rule.MAELSTROM); // which would look for the sum for ever
@@ -118,7 +118,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     return Json.whole(add.input())
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "%s was to add %s, which is no whole number".formatted(add.node(), add.input())));
+                "%s received a request to add %s, which is not an integer".formatted(add.node(), add.input())));
   }
 
   /**
@@ -176,7 +176,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     OptionalLong sum = Json.whole(read.output());
     if (sum.isEmpty() && !read.isFinal()) {
       anomalies
-          .add(LATER_WRONG_SUM, "%s read %s, which is no whole number", read.node(), read.output())
+          .add(LATER_WRONG_SUM, "%s read %s, which is not an integer", read.node(), read.output())
           .about(Subject.ofNode(read.node()))
           .shownBy(read);
     } else if (!mayDecrease && sum.orElse(most) > most) {

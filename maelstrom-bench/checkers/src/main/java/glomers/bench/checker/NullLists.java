@@ -20,7 +20,7 @@ public final class NullLists {
    * @param mend the beginning of the list in Go
    */
   public static String describe(Operation operation, String answer, String mend) {
-    return "%s answered %s instead of a list. Maelstrom accepts that. In Go, write %s"
+    return "%s returned %s instead of a list. Maelstrom accepts that. In Go, write %s"
         .formatted(operation.node(), answer, mend);
   }
 }

@@ -18,7 +18,7 @@ public final class ReplyFormatChecker implements Checker {
     AnomalyList anomalies = new AnomalyList();
     for (Operation operation : history) {
       if (operation.errorKind() == ErrorKind.MALFORMED_REPLY) {
-        String words = "%s's answer to %s is malformed: %s";
+        String words = "%s's reply to %s is malformed: %s";
         anomalies
             .add(
                 MALFORMED_REPLY, words, operation.node(), operation.function(), operation.failure())

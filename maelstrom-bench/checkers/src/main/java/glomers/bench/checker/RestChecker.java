@@ -17,7 +17,7 @@ public record RestChecker(Map<String, String> waiting) implements Checker {
   @Override
   public Verdict check(List<Operation> history) {
     AnomalyList anomalies = new AnomalyList();
-    String words = "%s still waits for %s after the recovery time";
+    String words = "%s is still waiting for %s after the recovery time";
     waiting.forEach((node, what) -> anomalies.add(STILL_WAITING, words, node, what));
     return anomalies.toVerdict(Map.of());
   }

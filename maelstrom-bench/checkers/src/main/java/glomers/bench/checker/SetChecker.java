@@ -247,7 +247,7 @@ public record SetChecker(
     private void checkValue(JsonNode value, Operation read) {
       Element element = elements.get(value);
       if (element == null) {
-        String words = "%s returned %s at %s, which nobody had " + addition.done;
+        String words = "%s returned %s at %s, which no client had " + addition.done;
         addWrong(INVENTED, value, read, words, read);
         return;
       }
@@ -319,7 +319,7 @@ public record SetChecker(
           lastReads.values().stream()
               .anyMatch(last -> last.output().valueStream().anyMatch(value::equals));
       String given =
-          added.isOk() ? "acknowledged it at " + added.ended() : "was sent it at " + added.began();
+          added.isOk() ? "acknowledged it at " + added.ended() : "received it at " + added.began();
       String lacking = isInLastReads ? read.node() + " still lacks" : "no node has";
       String words =
           "value %s is lost: %s %s, %s it at %s"

@@ -21,7 +21,7 @@ public final class UniqueIdsChecker implements Checker {
       JsonNode id = later.output();
       Operation first = firstByIdentifier.putIfAbsent(id, later);
       if (first != null) {
-        String words = "%s returned %s at %s, %s again at %s";
+        String words = "%s returned %s at %s, and %s returned it again at %s";
         anomalies
             .add(DUPLICATE_ID, words, first.node(), id, first.ended(), later.node(), later.ended())
             .about(Subject.ofValue(id))

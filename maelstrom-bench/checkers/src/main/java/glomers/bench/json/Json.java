@@ -157,7 +157,7 @@ public final class Json {
   /** What is wrong with a text that cannot be read, for people. */
   public static String flaw(JacksonException e) {
     return e instanceof StreamConstraintsException
-        ? "values are nested in more than 500 others, or a number has more than 1,000 digits"
+        ? "values are nested more than 500 levels deep, or a number has more than 1,000 digits"
         : "not JSON: " + e.getOriginalMessage();
   }
 

@@ -103,7 +103,7 @@ final class CheckCommand extends Subcommand {
     if (!noStore) {
       RunFolder folder = RunFolder.create(store, tested);
       RunFiles.write(new RunReport(title, command, isSimulated, run), folder);
-      lines.add("  page          " + folder.path().resolve(PageWriter.NAME));
+      lines.add("  report        " + folder.path().resolve(PageWriter.NAME));
     }
     print(lines);
     return run.judgement().validity().exitStatus();
@@ -113,7 +113,7 @@ final class CheckCommand extends Subcommand {
   private static Judgement withoutEvidence(Judgement judged) {
     List<Remark> remarks = new ArrayList<>(judged.remarks());
     remarks.removeIf(remark -> remark.kind() == Remark.Kind.UNDECIDED); // this is why
-    remarks.add(new Remark(Remark.Kind.UNDECIDED, "the answers contain nothing to check"));
+    remarks.add(new Remark(Remark.Kind.UNDECIDED, "the replies contain no data to check"));
     return new Judgement(
         judged.rules(),
         Map.of(RuleSet.ALL, Validity.UNKNOWN, RuleSet.MAELSTROM, Validity.UNKNOWN),
@@ -142,7 +142,7 @@ final class CheckCommand extends Subcommand {
   private List<Operation> history() {
     String analyze = CommandText.of("analyze", "--test", file);
     require(
-        !Files.isDirectory(Path.of(file)), "%s is a folder. For a stored run: %s", file, analyze);
+        !Files.isDirectory(Path.of(file)), "%s is a folder. To check a stored run, use: %s", file, analyze);
     List<String> nodes =
         IntStream.range(0, nodeCount == null ? 0 : nodeCount)
             .mapToObj(number -> "n" + number)

@@ -39,11 +39,11 @@ final class LauncherLine {
         .map(launcher -> {
           String reason =
               !isInstalled(launcher)
-                  ? "that is not installed"
+                  ? "that launcher is not installed"
                   : Files.isExecutable(source)
                       ? "--simulate cannot use a launcher"
                       : "the file is not executable; run chmod +x";
-          return " (its first line starts it with %s, but %s)".formatted(launcher, reason);
+          return " (its first line uses the launcher %s, but %s)".formatted(launcher, reason);
         })
         .orElse("");
   }

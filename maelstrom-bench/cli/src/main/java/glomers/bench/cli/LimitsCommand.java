@@ -37,7 +37,7 @@ final class LimitsCommand extends Subcommand {
     Limits limits = limits();
     require(
         !limits.equals(Limits.NONE),
-        "Give a limit: --messages-per-operation, --median-millis or --max-millis.");
+        "Specify at least one limit: --messages-per-operation, --median-millis or --max-millis.");
     require(Files.isDirectory(folder), "There is no folder " + folder + ". Run a test first.");
     try {
       RunFigures figures = FinishedRun.figures(folder);
@@ -58,7 +58,7 @@ final class LimitsCommand extends Subcommand {
    * @return why there is none, if so
    */
   static Optional<String> noteOnPage(Path folder, Limits limits) {
-    String sentence = "Cannot show the limits on the run's page: ";
+    String sentence = "Cannot add the limits to the run's report: ";
     try {
       new RunFolder(folder).writeLimits(limits);
       PageWriter.write(FinishedRun.read(folder), OptionalDouble.empty());
@@ -67,7 +67,7 @@ final class LimitsCommand extends Subcommand {
       return Optional.of(sentence + e.getMessage());
     } catch (RuntimeException e) {
       // The readers throw all kinds of exceptions at damaged files.
-      String cause = " is damaged or from another version (" + e.getMessage() + ").";
+      String cause = " is corrupt or was written by another version (" + e.getMessage() + ").";
       return Optional.of(sentence + folder + cause);
     }
   }

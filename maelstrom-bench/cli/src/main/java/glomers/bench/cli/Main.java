@@ -151,7 +151,7 @@ public final class Main implements Runnable {
   private static String sentence(ParameterException e) {
 
     if (e.getMessage().indexOf(UNREADABLE) >= 0) {
-      return "The locale cannot represent the command line. Put LC_ALL=C.UTF-8 before it";
+      return "The current locale cannot represent the command line. Run the command with LC_ALL=C.UTF-8";
     }
     if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
       String word = unmatched.getUnmatched().getFirst();
@@ -162,7 +162,7 @@ public final class Main implements Runnable {
     }
     return e.getMessage()
         .replaceFirst("\\.\\z", "")
-        .replaceAll("is not an? (int|long)$", "is not a whole number")
+        .replaceAll("is not an? (int|long)$", "is not an integer")
         .replaceAll("is not a double$", "is not a number");
   }
 

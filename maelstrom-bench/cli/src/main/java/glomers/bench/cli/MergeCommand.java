@@ -33,7 +33,7 @@ final class MergeCommand extends Subcommand {
     print(results.isSwarm() ? results.coverage() : SuiteTable.lines(results.rows(), hasColor()));
     print(results.gaps());
     if (results.repeated() > 0) {
-      print("%,d seeds came twice and count once", results.repeated());
+      print("%,d duplicate seeds were counted only once", results.repeated());
     }
     int missing = results.missing();
     Validity validity =
@@ -53,7 +53,7 @@ final class MergeCommand extends Subcommand {
             results.add(SeedLine.read(lines.get(number - 1)));
           }
         } catch (IllegalArgumentException e) {
-          String sentence = "%s, line %d is not a seed's result: %s.";
+          String sentence = "%s, line %d is not a valid result: %s.";
           require(number == lines.size(), sentence, file, number, e.getMessage());
         }
       }

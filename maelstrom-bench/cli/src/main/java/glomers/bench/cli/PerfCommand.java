@@ -54,7 +54,7 @@ final class PerfCommand extends Subcommand {
         | IOException
         | UncheckedIOException e) {
       print("BROKEN OFF  %s: %s.", bin, cause(e));
-      print("  Test whether it is an echo node: maelstrom-bench test -w echo --bin " + bin);
+      print("  To check that it is an echo node, run: maelstrom-bench test -w echo --bin " + bin);
       return Validity.CRASHED.exitStatus();
     }
     return 0;

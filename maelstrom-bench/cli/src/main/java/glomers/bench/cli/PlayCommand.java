@@ -77,7 +77,7 @@ final class PlayCommand extends Subcommand {
       arguments = new ArrayList<>(one.arguments());
       workload = bin.size() == 1 ? List.of(one.options().workload()) : workload;
     });
-    require(workload.size() == bin.size(), "Each --bin needs its --workload, or a --plan.");
+    require(workload.size() == bin.size(), "Each --bin needs a matching --workload, unless you use --plan.");
     int max = PlayApp.MAX_NODES;
     require(nodeCount >= 1 && nodeCount <= max, "--node-count must be from 1 to %d.", max);
     int place = arguments.indexOf(STEP);
@@ -122,14 +122,14 @@ final class PlayCommand extends Subcommand {
       String command = node.replayCommand("test", file, saved);
       new RunFiles().keep(folder.path(), command, run, played, List.of());
       Map<String, String> kept = new LinkedHashMap<>();
-      kept.put("Its page", "/" + store.relativize(folder.path()) + "/");
-      kept.put("Repeat it", command);
+      kept.put("Open the report", "/" + store.relativize(folder.path()) + "/");
+      kept.put("Reproduce it", command);
       if (file.toString().matches(".*[.](java|jar)")) {
         kept.put("As a JUnit test", JUNIT_TEST.formatted(Path.of(saved).toAbsolutePath()));
       }
       return kept;
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot keep the run: " + e.getMessage(), e);
+      throw new UncheckedIOException("Cannot save the run: " + e.getMessage(), e);
     }
   }
 }

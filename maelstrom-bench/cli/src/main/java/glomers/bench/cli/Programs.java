@@ -51,7 +51,7 @@ final class Programs {
     } catch (PlanFormatException e) {
       throw new UsageException(file + ", " + e.getMessage() + ".");
     } catch (NoSuchFileException e) {
-      throw new UsageException("There is no plan " + file + ". Only failed runs leave one.");
+      throw new UsageException("There is no plan " + file + ". Only failed runs save a plan.");
     } catch (IOException e) {
       throw new UsageException("Cannot read the plan " + file + ": " + e.getMessage() + ".");
     }
@@ -72,13 +72,13 @@ final class Programs {
         words.size() > 1 && place >= 0, "There is no file %s. Build it, or correct --bin.", bin);
     String arguments = String.join(" ", words.subList(place + 1, words.size()));
     String script =
-        " The file has to be executable (chmod +x), and begins with the line #!/usr/bin/env %s.";
+        " The file must be executable (chmod +x) and begin with the line #!/usr/bin/env %s.";
     throw new UsageException(
         "--bin takes a file, not a command. Write --bin %s%s.%s",
         words.get(place),
         arguments.isEmpty()
-            ? ". Arguments of the program go to the end, after --"
-            : ", and the program's arguments at the end, after --: -- " + arguments,
+            ? ". Put the program's arguments at the end, after --"
+            : ", and put the program's arguments at the end, after --: -- " + arguments,
         place == 0 ? "" : script.formatted(Path.of(words.getFirst()).getFileName()));
   }
 
@@ -169,11 +169,11 @@ final class Programs {
     } catch (IOException e) {
       throw new UsageException(
           "Cannot simulate %s: %s. It must be an executable, a script with a #! line, a program built on maelstrom-core, or WebAssembly. To run it as a process, leave out --simulate.",
-          bin, e instanceof ZipException ? "it is no jar" : e.getMessage());
+          bin, e instanceof ZipException ? "it is not a jar" : e.getMessage());
     } catch (IllegalArgumentException e) {
       throw new UsageException(bin + ": " + e.getMessage() + ".");
     } catch (InvocationTargetException e) {
-      throw new UsageException("The main of " + bin + " failed: " + e.getCause() + ".");
+      throw new UsageException("The main method of " + bin + " failed: " + e.getCause() + ".");
     } catch (ReflectiveOperationException | LinkageError e) {
       throw new UsageException(
           "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",

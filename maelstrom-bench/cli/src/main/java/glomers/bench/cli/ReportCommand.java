@@ -52,13 +52,13 @@ final class ReportCommand extends Subcommand {
       run.results().path("evidence").forEach(line -> print("  " + line.asString()));
       OptionalDouble focusNanos =
           aroundSeconds == null ? OptionalDouble.empty() : OptionalDouble.of(aroundSeconds * 1e9);
-      print("  page          " + PageWriter.write(run, focusNanos));
+      print("  report        " + PageWriter.write(run, focusNanos));
     } catch (IOException e) {
       throw new UsageException(e.getMessage());
     } catch (RuntimeException e) {
       // The readers throw all kinds of exceptions at damaged files.
       throw new UsageException(
-          "%s is damaged or from another version (%s). Run the test again.",
+          "%s is corrupt or was written by another version (%s). Run the test again.",
           folder, e.getMessage());
     }
     return 0;

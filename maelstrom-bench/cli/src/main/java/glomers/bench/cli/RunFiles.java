@@ -21,7 +21,7 @@ import java.util.OptionalDouble;
 public final class RunFiles implements RunArchive {
 
   /** Begins the line that is printed if the disk is full, for example. The verdict stands. */
-  static final String NOT_WRITTEN = "Cannot write all files of the run: ";
+  static final String NOT_WRITTEN = "Cannot write some of the run's files: ";
 
   /** Public, since JUnit tests of nodes find it as a service. */
   public RunFiles() {}
@@ -35,7 +35,7 @@ public final class RunFiles implements RunArchive {
     String title =
         isWhole
             ? title(options)
-            : "%s, %s, seed %d shrunk"
+            : "%s, %s, seed %d (shrunk)"
                 .formatted(options.workload(), RunReport.nodes(options.nodes()), options.seed());
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
     var report = new RunReport(title, command, isSimulated, run, Optional.of(plan), takenAway);
@@ -53,7 +53,7 @@ public final class RunFiles implements RunArchive {
       PageWriter.write(run, OptionalDouble.empty());
       return run;
     } catch (IOException | RuntimeException e) {
-      throw new IOException("cannot write the run's page: " + e, e);
+      throw new IOException("cannot write the run's report: " + e, e);
     }
   }
 
@@ -61,7 +61,7 @@ public final class RunFiles implements RunArchive {
   static String title(TestOptions options) {
     double rate = options.load().rate();
     return format(
-        "%s, %s, %d s at %s a second, seed %d",
+        "%s, %s, %d s at %s ops/s, seed %d",
         options.workload(),
         RunReport.nodes(options.nodes()),
         options.load().timeLimitSeconds(),

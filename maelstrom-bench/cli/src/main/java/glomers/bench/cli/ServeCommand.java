@@ -65,7 +65,7 @@ final class ServeCommand extends Subcommand {
     } catch (BindException e) {
       throw new UsageException(
           port != 0 && port < FIRST_FREE_PORT || !OWN_HOSTS.contains(host)
-              ? "Cannot use port %d of %s: %s. Choose %s from %d on, and a --host of this machine."
+              ? "Cannot use port %d of %s: %s. Set %s to %d or higher, and --host to an address of this machine."
                   .formatted(port, host, e.getMessage(), option, FIRST_FREE_PORT)
               : "Port %d is in use. Choose another, for example %s%d."
                   .formatted(port, PORT_OPTION, port == MAX_PORT ? MAX_PORT - 1 : port + 1));

@@ -105,10 +105,10 @@ record ShrinkSession(Terminal terminal, Path bin, NodeOptions node, int maxSecon
     try {
       Path page =
           new RunFiles().keep(folder, command, shrunk.run(), shrunk.plan(), shrunk.takenAway());
-      terminal.println("  page          " + page);
-      terminal.println("  repeat with   " + command);
+      terminal.println("  report        " + page);
+      terminal.println("  reproduce     " + command);
       if (shrunk.plan().clock() == Clock.VIRTUAL) {
-        terminal.println("  play it       " + node.replayCommand("play", bin, plan));
+        terminal.println("  play          " + node.replayCommand("play", bin, plan));
       }
     } catch (IOException e) {
       terminal.println(RunFiles.NOT_WRITTEN + e);

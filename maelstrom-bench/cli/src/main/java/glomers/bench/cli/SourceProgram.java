@@ -70,7 +70,7 @@ record SourceProgram(Path classes, String className) {
       }
       require(
           mains.size() == 1,
-          "%s must contain one class with a main, not %d.",
+          "%s must contain exactly one class with a main method, but it has %d.",
           source,
           mains.size());
       return new SourceProgram(classes, mains.getFirst());

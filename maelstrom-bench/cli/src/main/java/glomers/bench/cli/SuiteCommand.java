@@ -83,7 +83,7 @@ final class SuiteCommand extends Subcommand {
       return Scenario.list(UserText.lines(list));
     } catch (IOException e) {
       throw new UsageException(
-          "Cannot read " + list + ". Its format: maelstrom-bench suite --help");
+          "Cannot read " + list + ". For the file format, see maelstrom-bench suite --help");
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
@@ -110,7 +110,7 @@ final class SuiteCommand extends Subcommand {
       var first = tests.stream().filter(test::runsLike).findFirst().orElseThrow().line();
       if (!first.equals(test.line())) {
         print(
-            "%s runs the same as %s: each seed is simulated once for both",
+            "%s has the same options as %s, so each seed is simulated once for both",
             test.line().name(), first.name());
       }
     }

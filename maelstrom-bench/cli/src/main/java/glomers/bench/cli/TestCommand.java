@@ -68,7 +68,7 @@ final class TestCommand extends Subcommand {
         && options.adversity().maxDown().isEmpty()
         && options.maxDownOrMinority() < options.nodes().size()) {
       print(
-          "At most a minority of nodes is down at once. For all, as on Maelstrom: --max-down all");
+          "Only a minority of the nodes can be down at once. To allow all of them, as Maelstrom does, add --max-down all.");
     }
     require(
         !sweeping.areGiven() || flags.runs != null && flags.testCount == 1,
@@ -76,7 +76,7 @@ final class TestCommand extends Subcommand {
     if (replaying.areGiven()) {
       require(
           flags.seed != null && flags.runs == null && flags.testCount == 1,
-          "--until and --debug replay a single run. Name it with --seed or --plan, without --runs.");
+          "--until and --debug replay a single run. Select it with --seed or --plan, and leave out --runs.");
       return Replay.run(test(options), replaying, main.terminal, main.arguments);
     }
     // --runs 1 is a sweep, too: only a sweep finds that a valid seed cannot be repeated.
@@ -112,7 +112,7 @@ final class TestCommand extends Subcommand {
     sweep.tellFailures();
     SweepResults results = sweep.results;
     if (mayGiveUp && results.missing() > 0) {
-      print("All seeds so far broke off, so the other %,d are left out.", results.missing());
+      print("Every run so far was aborted, so the remaining %,d seeds are skipped.", results.missing());
     }
     int unknown = results.count(Validity.UNKNOWN);
     int notRepeatable = results.count(outcome -> !outcome.isRepeatable());
@@ -171,7 +171,7 @@ final class TestCommand extends Subcommand {
     print(Limits.ofCourse(options, RunFigures.of(isValid, judgement.results())));
     folder.map(RunFolder::path).ifPresent(path -> tellFiles(path, judgement, isSimulated));
     if (isSimulated) {
-      print("  repeat with   " + command);
+      print("  reproduce     " + command);
       print("  history hash  " + historyHash);
     }
     SeedTest planned = plan.map(known -> SeedTest.of(known, test.program())).orElse(test);
@@ -286,10 +286,10 @@ final class TestCommand extends Subcommand {
     print("  files         " + folder);
     if (!isSimulated && judgement.validity() == Validity.INVALID) {
       String later = CommandText.of("shrink", folder.toString(), "--bin", flags.bin.toString());
-      print("  shrink with   " + later);
+      print("  shrink        " + later);
     }
     if (Files.exists(folder.resolve(PageWriter.NAME))) {
-      print("  page          " + folder.resolve(PageWriter.NAME));
+      print("  report        " + folder.resolve(PageWriter.NAME));
     }
   }
 }

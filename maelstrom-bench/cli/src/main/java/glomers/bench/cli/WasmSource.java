@@ -86,18 +86,18 @@ enum WasmSource {
     try {
       Files.writeString(empty, smallestProgram);
     } catch (IOException e) {
-      throw new UsageException("Cannot write in " + folder + ": " + e.getMessage());
+      throw new UsageException("Cannot write to " + folder + ": " + e.getMessage());
     }
     Ended smallest = run(empty, command(empty, folder.resolve("empty.wasm")));
     throw new UsageException(
         smallest.isWell()
-            ? "%s does not compile. %s said:\n%s%s"
+            ? "%s does not compile. Output of %s:\n%s%s"
                 .formatted(
                     source,
                     String.join(" ", command),
                     compiler.messages(),
                     isProject ? NATIVE_ADVICE : "")
-            : "To compile %s, install %s, or compile it elsewhere for WASI. Here, not even an empty program compiles:\n%s"
+            : "To compile %s, install %s, or compile it elsewhere for WASI. Even an empty program fails to compile on this machine:\n%s"
                 .formatted(source, toInstall, smallest.messages()));
   }
 
@@ -137,11 +137,11 @@ enum WasmSource {
             .toList();
     UsageException.require(
         !programs.isEmpty(),
-        "The Cargo project %s has no program. Give --bin a package with a main.",
+        "The Cargo project %s has no binary target. Set --bin to a package with a main function.",
         project);
     UsageException.require(
         programs.size() == 1,
-        "The Cargo project %s has several programs. Give --bin one of these:\n  %s",
+        "The Cargo project %s has several binary targets. Set --bin to one of these:\n  %s",
         project,
         String.join("\n  ", programs));
     return Path.of(programs.getFirst());

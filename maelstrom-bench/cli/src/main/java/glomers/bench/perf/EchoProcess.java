@@ -52,7 +52,7 @@ final class EchoProcess implements AutoCloseable {
   void awaitInit() throws IOException {
     StringBuilder answer = new StringBuilder();
     for (int next; (next = process.getInputStream().read()) != '\n'; answer.append((char) next)) {
-      require(next >= 0, "the node ended before it had answered init");
+      require(next >= 0, "the node exited before it replied to init");
     }
     require(answer.toString().contains("init_ok"), "the node answered init with %s", answer);
   }
@@ -111,11 +111,11 @@ final class EchoProcess implements AutoCloseable {
       int request = number.find() ? Integer.parseInt(number.group(1)) : 0;
       boolean isDue = request >= 1 && request <= requests && !answered.get(request);
       require(
-          isDue && line.contains("\"Please echo " + request % 128 + "\""), "it answered %s", line);
+          isDue && line.contains("\"Please echo " + request % 128 + "\""), "unexpected reply %s", line);
       isInOrder &= request == ++count;
       answered.set(request);
     }
-    require(count == requests, "answer %d of %d is missing", answered.nextClearBit(1), requests);
+    require(count == requests, "reply %d of %d is missing", answered.nextClearBit(1), requests);
     return isInOrder;
   }
 

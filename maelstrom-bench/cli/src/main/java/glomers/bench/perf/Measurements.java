@@ -57,12 +57,12 @@ public final class Measurements {
       }
     }
     List<String> lines = new ArrayList<>();
-    table(nodes + " started at once, until the last answered init:", starts, "%8.2f s", lines);
+    table(nodes + " started at once, time until all replied to init:", starts, "%8.2f s", lines);
     table("peak memory of an idle node:", megabytes, "%8.0f MB", lines);
-    table("echo requests per second, of %,d:".formatted(messages), rates, "%,10.0f", lines);
+    table("echo requests per second (%,d requests):".formatted(messages), rates, "%,10.0f", lines);
     areInOrder.forEach((program, isInOrder) ->
         lines.add(
-            "  " + program.name + ": none lost, " + (isInOrder ? "in order" : "not in order")));
+            "  " + program.name + ": no replies lost, " + (isInOrder ? "in order" : "not in order")));
     return lines;
   }
 

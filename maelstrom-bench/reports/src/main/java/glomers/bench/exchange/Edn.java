@@ -147,7 +147,7 @@ public final class Edn {
    */
   public JsonNode value() throws IOException {
     if (depth == MAX_DEPTH) {
-      throw wrong("values are nested in more than " + MAX_DEPTH + " others");
+      throw wrong("values are nested more than " + MAX_DEPTH + " levels deep");
     }
     depth++;
     int next = next();
@@ -182,7 +182,7 @@ public final class Edn {
   }
 
   private static String named(int next) {
-    return next == END ? "the end of the text" : "'" + (char) next + "'";
+    return next == END ? "the end of the input" : "'" + (char) next + "'";
   }
 
   private static boolean isEnd(int next) {
@@ -193,7 +193,7 @@ public final class Edn {
   private boolean closes(char close, int firstLine) throws IOException {
     int next = next();
     if (next != close && isEnd(next)) {
-      String flaw = "%s comes before the '%s' for what begins in line %d";
+      String flaw = "found %s, but expected '%s' to close the collection opened on line %d";
       throw wrong(flaw.formatted(named(next), close, firstLine));
     }
     return next == close && take() == close;
@@ -250,7 +250,7 @@ public final class Edn {
     StringBuilder word = new StringBuilder();
     for (int next = take(); next != '"'; next = take()) {
       if (next == END) {
-        throw wrong("the text that begins in line " + firstLine + " has no end");
+        throw wrong("the string that begins on line " + firstLine + " is not terminated");
       }
       word.append((char) (next == '\\' ? escaped(take()) : next));
     }

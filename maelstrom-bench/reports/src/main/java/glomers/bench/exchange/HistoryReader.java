@@ -134,11 +134,11 @@ public final class HistoryReader {
       throw new IOException(flaw.get());
     }
     if (!operations.isEmpty() && !events.isEmpty()) {
-      throw new IOException("it mixes our operations with Jepsen's events");
+      throw new IOException("it mixes this bench's history format with Jepsen's");
     }
     String words = beginning.toString().strip();
     if (isEmpty() && !words.isEmpty()) {
-      throw new IOException("it has no events, it begins with \"" + words + "\"; " + FORMS);
+      throw new IOException("it contains no events and begins with \"" + words + "\"; " + FORMS);
     }
   }
 
@@ -165,7 +165,7 @@ public final class HistoryReader {
       return word.isEmpty() ? Character.toString(text.take()) : word;
     } catch (IOException e) {
       if (text.peek() == Edn.END && text.line() - line <= 1 && !isEmpty()) {
-        notes.accept("it ends in the middle of line " + line + "; the part before is checked");
+        notes.accept("it ends in the middle of line " + line + "; only the preceding lines are checked");
       } else if (isMap) {
         flaw = flaw.or(() -> Optional.of(e.getMessage()));
       } else {
@@ -190,7 +190,7 @@ public final class HistoryReader {
         Object type = value.has("type") ? value.get("type") : "missing";
         boolean isEvent = value.has("f") || value.has("process");
         require(
-            !isEvent, "an event's type is invoke, ok, fail or info, and this one's is %s", type);
+            !isEvent, "an event's type must be invoke, ok, fail or info, not %s", type);
         return brief(value);
       }
     } catch (IllegalArgumentException e) {
@@ -202,12 +202,12 @@ public final class HistoryReader {
 
   private static Operation operation(JsonNode value) {
     for (String field : List.of("process", "invokedNanos")) {
-      require(value.path(field).isNumber(), "an operation has no number for its %s", field);
+      require(value.path(field).isNumber(), "an operation's %s must be a number", field);
     }
     Operation operation = RunLines.operation(value);
     boolean isBackwards = operation.isOk() && operation.completedNanos() < operation.invokedNanos();
     require(!isBackwards, "an operation ended before it began");
-    require(operation.index() >= 0, "an operation's index is below zero");
+    require(operation.index() >= 0, "an operation's index is negative");
     return operation;
   }
 

@@ -59,7 +59,7 @@ public final class RunLines {
   public static Operation operation(JsonNode json) {
     if (!json.path("outcome").asString("").matches("(?i)ok|fail|info")) {
       throw new IllegalArgumentException(
-          "an outcome is \"ok\", \"fail\" or \"info\", and not " + json.path("outcome"));
+          "an outcome must be \"ok\", \"fail\" or \"info\", not " + json.path("outcome"));
     }
     return new Operation(
         json.path("index").asInt(),

@@ -22,7 +22,7 @@ public final class UserText {
 
   /** The error message for input that cannot be decoded. */
   public static final String NO_TEXT =
-      "not UTF-8. Convert it, for example with iconv -f WINDOWS-1252 -t UTF-8, or unpack it";
+      "not UTF-8. Convert it, for example with iconv -f WINDOWS-1252 -t UTF-8, or decompress it";
 
   /** The first bytes of Jepsen's binary {@code test.jepsen} file. */
   private static final String JEPSEN = "JEPSEN";
@@ -39,7 +39,7 @@ public final class UserText {
    */
   public static List<String> lines(Path file) throws IOException {
     if (Files.size(file) > MAX_BYTES) {
-      throw new IOException("it has more than " + MAX_BYTES / 1_000_000 + " MB");
+      throw new IOException("it is larger than " + MAX_BYTES / 1_000_000 + " MB");
     }
     try (Reader reader = reader(Files.newInputStream(file))) {
       return reader.readAllAsString().lines().toList();
@@ -68,7 +68,7 @@ public final class UserText {
     bytes.mark(JEPSEN.length());
     if (new String(bytes.readNBytes(JEPSEN.length()), StandardCharsets.ISO_8859_1).equals(JEPSEN)) {
       throw new IOException(
-          "This is a binary file of Jepsen's. Its history stands as text in history.edn beside it.");
+          "This is a binary Jepsen file. Use history.edn in the same folder instead.");
     }
     bytes.reset();
     String start = HexFormat.of().formatHex(bytes.readNBytes(LONGEST_MARK));

@@ -47,10 +47,10 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
             .map(started -> TIME.format(started.atZone(ZoneId.systemDefault())))
             .orElse("");
     return (run.isMaelstroms()
-            ? "Tested by Maelstrom on real time"
+            ? "Tested by Maelstrom in real time"
             : run.isSimulated()
                 ? "Simulated by maelstrom-bench on virtual time"
-                : "Tested by maelstrom-bench on real time")
+                : "Tested by maelstrom-bench in real time")
         + time;
   }
 
@@ -75,9 +75,11 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
     List<String> anomalies = new ArrayList<>();
     counts.forEachEntry((type, count) -> anomalies.add(format("%,d × %s", count.asLong(), type)));
     String cause = whatHappened(run).map(sentence -> ended(sentence) + " ").orElse("");
-    return format(
-        "%s: %s%s among %,d operations.",
-        words, cause, String.join(", ", anomalies), run.history().size());
+    // A shrunk run's report states its size separately, without the irrelevant final reads that
+    // the history also contains. A second count here would contradict that size.
+    String size =
+        run.results().has("shrunkFrom") ? "" : format(" among %,d operations", run.history().size());
+    return format("%s: %s%s%s.", words, cause, String.join(", ", anomalies), size);
   }
 
   /**
@@ -111,7 +113,7 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
     }
     boolean hasLimits = figures.stream().anyMatch(figure -> !figure.limit().isEmpty());
     long ok = history.stream().filter(Operation::isOk).count();
-    return (hasLimits ? "Valid, all limits kept: " : "Valid: ")
+    return (hasLimits ? "Valid and within all limits: " : "Valid: ")
         + (ok == history.size()
             ? format("all %,d operations succeeded.", ok)
             : format("%,d of %,d operations succeeded.", ok, history.size()));

@@ -51,16 +51,16 @@ final class PageData {
 
   private static final List<List<String>> FILES =
       List.of(
-          List.of("results.json", "verdict, figures, anomalies with their operations, options"),
-          List.of("results.edn", "Maelstrom's verdict, figures and anomalies"),
+          List.of("results.json", "verdict, metrics, options, and anomalies with their operations"),
+          List.of("results.edn", "Maelstrom's verdict, metrics and anomalies"),
           List.of("history.jsonl", "all operations, one per line"),
-          List.of("history.txt", "all operations, for people"),
+          List.of("history.txt", "all operations, in human-readable form"),
           List.of("history.edn", "all operations in Jepsen's format, for Elle and Knossos"),
           List.of("timeline.html", "the operations, one column per process"),
-          List.of("messages.jsonl", "all messages and what became of them, one per line"),
-          List.of("messages.svg", "Maelstrom's drawing of the messages"),
+          List.of("messages.jsonl", "all messages and their delivery status, one per line"),
+          List.of("messages.svg", "Maelstrom's diagram of the messages"),
           List.of("faults.jsonl", "all faults"),
-          List.of("logs.jsonl", "the nodes' STDERR with timestamps, one line per line"),
+          List.of("logs.jsonl", "the lines that the nodes wrote to STDERR, with timestamps"),
           List.of("jepsen.log", "Maelstrom's log"),
           List.of("node-logs", "what each node wrote to STDERR"));
 

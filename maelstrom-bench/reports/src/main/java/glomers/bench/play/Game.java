@@ -215,14 +215,14 @@ final class Game {
     int maxDown = killed.adversity().maxDown().orElseThrow();
     List<String> limits = new ArrayList<>();
     if (maxDown < nodes().size()) {
-      limits.add("at most %d of %d nodes may be dead at once".formatted(maxDown, nodes().size()));
+      limits.add("at most %d of %d nodes may be down at once".formatted(maxDown, nodes().size()));
     }
     if (promises.durability() == Durability.SURVIVORS) {
-      limits.add("what only a killed node had may be lost");
+      limits.add("data held only by a crashed node may be lost");
     }
     if (!killed.demands().equals(promised(false).demands())) {
       limits.add(
-          "transactions are then only " + String.join(", ", killed.demands().consistencyModels()));
+          "transactions guarantee only " + String.join(", ", killed.demands().consistencyModels()));
     }
     return String.join("; ", limits);
   }

@@ -122,7 +122,7 @@ final class RunList {
         <tbody>
         %s</tbody></table></div>
         <p>Latencies are those of successful operations. Stable latencies are from a value&#39;s \
-        acknowledgement to the last read without it. Maelstrom only reports these.</p>\
+        acknowledgement to the last read without it. Maelstrom reports only stable latencies.</p>\
         """
             .formatted(
                 runs.size(),

@@ -152,7 +152,7 @@ public final class StoreServer implements AutoCloseable {
       String method = exchange.getRequestMethod();
       String path = exchange.getRequestURI().getRawPath();
       if (host == null || !isOwnName(host.replaceFirst(":\\d+$", ""))) {
-        sendProblem(exchange, 421, "This server is called " + name);
+        sendProblem(exchange, 421, "This server accepts only requests for the host " + name);
       } else if (app.isPresent() && path.equals("/" + APP)) {
         answer(exchange, app.get());
       } else if (!method.equals("GET") && !method.equals("HEAD")) {
@@ -183,7 +183,7 @@ public final class StoreServer implements AutoCloseable {
     if (!exchange.getRequestMethod().equals("POST")) {
       sendPage(exchange, 200, played.page(), POLICY_OF_APP);
     } else if (!JSON.equals(exchange.getRequestHeaders().getFirst("Content-Type"))) {
-      sendProblem(exchange, 415, "Questions must be " + JSON);
+      sendProblem(exchange, 415, "Requests must have the content type " + JSON);
     } else {
       byte[] answer = played.answer(exchange.getRequestBody().readNBytes(MAX_QUESTION_BYTES));
       begin(exchange, 200, JSON, POLICY_OF_FILES, answer.length).write(answer);
@@ -258,7 +258,7 @@ public final class StoreServer implements AutoCloseable {
     }
     boolean isRun = Files.isDirectory(folder.resolve("node-logs"), LinkOption.NOFOLLOW_LINKS);
     String hint =
-        "<p>This run has no page yet. Make it: <code>%s</code></p>\n"
+        "<p>This run has no report yet. To generate it, run: <code>%s</code></p>\n"
             .formatted(Html.escape(report.apply(folder)));
     return StorePage.of(
         root.relativize(folder).toString(),

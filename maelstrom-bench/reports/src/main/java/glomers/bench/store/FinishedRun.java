@@ -64,7 +64,7 @@ public record FinishedRun(
       return MaelstromRun.read(files, results);
     }
     if (!results.path("verdicts").isObject()) {
-      throw new IllegalArgumentException("it says nothing of verdicts; run the test again");
+      throw new IllegalArgumentException("it contains no verdicts; run the test again");
     }
     return new FinishedRun(
         files, results, files.history(), files.faults(), files.messages(), files.logs());
@@ -81,7 +81,7 @@ public record FinishedRun(
     Path file = Files.isRegularFile(ours) ? ours : maelstroms;
     if (!Files.isRegularFile(file)) {
       throw new IOException(
-          folder + " is not the folder of a finished run. Use for example store/latest.");
+          folder + " is not the folder of a finished run. Pass a folder such as store/latest.");
     }
     try {
       return (ObjectNode)
@@ -89,7 +89,7 @@ public record FinishedRun(
               ? Json.parse(Files.readAllBytes(file))
               : new Edn(Files.readString(file)).value());
     } catch (RuntimeException | IOException e) {
-      throw new IOException(file + " is damaged or incomplete. Run the test again.", e);
+      throw new IOException(file + " is corrupt or incomplete. Run the test again.", e);
     }
   }
 

@@ -55,7 +55,7 @@ final class MaelstromRun {
   static FinishedRun read(RunFolder folder, ObjectNode results) throws IOException {
     Path file = folder.path().resolve("history.edn");
     if (!Files.exists(file)) {
-      throw new IOException(folder.path() + " has no history.edn. Did the run break off?");
+      throw new IOException(folder.path() + " has no history.edn. The run may have been aborted.");
     }
     List<String> nodes = folder.loggedNodes();
     String command = command(folder.path().resolve("jepsen.log"));
@@ -72,7 +72,7 @@ final class MaelstromRun {
       workload = folder.path().toRealPath().getParent().getFileName().toString();
     }
     String load =
-        option(command, "--time-limit", ", %s s") + option(command, "--rate", " at %s a second");
+        option(command, "--time-limit", ", %s s") + option(command, "--rate", " at %s ops/s");
     results.put("title", workload + ", " + RunReport.nodes(nodes) + load);
     results.put("command", command);
     results.put("run-nanos", history.lastNanos());
@@ -120,7 +120,7 @@ final class MaelstromRun {
       String said = checker.getValue().path("valid?").asString("true");
       if (validity != Validity.VALID && !said.equals("true")) {
         String word = said.equals("false") ? "invalid" : "unknown";
-        String sentence = "Maelstrom's checker '%s' says %s.".formatted(checker.getKey(), word);
+        String sentence = "Maelstrom's checker '%s' reports %s.".formatted(checker.getKey(), word);
         remarks.add(new Remark(Remark.Kind.MAELSTROMS_CHECKER, sentence));
       }
     }

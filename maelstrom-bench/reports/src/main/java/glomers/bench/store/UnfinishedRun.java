@@ -178,11 +178,11 @@ public class UnfinishedRun implements RunObserver {
           ProcessHandle.of(process).filter(ProcessHandle::isAlive).map(UnfinishedRun::start);
       if (start.equals(Optional.of(json.required("processStart").asString()))) {
         throw new IOException(
-            "The run in %s is still running (process %d). Wait for its end, or kill it."
+            "The run in %s is still running (process %d). Wait for it to finish, or kill it."
                 .formatted(run.path(), process));
       }
       String sentence =
-          "the bench was killed during the run. Values from its last moments may seem lost";
+          "the bench was killed during the run. Values written just before that may appear to be lost";
       var failure = Optional.of(new RunResult.Failure(true, sentence));
       var result = RunResult.written(left.history(), left.faults(), left.messages(), failure);
       var judgement = Judge.judge(options, result, false, analysis.apply(result.history().size()));

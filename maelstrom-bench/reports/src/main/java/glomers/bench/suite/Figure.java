@@ -16,34 +16,34 @@ public enum Figure {
       "Messages per operation",
       "%,.2f",
       RunFigures::messagesPerOperation,
-      "Messages between nodes and services, divided by the clients' operations."),
+      "Messages between nodes and services, divided by the number of client operations."),
   BYTES(
       "Bytes per operation",
       "%,.0f",
       RunFigures::bytesPerOperation,
-      "Their length, divided by the clients' operations."),
+      "Total size of those messages, divided by the number of client operations."),
   MEDIAN(
       "Latency, median",
       "%,.1f ms",
       RunFigures::operationMedianMillis,
-      "Of successful operations."),
+      "Median latency of successful operations."),
   MAXIMUM(
-      "Latency, maximum", "%,.1f ms", RunFigures::operationMaxMillis, "Of the slowest of them."),
+      "Latency, maximum", "%,.1f ms", RunFigures::operationMaxMillis, "Latency of the slowest successful operation."),
   STABLE_MEDIAN(
       "Stable latency, median",
       "%,.0f ms",
       RunFigures::medianMillis,
-      "From a value's acknowledgement to the last read without it, if the run's last read has it."),
+      "Time from a value's acknowledgement to the last read without it. Counts only values that the run's last read contains."),
   STABLE_MAXIMUM(
       "Stable latency, maximum",
       "%,.0f ms",
       RunFigures::maxMillis,
-      "The same for the slowest value."),
+      "Stable latency of the slowest value."),
   OK(
       "Operations that succeeded",
       "%.2f %%",
       figures -> figures.okFraction().stream().map(part -> 100 * part).findFirst(),
-      "The others failed, or nobody knows whether they happened.");
+      "The other operations failed or have an unknown outcome.");
 
   private final String title;
   private final String format;

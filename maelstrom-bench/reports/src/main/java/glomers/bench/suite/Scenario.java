@@ -61,8 +61,8 @@ public record Scenario(String name, List<String> arguments, List<String> limits)
         parts.size() == 2 || parts.size() == 3,
         number,
         "must be NAME | OPTIONS OF test, optionally with | OPTIONS OF limits");
-    require(parts.get(0).size() == 1, number, "must begin with a name of one word");
-    require(!parts.get(1).isEmpty(), number, "has no options of test");
+    require(parts.get(0).size() == 1, number, "must begin with a one-word name");
+    require(!parts.get(1).isEmpty(), number, "has no options for the test command");
     return new Scenario(
         parts.get(0).getFirst(), parts.get(1), parts.size() == 3 ? parts.get(2) : List.of());
   }

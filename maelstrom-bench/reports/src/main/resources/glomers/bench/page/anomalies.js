@@ -19,7 +19,7 @@ function showAnomalies(run, messages) {
     element(
       "p",
       { class: "quiet" },
-      "c0, c1, … are clients, n0, n1, … nodes, and the nemesis injects faults. Time runs down. Red arrows never arrived.",
+      "c0, c1, … are clients, n0, n1, … are nodes, and the nemesis injects faults. Time runs downward. Red arrows are messages that never arrived.",
     ),
   );
   const types = Map.groupBy(anomalies.slice(0, MAX_SHOWN), ({ type }) => type);
@@ -157,7 +157,7 @@ function cycle(anomaly) {
       ),
     );
   });
-  return element("div", { class: "cycle" }, element("p", {}, "Why each comes before the next:"), element("ol", {}, ...items));
+  return element("div", { class: "cycle" }, element("p", {}, "Why each transaction precedes the next:"), element("ol", {}, ...items));
 }
 
 // ---------------------------------------------------------------------------------------- a history without an order
@@ -204,7 +204,7 @@ function order(run, anomaly) {
     element(
       "p",
       {},
-      `The blue line orders ${Format.plural(prefix.length, "operation")}${shown}. The red one fits no order. Dashed ones ran at the same time.`,
+      `The blue line orders ${Format.plural(prefix.length, "operation")}${shown}. The red operation fits no order. Dashed operations ran concurrently.`,
     ),
     box,
     first > 0 ? all : "",

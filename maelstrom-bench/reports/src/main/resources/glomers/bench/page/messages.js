@@ -5,7 +5,7 @@
 const FATES = {
   lost: "lost",
   cut: "dropped by partition",
-  gone: "not delivered: the receiver was gone",
+  gone: "not delivered: the receiver had stopped",
   pending: "in flight at the end",
 };
 
@@ -42,7 +42,7 @@ class Messages {
     this.status = element("p", { class: "quiet", role: "status" });
     this.drawing = element("div", {});
     this.section.append(
-      element("p", {}, "Time runs down. Unfold a line to read its message. Red arrows never arrived, and dots are lines of STDERR."),
+      element("p", {}, "Time runs downward. Expand a line to read its message. Red arrows are messages that never arrived, and dots are lines of STDERR."),
       this.filters(),
       this.kinds(),
       this.types(),
@@ -148,15 +148,15 @@ class Messages {
     const omitted = results["omitted-message-count"] ?? 0;
     const read = messages.filter(({ body }) => body !== "").length;
     const logged = logs.reduce((sum, { count }) => sum + count, 0);
-    const elsewhere = `those around ${Format.moment(focusNanos)}. For others: maelstrom-bench report FOLDER --around SECONDS.`;
+    const elsewhere = `those around ${Format.moment(focusNanos)}. For another time, run: maelstrom-bench report FOLDER --around SECONDS.`;
     return [
       messages.length === 0 &&
         (files.some(([name]) => name === "messages.svg")
           ? "There is no net-journal, so no messages are shown. See messages.svg for the first ones."
           : "There is no messages.jsonl, so no messages are shown."),
-      omitted > 0 && `The first ${Format.count(messages.length)} messages were kept, ${Format.count(omitted)} were not.`,
-      read < messages.length && `This page has the bodies of ${Format.count(read)} of ${Format.count(messages.length)} messages, ${elsewhere}`,
-      logLines.length === 0 && logged > 0 && "This run's logs have no timestamps. They are in the section Nodes.",
+      omitted > 0 && `The first ${Format.count(messages.length)} messages were recorded, and ${Format.count(omitted)} later ones were omitted.`,
+      read < messages.length && `This report includes the bodies of ${Format.count(read)} of ${Format.count(messages.length)} messages, ${elsewhere}`,
+      logLines.length === 0 && logged > 0 && "This run's logs have no timestamps. See the Nodes section for them.",
       logLines.length > 0 &&
         logLines.length < results["log-line-count"] &&
         `The timeline has ${Format.count(logLines.length)} of ${Format.count(results["log-line-count"])} lines of STDERR, ${elsewhere}`,
@@ -309,7 +309,7 @@ class Messages {
       amiss: way.isMissed,
       state: fate,
       ways: [way],
-      body: body || "What it says is not on this page.",
+      body: body || "This report does not include the message body.",
     });
   }
 

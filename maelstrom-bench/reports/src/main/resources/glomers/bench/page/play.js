@@ -171,7 +171,7 @@ function drawSteps() {
     ]),
     idea ? element("p", {}, element("b", {}, `${view.step}: `), idea, breaksOn ? `. It breaks on ${breaksOn}.` : ".") : null,
     lesson?.page
-      ? element("p", {}, element("a", { href: lesson.page }, "The lesson"), source ? " · " : null, source ? element("a", { href: source }, "Its source") : null)
+      ? element("p", {}, element("a", { href: lesson.page }, "The lesson"), source ? " · " : null, source ? element("a", { href: source }, "Source code") : null)
       : null,
     element(
       "div",

@@ -88,17 +88,17 @@ function allFigures(results) {
     element("dt", {}, name),
     element("dd", {}, Format.value(words(value), 400)),
   ]);
-  return element("details", {}, element("summary", {}, "All figures"), element("dl", {}, ...items));
+  return element("details", {}, element("summary", {}, "All metrics"), element("dl", {}, ...items));
 }
 
 function showRepetition({ results }) {
   const { command, seed, simulated } = results;
   const isMaelstroms = "valid?" in results;
   const remark = isMaelstroms
-    ? "Maelstrom has no seeds: requests and faults will differ."
+    ? "Maelstrom has no seeds, so requests and faults will differ."
     : simulated
-      ? "The same program gives exactly the same run again."
-      : "Repeats the same requests and faults. Timing differs a little, because nodes are processes.";
+      ? "With the same program, this command reproduces the run exactly."
+      : "This command repeats the same requests and faults. Timing varies slightly, because the nodes are real processes.";
   if (!command) {
     byId("repeat").append(element("p", {}, "Maelstrom's log has no command line."));
     return;
@@ -139,7 +139,7 @@ function showNodes({ logs, messages }) {
     }
   }
   byId("nodes").append(
-    element("p", {}, "Messages include those with clients. The log is what the node wrote to STDERR."),
+    element("p", {}, "The counts include messages to and from clients. The log is what the node wrote to STDERR."),
     table(
       ["node", "sent", "received", "not received", "log lines"],
       logs.map(({ node, count }) => [node, ...[...counts.get(node), count].map(Format.count)]),

@@ -16,7 +16,7 @@ const workers = { play: { last: Promise.resolve() }, search: { last: Promise.res
 const loaded = {};
 const load = (name) =>
   (loaded[name] ??= new Promise((resolve, reject) => {
-    const onerror = () => reject(new Error(`${name} is missing beside this page.`));
+    const onerror = () => reject(new Error(`${name} is missing from this page's folder.`));
     document.head.append(element("script", { src: ROOT + name, onload: resolve, onerror }));
   }));
 

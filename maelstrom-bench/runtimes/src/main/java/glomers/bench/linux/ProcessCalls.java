@@ -72,7 +72,7 @@ final class ProcessCalls {
       throw new Guest.Unsupported(
           node.name()
               + " called execve while it had several threads, which the bench does not simulate."
-              + " Give --bin the program that it starts.");
+              + " Set --bin to the program that it starts.");
     }
   }
 

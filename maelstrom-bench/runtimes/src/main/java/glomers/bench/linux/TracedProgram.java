@@ -118,14 +118,14 @@ public final class TracedProgram implements ProgramSource {
         ? Optional.empty()
         : Optional.of(
             "This system does not let the bench turn off address randomization (in Docker, add --security-opt"
-                + " seccomp=unconfined). Seeds repeat unless the program's behavior depends on addresses.");
+                + " seccomp=unconfined). Runs are still reproducible unless the program's behavior depends on addresses.");
   }
 
   @Override
   public Optional<String> uncontrolledInputs() {
     return Optional.of(
         "The program uses something that the bench does not control, such as the RDRAND instruction,"
-            + " the times of files, or random addresses."
+            + " file timestamps, or random addresses."
             + " To run it as processes, leave out --simulate.");
   }
 

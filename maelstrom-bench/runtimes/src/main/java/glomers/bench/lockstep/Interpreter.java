@@ -78,7 +78,7 @@ final class Interpreter implements AutoCloseable {
           process.exitValue() == COMMAND_NOT_FOUND
               ? named(command) + " is not installed"
               : "it starts neither Python nor Node.js, or replaces PYTHONPATH or NODE_OPTIONS"
-                  + (words.isEmpty() ? "" : ", and says: " + words));
+                  + (words.isEmpty() ? "" : ". Its output: " + words));
     }
   }
 
@@ -152,7 +152,7 @@ final class Interpreter implements AutoCloseable {
           boolean isAsleep = !isKnownToStart && Math.abs(usedMillis - before) < ASLEEP_MILLIS;
           if (isAsleep || awake - begin > MAX_START_NANOS) {
             family(process).forEach(ProcessHandle::destroyForcibly);
-            throw new IOException("it waits at its start for something outside the simulation");
+            throw new IOException("it blocks during startup on something outside the simulation");
           }
         }
       }
@@ -160,7 +160,7 @@ final class Interpreter implements AutoCloseable {
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
-      throw new IOException("its start was interrupted", e);
+      throw new IOException("its startup was interrupted", e);
     }
   }
 

@@ -104,7 +104,7 @@ final class LockstepGuest extends StreamGuest {
       input.reset();
       return listen();
     } catch (EOFException e) {
-      return "ended: its process is gone";
+      return "exited unexpectedly";
     } catch (IOException e) {
       return Thread.currentThread().isInterrupted() // the run is to be stopped
           ? ""

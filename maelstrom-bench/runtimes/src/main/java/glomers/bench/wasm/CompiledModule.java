@@ -127,7 +127,7 @@ record CompiledModule(
       trial.export(START);
     } catch (WasmEngineException e) {
       throw new IllegalArgumentException(
-          "no function " + START + ". Compile a program with a main, for WASI", e);
+          "no function " + START + ". Compile a program that has a main function, and target WASI", e);
     }
     return compiled;
   }

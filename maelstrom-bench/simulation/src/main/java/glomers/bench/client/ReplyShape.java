@@ -73,7 +73,7 @@ public record ReplyShape(String type, Map<String, ValueShape> keys, boolean isCl
       return Optional.empty();
     }
     if (answer.has("msg_id") && !answer.get("msg_id").isIntegralNumber()) {
-      return Optional.of("its msg_id is not a whole number");
+      return Optional.of("its msg_id is not an integer");
     }
     for (String key : answer.propertyNames()) {
       if (!COMMON.contains(key) && !keys.containsKey(key)) {

@@ -83,7 +83,7 @@ public final class RpcClient implements Receiver {
       long timeoutNanos,
       Consumer<Result> onResult) {
     if (waiting != null) {
-      throw new IllegalStateException(name + " still waits for an answer");
+      throw new IllegalStateException(name + " is still waiting for a reply");
     }
     waiting = onResult;
     unanswered.clear();

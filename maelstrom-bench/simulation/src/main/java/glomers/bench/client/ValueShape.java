@@ -13,7 +13,7 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
 
   public static final ValueShape INTEGER =
       new ValueShape(
-          "a whole number of 64 bits at most",
+          "a 64-bit integer",
           value -> value.isIntegralNumber() && value.canConvertToLong());
 
   /**
@@ -22,7 +22,7 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
    */
   public static ValueShape listOf(ValueShape element) {
     return new ValueShape(
-        "a list, each element " + element.description,
+        "a list in which each element is " + element.description,
         value -> value.isNull() || value.isArray() && element.isMetByAll(value));
   }
 
@@ -42,7 +42,7 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
   /** Returns the shape of an object with any keys, whose values have the given shape. */
   public static ValueShape mapTo(ValueShape element) {
     return new ValueShape(
-        "an object, each value " + element.description,
+        "an object in which each value is " + element.description,
         value -> value.isObject() && element.isMetByAll(value));
   }
 

@@ -46,7 +46,7 @@ public final class VirtualEventLoop extends EventLoop {
       }
       if (!step(Long.MAX_VALUE - 1)) {
         throw new IllegalStateException(
-            "the simulation has nothing left to do, yet was not stopped");
+            "the simulation ran out of events before it was stopped");
       }
     }
   }

@@ -148,7 +148,7 @@ public final class Flags {
       constructor.setAccessible(true);
       return constructor.newInstance(arguments);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot make a " + type, e);
+      throw new IllegalStateException("cannot create a " + type, e);
     }
   }
 
@@ -169,9 +169,9 @@ public final class Flags {
       return parse(component, flag, text);
     } catch (ArithmeticException | NumberFormatException e) {
       String kind =
-          type == double.class || type == OptionalDouble.class ? "number" : "whole number";
+          type == double.class || type == OptionalDouble.class ? "a number" : "an integer";
       throw new IllegalArgumentException(
-          "%s must be a %s, not '%s'".formatted(name(flag), kind, text), e);
+          "%s must be %s, not '%s'".formatted(name(flag), kind, text), e);
     }
   }
 

@@ -313,7 +313,7 @@ public final class Seeds {
     Set<String> found = new TreeSet<>();
     try (Stream<Set<String>> types = runs(program, Seeds::types)) {
       if (types.peek(found::addAll).noneMatch(each -> each.contains(anomaly))) {
-        fail("no seed of " + range() + " shows " + anomaly + ", they show " + found);
+        fail("no seed of " + range() + " shows " + anomaly + "; the anomalies found are " + found);
       }
     }
   }
@@ -367,7 +367,7 @@ public final class Seeds {
     } catch (RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IllegalArgumentException("the node's main failed", e);
+      throw new IllegalArgumentException("the node's main method failed", e);
     }
   }
 
@@ -435,7 +435,7 @@ public final class Seeds {
         "%s  %s, seed %s of %s"
             .formatted(run.judgement().words(), options.workload(), seed, range()));
     run.judgement().reasons().stream().limit(3).forEach(reason -> lines.add("  - " + reason));
-    lines.add("  repeat with   " + command);
+    lines.add("  reproduce     " + command);
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
     if (archive.isPresent()) {
       SeedRun again = SeedRun.of(failed, Repetition.NEVER, RunObserver.NONE);
@@ -464,9 +464,9 @@ public final class Seeds {
       Plan plan,
       List<String> takenAway) {
     try {
-      return "  page          " + archive.keep(folder, command, run, plan, takenAway);
+      return "  report        " + archive.keep(folder, command, run, plan, takenAway);
     } catch (IOException e) {
-      return "  page          could not be written: " + e;
+      return "  report        could not be written: " + e;
     }
   }
 

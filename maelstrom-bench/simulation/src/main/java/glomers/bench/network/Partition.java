@@ -67,14 +67,14 @@ public record Partition(Map<String, Set<String>> unheard) {
       Map.Entry<Set<String>, List<String>> deaf = groups.entrySet().iterator().next();
       List<String> missed = new ArrayList<>(nodes);
       missed.removeAll(deaf.getKey());
-      return String.join(" ", deaf.getValue()) + " deaf to " + String.join(" ", missed);
+      return String.join(" ", deaf.getValue()) + " cannot receive from " + String.join(" ", missed);
     }
     List<String> parts = new ArrayList<>();
     groups.forEach((heard, members) ->
         parts.add(
             heard.equals(Set.copyOf(members))
                 ? String.join(" ", members)
-                : String.join(" ", members) + " hears " + String.join(" ", heard)));
+                : String.join(" ", members) + " receives from " + String.join(" ", heard)));
     return String.join(groups.size() > 2 ? ", " : " | ", parts);
   }
 }

@@ -127,7 +127,7 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
   private static IllegalArgumentException noObject(String line, String reason) {
     if (line.startsWith("{'")) {
       return new IllegalArgumentException(
-          "printed a dictionary as Python writes it. Print json.dumps(…) of it");
+          "printed a Python dictionary instead of JSON. Convert it with json.dumps(…)");
     }
     if (line.isBlank()) {
       return new IllegalArgumentException(

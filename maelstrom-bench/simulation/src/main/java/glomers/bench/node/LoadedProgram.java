@@ -155,8 +155,7 @@ public final class LoadedProgram implements ProgramSource {
   public Optional<String> remark() {
     return changingField.map(field ->
         field
-            + " is static and can change, so each start of a node reloads the program's classes,"
-            + " which takes longer.");
+            + " is a mutable static field, so the program's classes are reloaded whenever a node starts, which is slower.");
   }
 
   /** Ignores {@code arguments}: guests use the command line that the program was loaded with. */
@@ -173,7 +172,7 @@ public final class LoadedProgram implements ProgramSource {
     try {
       return own.program(arguments);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the node program could not be made once more", e);
+      throw new IllegalStateException("cannot create another instance of the node program", e);
     }
   }
 
@@ -189,7 +188,7 @@ public final class LoadedProgram implements ProgramSource {
         throws ClassNotFoundException {
       Method main =
           findMain(own.newLoader().loadClass(mainClass), method)
-              .orElseThrow(() -> new IllegalArgumentException(mainClass + " has no main"));
+              .orElseThrow(() -> new IllegalArgumentException(mainClass + " has no main method"));
       main.setAccessible(true);
       return new Classes(own, main, new ConcurrentHashMap<>());
     }
@@ -198,7 +197,7 @@ public final class LoadedProgram implements ProgramSource {
       try {
         return load(own, main.getDeclaringClass().getName(), main.getName());
       } catch (ClassNotFoundException e) {
-        throw new IllegalStateException("it was there before", e);
+        throw new IllegalStateException("the node's main class can no longer be loaded", e);
       }
     }
 

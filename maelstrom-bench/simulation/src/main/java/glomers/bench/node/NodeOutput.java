@@ -113,7 +113,7 @@ public final class NodeOutput {
       misbehaved("sent a message to '" + dest + "', but there is no such node", json, () -> "");
     } else if (json.length > MAX_LINE_BYTES) {
       String what =
-          format("sent %s %,d bytes, the limit is %,d", dest, json.length, MAX_LINE_BYTES);
+          format("sent %s a message of %,d bytes, but the limit is %,d", dest, json.length, MAX_LINE_BYTES);
       misbehaved(what, json, () -> "");
     } else {
       network.send(src, dest, json);
@@ -161,7 +161,7 @@ public final class NodeOutput {
   }
 
   private void misbehaved(String what, byte[] line, Supplier<String> lastWords) {
-    String onMaelstrom = "\n  Maelstrom would silently stop reading this node.";
+    String onMaelstrom = "\n  Maelstrom would silently stop reading this node's output.";
     listener.failed(false, quote(what, line) + onMaelstrom + lastWords.get());
   }
 

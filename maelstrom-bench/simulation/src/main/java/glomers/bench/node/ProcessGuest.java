@@ -141,7 +141,7 @@ final class ProcessGuest implements Guest {
       // The shell's own kill: a separate program of that name need not be installed.
       ProgramFile.status("sh", "-c", "kill -" + signal + " " + pids);
     } catch (IOException e) {
-      throw new IllegalStateException("cannot send signals: there is no sh", e);
+      throw new IllegalStateException("cannot send signals, because sh is not installed", e);
     }
   }
 

@@ -58,7 +58,7 @@ public final class ProgramFile {
   static Optional<String> obstacle(Path program, byte[] start, String here) {
     if (new String(start, StandardCharsets.ISO_8859_1).startsWith("PK\003\004")) {
       return Optional.of(
-          "%s is a jar, which cannot run by itself. Name a script instead:\n  #!/bin/sh\n  exec java -jar %s \"$@\""
+          "%s is a jar, which cannot run by itself. Set --bin to a script like this instead:\n  #!/bin/sh\n  exec java -jar %s \"$@\""
               .formatted(program, program.toAbsolutePath().normalize()));
     }
     if (isText(start)) {
@@ -69,7 +69,7 @@ public final class ProgramFile {
     return target.equals(here) || COMPATIBLE.contains(target + " on " + here)
         ? Optional.empty()
         : Optional.of(
-            "%s is built for %s, but this machine is %s. Build it for this one, in Go with GOOS=%s."
+            "%s is built for %s, but this machine is %s. Rebuild it for this machine (in Go, with GOOS=%s)."
                 .formatted(program, target, here, here.replace("/", " GOARCH=")));
   }
 
@@ -132,7 +132,7 @@ public final class ProgramFile {
     }
     if (text.startsWith(line + "\r")) {
       return Optional.of(
-          "has Windows line ends, which break its #! line. Save it with Unix line ends.");
+          "has Windows line endings, which break its #! line. Save it with Unix line endings.");
     }
     return missing(line.substring(2).strip().split("\\s+"))
         .map(name -> "needs " + name + ", which is not installed: " + line);

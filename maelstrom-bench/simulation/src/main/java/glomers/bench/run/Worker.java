@@ -95,7 +95,7 @@ final class Worker {
       this.input = invocation.input();
       this.finalRound = finalRound;
       this.onEnd = onEnd;
-      String why = "the run was broken off before it ended";
+      String why = "the run was aborted before this operation completed";
       run.observer.operation(
           operation(Outcome.INFO, Json.nothing(), ErrorKind.CLIENT_CRASHED, why));
     }
@@ -192,7 +192,7 @@ final class Worker {
 
     private void end(Outcome outcome, JsonNode output, ErrorKind errorKind, String error) {
       if (!isOpen) {
-        throw new IllegalStateException("a " + function + " ended twice");
+        throw new IllegalStateException("a " + function + " completed twice");
       }
       isOpen = false;
       Operation operation = operation(outcome, output, errorKind, error);

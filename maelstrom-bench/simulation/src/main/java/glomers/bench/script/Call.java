@@ -41,7 +41,7 @@ public final class Call<T extends Body> {
    */
   public T reply() {
     if (reply == null) {
-      throw new AssertionError(error == null ? "no answer has come yet" : "failed: " + error);
+      throw new AssertionError(error == null ? "no reply has arrived yet" : "failed: " + error);
     }
     return reply;
   }
@@ -61,7 +61,7 @@ public final class Call<T extends Body> {
    */
   public ErrorReply error() {
     if (error == null) {
-      throw new AssertionError(reply == null ? "no answer has come yet" : "succeeded: " + reply);
+      throw new AssertionError(reply == null ? "no reply has arrived yet" : "succeeded: " + reply);
     }
     return error;
   }

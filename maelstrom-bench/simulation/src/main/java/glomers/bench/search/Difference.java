@@ -45,8 +45,8 @@ public record Difference(String first, String second) {
       Optional<String> one = firstMessages.event(place).map(TracedMessage::json);
       Optional<String> other = secondMessages.event(place).map(TracedMessage::json);
       if (one.isEmpty() && other.isEmpty()) {
-        String after = format("something after %,d equal message events", place);
-        return Optional.of(new Difference(after, "something else"));
+        String after = format("an unrecorded event after %,d identical message events", place);
+        return Optional.of(new Difference(after, "a different event"));
       }
       int parting = parting(one.orElse(""), other.orElse(""));
       return Optional.of(
@@ -63,7 +63,7 @@ public record Difference(String first, String second) {
 
   private static String words(RunResult run, MessageJournal messages, int place, int parting) {
     if (!(messages.event(place).orElse(null) instanceof TracedMessage event)) {
-      return messages.omittedCount() == 0 ? NOTHING : "something that was not kept";
+      return messages.omittedCount() == 0 ? NOTHING : "an unrecorded event";
     }
     String dest = event.dest();
     String text = excerpt(event.json(), parting);
@@ -73,7 +73,7 @@ public record Difference(String first, String second) {
           case DELIVERED -> dest + " received " + text;
           case LOST -> text + " was lost";
           case CUT -> text + " was dropped by the partition";
-          case GONE -> text + " came after " + dest + " had gone";
+          case GONE -> text + " arrived after " + dest + " had stopped";
         };
     // To the nanosecond: a node that reads a clock may be off by very little.
     return format("%s at %.9f s", what, (event.endNanos() - run.beganNanos()) / 1e9);
@@ -114,9 +114,9 @@ public record Difference(String first, String second) {
   }
 
   String sentence() {
-    return "two runs of the same seed differ (take time and chance from the node's Context): first "
+    return "two runs of the same seed differ (get time and randomness only from the node's Context). First run: "
         + first
-        + "; then "
+        + "; second run: "
         + second;
   }
 

@@ -84,7 +84,7 @@ public final class SeedPool<T> {
     } catch (InterruptedException e) {
       stop();
       Thread.currentThread().interrupt();
-      throw new CancellationException("nobody waits for the seeds any more");
+      throw new CancellationException("the sweep was cancelled");
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case Error error -> throw error;

@@ -22,7 +22,7 @@ public record Shard(int number, int count) {
    */
   public Shard {
     if (number < 1 || number > count) {
-      throw new IllegalArgumentException("there is no part " + number + " of " + count);
+      throw new IllegalArgumentException("there is no shard " + number + " of " + count);
     }
   }
 
@@ -33,7 +33,7 @@ public record Shard(int number, int count) {
    */
   public static Shard parse(String text) {
     if (!text.matches("\\d{1,9}/\\d{1,9}")) {
-      throw new IllegalArgumentException("'" + text + "' is not a part such as 3/20");
+      throw new IllegalArgumentException("'" + text + "' does not have that form");
     }
     String[] numbers = text.split("/");
     return new Shard(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));

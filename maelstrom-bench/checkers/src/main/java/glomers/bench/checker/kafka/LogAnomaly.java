@@ -18,7 +18,7 @@ enum LogAnomaly {
   INT_NONMONOTONIC_POLL("int-nonmonotonic-poll", "one poll returned offset %d and then offset %d"),
   INT_POLL_SKIP("int-poll-skip", INT_NONMONOTONIC_POLL.words),
   NONMONOTONIC_POLL(
-      "nonmonotonic-poll", "c%3$d had polled up to offset %d, its next poll began at %d"),
+      "nonmonotonic-poll", "c%3$d had polled up to offset %d, but its next poll began at %d"),
   POLL_BELOW_POSITION("nonmonotonic-poll", Rule.OURS, "a poll from offset %d returned offset %d"),
   POLL_SKIP("poll-skip", NONMONOTONIC_POLL.words),
   POLL_BEYOND_POSITION("poll-skip", Rule.OURS, "a poll from offset %d began at %d"),
@@ -34,7 +34,7 @@ enum LogAnomaly {
   PHANTOM(
       "phantom",
       Rule.BREAKS_MAELSTROM,
-      "a poll returned message %s at offset %d, which nobody sent"),
+      "a poll returned message %s at offset %d, which no client sent"),
   LATE_APPEARANCE(
       "late-appearance",
       Rule.OURS,
@@ -44,7 +44,7 @@ enum LogAnomaly {
       Rule.OURS,
       "message %s was polled at offset %d, but the final polls lack it"),
   /** It lies beyond everything that a client could have committed by then. */
-  PHANTOM_COMMIT("phantom-commit", Rule.OURS, "c%d was told that offset %d is committed, but %s");
+  PHANTOM_COMMIT("phantom-commit", Rule.OURS, "c%d received %d as the committed offset, but %s");
 
   final AnomalyType type;
 

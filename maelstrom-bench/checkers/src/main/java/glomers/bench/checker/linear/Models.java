@@ -142,7 +142,7 @@ public final class Models {
   }
 
   private static IllegalArgumentException unknown(String object, Action action) {
-    return new IllegalArgumentException("A " + object + " knows no " + action.function());
+    return new IllegalArgumentException("A " + object + " does not support " + action.function());
   }
 
   private static <S> Optional<S> where(boolean isPossible, S state) {

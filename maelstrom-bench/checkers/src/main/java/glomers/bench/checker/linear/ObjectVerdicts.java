@@ -94,7 +94,7 @@ final class ObjectVerdicts {
   private static JsonNode key(Operation operation) {
     if (!operation.input().isArray() || operation.input().size() != 2) {
       throw new IllegalArgumentException(
-          "The %s asks for %s, which is not an array of a key and a value"
+          "The input of the %s is %s, which is not an array of a key and a value"
               .formatted(operation.function(), operation.input()));
     }
     return operation.input().get(0);

@@ -137,7 +137,7 @@ final class ElleInference {
     findings.add(
         "cyclic-versions",
         Subject.ofVersions(key, values),
-        "key %s: versions %s form a cycle, each was read by the writer of another"
+        "key %s: versions %s form a cycle: each was read by the transaction that wrote another"
             .formatted(key, PlainText.join(values.stream(), ", ")),
         versions.stream().map(version -> version.author).toArray(Transaction[]::new));
   }

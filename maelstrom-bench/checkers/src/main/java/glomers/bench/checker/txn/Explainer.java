@@ -150,7 +150,7 @@ record Explainer(TxnHistory history, Graph graph) {
     } else if (causes.size() == 1 && causes.getFirst().kind() == Kind.SESSION) {
       cause = writer + " ran before it in its session";
     }
-    return "%s and %s wrote %s, and %s read the latter's although %s"
+    return "%s and %s wrote %s, and %s read the latter value although %s"
         .formatted(
             wrote(edge.earlier()), at(edge.to()), edge.later().value, at(edge.witness()), cause);
   }

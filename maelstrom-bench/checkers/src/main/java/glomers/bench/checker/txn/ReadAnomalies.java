@@ -44,7 +44,7 @@ final class ReadAnomalies {
     }
     if (transaction.hasMalformedReply) {
       String words =
-          "%s asked for %s, but was answered %s"
+          "%s requested %s, but the reply was %s"
               .formatted(transaction, operation.input(), operation.output());
       findings.add("malformed-reply", Subject.NONE, words, transaction);
     }
@@ -188,7 +188,7 @@ final class ReadAnomalies {
   /** T0 reads x = 7, and no transaction writes that. */
   private void checkWasWritten(Read read, Version version) {
     if (version.author == null && !version.isInitial() && fromThinAir.add(version)) {
-      add("thin-air-read", read, version, "a value that nobody wrote", read.reader);
+      add("thin-air-read", read, version, "a value that no transaction wrote", read.reader);
     }
   }
 

@@ -213,7 +213,7 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       Version lacked = story.getLast();
       String between = PlainText.join(path.stream().skip(1).map(e -> e.earlier().value), ", ");
       String lack =
-          "read key %s as %s; %s, written by a client who had seen %s%s"
+          "read key %s as %s; %s, written by a client that had seen %s%s"
               .formatted(
                   read.key.name,
                   read.value,

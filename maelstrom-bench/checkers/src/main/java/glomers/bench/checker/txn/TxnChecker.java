@@ -81,7 +81,7 @@ public final class TxnChecker implements Checker {
       Deaths excuses,
       boolean decidesAll) {
     if (demanded.isEmpty()) {
-      throw new IllegalArgumentException("A checker of transactions needs a consistency model.");
+      throw new IllegalArgumentException("A transaction checker needs a consistency model.");
     }
     this.isOfLists = isOfLists;
     this.demanded = EnumSet.copyOf(demanded);
