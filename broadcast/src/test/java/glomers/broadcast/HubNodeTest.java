@@ -112,7 +112,7 @@ class HubNodeTest {
     String value = "x".repeat(WireSize.MAX_REQUEST_BYTES);
     var refused =
         cluster.ask("n1", new Broadcast(StringNode.valueOf(value)), BroadcastOk.class).error();
-    assertThat(refused.text()).startsWith("a request may take 9437184 bytes");
+    assertThat(refused.text()).startsWith("a request is limited to 9437184 bytes");
     var largest = StringNode.valueOf(value.substring(500)); // without the rest of the request
     cluster.ask("n1", new Broadcast(largest), BroadcastOk.class);
     millis(cluster, 5_000);

@@ -105,7 +105,7 @@ class LargeValuesTest {
     log.run(1_000);
     var refused = send(log, "n1", WireSize.MAX_REQUEST_BYTES);
     assertThat(refused.error().is(ErrorCode.MALFORMED_REQUEST)).isTrue();
-    assertThat(refused.error().text()).startsWith("a request may take 9437184 bytes");
+    assertThat(refused.error().text()).startsWith("a request is limited to 9437184 bytes");
     int largest = WireSize.MAX_REQUEST_BYTES - 500; // without the rest of the request
     var taken = send(log, "n1", largest);
     run(log, 2_000, largest);

@@ -333,14 +333,14 @@ class JournalTest {
     sumAfter(2, 4);
     sumAfter(8);
     edit("delta\":2", "delta\":5");
-    assertThatThrownBy(this::sumAfter).hasMessageContaining("line 5 is damaged");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("line 5 is corrupt");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "delta\":2,            delta\":5,              line 3 is damaged",
-    "(?m)^.*delta\":2.*\\n, '',                    line 3 is damaged",
-    "(?s)\"delta\":3.*,    '\n',                   line 4 is damaged",
+    "delta\":2,            delta\":5,              line 3 is corrupt",
+    "(?m)^.*delta\":2.*\\n, '',                    line 3 is corrupt",
+    "(?s)\"delta\":3.*,    '\n',                   line 4 is corrupt",
     "node n0,              node n1,                node n1",
     "records added,        records taken,          records taken",
     "journal 1,            journal 3,              newer release",
@@ -374,6 +374,6 @@ class JournalTest {
   void a_folder_that_is_none_ends_the_node() throws IOException {
     Files.writeString(file, "");
     folder = file;
-    assertThatThrownBy(this::sumAfter).hasMessageContaining("its folder is a file");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("its parent is not a directory");
   }
 }

@@ -304,8 +304,7 @@ class MessageCodecTest {
                 OptionalLong.of(3),
                 new ErrorReply(
                     ErrorCode.MALFORMED_REQUEST,
-                    "a request may take 9437184 bytes, and this one takes 9437185, with 20 for each"
-                        + " JSON token")));
+                    "a request is limited to 9437184 bytes, but its size is 9437185, counting 20 for each JSON token")));
   }
 
   @Test

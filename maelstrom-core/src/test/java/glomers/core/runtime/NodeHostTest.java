@@ -78,7 +78,7 @@ class NodeHostTest {
         new Inbound.Delivered(
             new Message<>("c1", "n1", new Gossip(), OptionalLong.of(5), OptionalLong.empty())));
     assertThat(world.sent.get(1))
-        .contains("\"in_reply_to\":5,\"code\":10,\"text\":\"only nodes may send this\"");
+        .contains("\"in_reply_to\":5,\"code\":10,\"text\":\"only nodes may send this message type\"");
   }
 
   @Test
@@ -166,7 +166,7 @@ class NodeHostTest {
       if (dest.equals("n0")) {
         assertThatThrownBy(() -> receive(dest, answer))
             .isInstanceOf(NodeFailure.class)
-            .hasMessageContaining("failed on the answer of n0");
+            .hasMessageContaining("failed on the reply from n0");
       } else {
         receive(dest, answer);
         assertThat(world.sent.getLast())

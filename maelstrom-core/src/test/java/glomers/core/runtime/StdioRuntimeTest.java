@@ -189,7 +189,7 @@ class StdioRuntimeTest {
         .endsWith(reply(2))
         .element(1)
         .asString()
-        .contains("\"in_reply_to\":1", "a request may take 9437184 bytes", "16777216");
+        .contains("\"in_reply_to\":1", "a request is limited to 9437184 bytes", "16777216");
   }
 
   private static Process start(Class<?> program, String... arguments) throws IOException {
@@ -260,7 +260,7 @@ class StdioRuntimeTest {
         .as("what it said before")
         .contains(reply(1));
     assertThat(new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8))
-        .contains("the node has ended: it failed on a timer", "cannot count any further");
+        .contains("the node is exiting because it failed on a timer", "cannot count any further");
   }
 
   /** Answers, and breaks a moment later. */

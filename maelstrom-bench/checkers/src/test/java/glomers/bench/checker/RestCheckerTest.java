@@ -15,7 +15,7 @@ final class RestCheckerTest {
         .singleElement()
         .satisfies(anomaly -> {
           assertThat(anomaly.type()).isEqualTo("still-waiting");
-          assertThat(anomaly.description()).startsWith("n1 still waits for a cause");
+          assertThat(anomaly.description()).startsWith("n1 is still waiting for a cause");
         });
     assertThat(new RestChecker(Map.of()).check(List.of()).isValid()).isTrue();
   }

@@ -159,8 +159,8 @@ final class CheckTest {
         "unique-ids | :txn [[:w 1 2] [:r 1 2]] | Try -w txn-rw-register",
         "txn-list-append | :write 5 | Try -w lin-kv",
         "g-set | :send [[:send 1 2]] | Try -w kafka",
-        "lin-kv | :acquire nil | No workload fits it",
-        "lin-kv | :read {0 10 1 20} | No workload fits it",
+        "lin-kv | :acquire nil | No workload has these operations",
+        "lin-kv | :read {0 10 1 20} | No workload has these operations",
       })
   void another_workloads_history_is_never_valid(String workload, String operation, String advice)
       throws IOException {
@@ -181,7 +181,7 @@ final class CheckTest {
   void where_nothing_could_be_wrong_nothing_is_valid(String workload, String history)
       throws IOException {
     BenchCli run = check(workload, history.replace(';', '\n'));
-    assertThat(run.out()).startsWith("UNKNOWN").contains("the answers contain nothing to check");
+    assertThat(run.out()).startsWith("UNKNOWN").contains("the replies contain no data to check");
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -212,7 +212,7 @@ final class CheckTest {
     assertThat(check("echo", event, StandardCharsets.ISO_8859_1).err())
         .contains("not UTF-8", "iconv -f WINDOWS-1252 -t UTF-8");
     String deep = "\n{:type :ok, :value " + "[".repeat(200_000) + "]".repeat(200_000) + "}";
-    assertThat(check("lin-kv", deep).err()).contains("line 2: values are nested in more than 500");
+    assertThat(check("lin-kv", deep).err()).contains("line 2: values are nested more than 500");
   }
 
   @Test

@@ -52,18 +52,18 @@ final class CommandLineTest {
         "-w echo --simulate --runs 2 --test-count 2 | cannot be combined",
         "-w echo --time-limit 0 | --time-limit must be positive",
         "-w echo --availability most | --availability must be a number, not 'most'",
-        "-w echo --concurrency 2m | --concurrency must be a whole number",
+        "-w echo --concurrency 2m | --concurrency must be an integer",
         "-w echo --latency-dist normal | --latency-dist must be one of constant, uniform,"
             + " exponential",
         "-w echo --nemesis earthquake | --nemesis must be one of partition, kill, pause, one-way",
-        "-w echo --max-down most | --max-down must be a whole number, not 'most'",
+        "-w echo --max-down most | --max-down must be an integer, not 'most'",
         "-w echo --nemesis-delay -1 | --nemesis-delay must not be negative",
         "-w echo --nemesis partition --time-limit 5 --nemesis-delay 5 | shorter than --time-limit",
         "-w echo --loss 2 | --loss must be from 0 to 1",
         "-w echo --runs 5 | --runs needs --simulate; with processes, use --test-count",
         "-w echo –-nemesis partition | '–-nemesis' begins with a typographic dash",
         "-w txn-rw-register --consistency-models eventual | unknown consistency model \"eventual\"",
-        "-w echo --simulate --bin pom.xml | it is no jar. It must be an executable, a script",
+        "-w echo --simulate --bin pom.xml | it is not a jar. It must be an executable, a script",
       })
   void a_wrong_command_line_is_told_in_a_sentence(String options, String sentence)
       throws IOException {
@@ -97,29 +97,29 @@ final class CommandLineTest {
       delimiter = '|',
       value = {
         "limits /no/such --median-millis 1 | There is no folder /no/such. Run a test first",
-        "limits . | Give a limit: --messages-per-operation",
+        "limits . | Specify at least one limit: --messages-per-operation",
         "limits . --median-millis 1 | is not the folder of a finished run",
         "limits . --median-milis 1 | All options: maelstrom-bench limits --help",
         "perf --bin /no/such | There is no file /no/such. Build it",
         "perf --bin . | . is a folder",
-        "check -w echo . | . is a folder. For a stored run: maelstrom-bench analyze --test .",
+        "check -w echo . | . is a folder. To check a stored run, use: maelstrom-bench analyze --test .",
         "perf --bin /bin/sh --runs 0 | must be positive",
         "trade-off --vary round --values 1 -w echo --bin . | --vary must be an option of the node",
         "trade-off --vary --x --values 1 -w echo --bin . | It must be an executable, a script",
         "limits . x --median-millis 1 | 'x' is not expected here. All options",
-        "suite /no/such | Cannot read /no/such. Its format",
+        "suite /no/such | Cannot read /no/such. For the file format",
         "suite | Missing required parameter: 'LIST'. All options: maelstrom-bench suite --help",
         "serve --store /no/such | There is no folder /no/such. Run a test first",
         "serve --store . --port 65536 | --port must be from 0 to 65535",
-        "serve --store . --port http | 'http' is not a whole number",
-        "analyze --store /no/such | There is no run -1 in /no/such, which has 0",
-        "analyze --test /no/such | There is no run /no/such. Give its folder",
+        "serve --store . --port http | 'http' is not an integer",
+        "analyze --store /no/such | There is no run -1 in /no/such (number of stored runs: 0)",
+        "analyze --test /no/such | There is no run /no/such. Pass a run's folder",
         "tset | Unknown command 'tset'. Known: test, swarm, shrink, trade-off, limits, report,"
             + " check, suite, merge, analyze, serve, play,"
             + " perf.",
-        "t\uFFFDst | The locale cannot represent the command line. Put LC_ALL=C.UTF-8 before it",
+        "t\uFFFDst | The current locale cannot represent the command line. Run the command with LC_ALL=C.UTF-8",
         "check -w lin-kv /no/such | There is no file /no/such",
-        "check -w lin-kv --concurrency 2m /no/such | --concurrency must be a whole number",
+        "check -w lin-kv --concurrency 2m /no/such | --concurrency must be an integer",
         "check -w lin-k /no/such | --workload must be one of echo",
       })
   void the_other_commands_tell_what_is_wrong_in_a_sentence(String commandLine, String sentence) {
@@ -132,7 +132,7 @@ final class CommandLineTest {
   void a_program_that_is_no_echo_node_is_told_without_a_stack_trace() throws IOException {
     BenchCli bench = BenchCli.run("perf --nodes 1 --runs 1 --messages 1 --bin " + program());
     assertThat(bench.status()).isEqualTo(255);
-    assertThat(bench.out()).contains("BROKEN OFF", "ended before it had answered init", "-w echo");
+    assertThat(bench.out()).contains("BROKEN OFF", "exited before it replied to init", "-w echo");
     assertThat(bench.err()).isEmpty();
   }
 
@@ -195,7 +195,7 @@ final class CommandLineTest {
     BenchCli loose = BenchCli.run(check + "read-committed" + store + " " + history);
     assertThat(strict.status()).as(strict.toString()).isEqualTo(1);
     assertThat(loose.status()).as(loose.toString()).isZero();
-    assertThat(strict.out()).containsPattern("  page +\\S+index.html");
+    assertThat(strict.out()).containsPattern("  report +\\S+index.html");
     assertThat(BenchCli.run("analyze" + store).status()).isZero();
     assertThat(BenchCli.run("analyze -t 0" + store).status()).isEqualTo(1);
   }

@@ -184,7 +184,7 @@ final class NativeProgramTest {
 
   @Test
   void a_crash_is_reported_with_its_signal() throws Exception {
-    assertThat(run(SHORT, "threads.c", "abort").out()).contains(" was ended by signal 6");
+    assertThat(run(SHORT, "threads.c", "abort").out()).contains(" was terminated by signal 6");
   }
 
   @ParameterizedTest

@@ -98,7 +98,7 @@ final class PlanTest {
                 + " -- --step flood");
     assertThat(sweep.status()).as(sweep.toString()).isEqualTo(1);
     assertThat(sweep.out())
-        .contains("Cannot write all files of the run", "Smallest failing run", "of 1 seeds");
+        .contains("Cannot write some of the run's files", "Smallest failing run", "of 1 seeds");
   }
 
   @Test

@@ -83,7 +83,7 @@ final class PlayTest {
 
   @Test
   void a_mistake_on_the_command_line_is_told_in_a_sentence() {
-    assertThat(BenchCli.run("play --bin " + FLOOD).err()).contains("needs its --workload");
+    assertThat(BenchCli.run("play --bin " + FLOOD).err()).contains("needs a matching --workload");
     assertThat(BenchCli.run("play -w telepathy --bin " + FLOOD).err()).contains("telepathy");
     assertThat(BenchCli.run("play -w broadcast --node-count 6 --bin " + FLOOD).err())
         .contains("from 1 to 5");

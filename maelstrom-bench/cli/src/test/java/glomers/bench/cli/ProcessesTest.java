@@ -85,7 +85,7 @@ final class ProcessesTest {
     BenchCli bench = test(ShellNode.ids("$count"), "-w unique-ids --node-count 3 --time-limit 2");
     assertThat(bench.status()).isEqualTo(1);
     assertThat(bench.out())
-        .containsPattern("duplicate-id: n\\d returned \"0\" at .* s, n\\d again at ");
+        .containsPattern("duplicate-id: n\\d returned \"0\" at .* s, and n\\d returned it again at ");
   }
 
   @Tag("thorough")
@@ -93,7 +93,7 @@ final class ProcessesTest {
   void what_failed_is_made_smaller_later_and_its_plan_runs_again() throws IOException {
     String counter = ShellNode.ids("$count");
     BenchCli failed = test(counter, "-w unique-ids --node-count 3 --time-limit 1 --rate 20");
-    assertThat(failed.out()).contains("shrink with   maelstrom-bench shrink ");
+    assertThat(failed.out()).contains("shrink        maelstrom-bench shrink ");
     String bin = " --bin " + ShellNode.write(directory, counter);
     BenchCli smaller =
         BenchCli.run("shrink " + directory.resolve("store/latest") + bin + " --shrink-seconds 8");
@@ -129,7 +129,7 @@ final class ProcessesTest {
     }
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
-        .containsPattern("duplicate-id: (n\\d) returned \"\\1-\\d+\" at .* s, \\1 again at ");
+        .containsPattern("duplicate-id: (n\\d) returned \"\\1-\\d+\" at .* s, and \\1 returned it again at ");
   }
 
   @Tag("thorough")

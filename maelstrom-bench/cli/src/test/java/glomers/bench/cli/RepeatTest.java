@@ -35,9 +35,9 @@ final class RepeatTest {
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
         .containsPattern(
-            "INVALID  broadcast, seed 1: not-repeatable \\(stricter than Maelstrom\\): .*: first (n\\d sent n\\d) \\{.*\"told\",\"value\":(\\d+).*"
-                + " at (\\d\\.\\d+ s); then \\1 .*\"told\",\"value\":(?!\\2\\D)\\d+.* at \\3\n"
-                + "  repeat with .* --seed 1 --runs 1\n")
+            "INVALID  broadcast, seed 1: not-repeatable \\(stricter than Maelstrom\\): .*[.] First run: (n\\d sent n\\d) \\{.*\"told\",\"value\":(\\d+).*"
+                + " at (\\d\\.\\d+ s); second run: \\1 .*\"told\",\"value\":(?!\\2\\D)\\d+.* at \\3\n"
+                + "  reproduce     .* --seed 1 --runs 1\n")
         .containsPattern(
             "INVALID  1 of 2 seeds failed \\(0 by Maelstrom's rules\\), 1 not repeatable, in ");
     BenchCli repetition =
@@ -55,7 +55,7 @@ final class RepeatTest {
     assertThat(sweep.out())
         .containsPattern(
             "INVALID  broadcast, 2 seeds, first seed 2: (lost|incomplete-node).*"
-                + "; not-repeatable \\(stricter than Maelstrom\\): .*: first n\\d sent .*; then n\\d sent .*\n  repeat")
+                + "; not-repeatable \\(stricter than Maelstrom\\): .*[.] First run: n\\d sent .*; second run: n\\d sent .*\n  reproduce")
         .containsPattern("2 of 2 seeds failed, 2 not repeatable");
     BenchCli alone = BenchCli.run(lossy);
     assertThat(alone.status()).isEqualTo(1);
@@ -71,7 +71,7 @@ final class RepeatTest {
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
         .containsPattern(
-            "seed 1: not-repeatable \\(stricter than Maelstrom\\): .*: first (n\\d sent c\\d+) .*\"id\":\"(\\S+)\".*; then \\1 .*\"id\":\"")
+            "seed 1: not-repeatable \\(stricter than Maelstrom\\): .*[.] First run: (n\\d sent c\\d+) .*\"id\":\"(\\S+)\".*; second run: \\1 .*\"id\":\"")
         .contains("1 of 2 seeds failed (0 by Maelstrom's rules), 1 not repeatable");
   }
 
@@ -83,7 +83,7 @@ final class RepeatTest {
     BenchCli sweep =
         BenchCli.run(seeds + "1 --runs 12 --results " + directory.resolve("seeds.jsonl"));
     assertThat(sweep.out())
-        .contains("StaticCounter.count is static and can change")
+        .contains("StaticCounter.count is a mutable static field")
         .doesNotContain("not-repeatable", "not repeatable");
     List<Long> failed = new ArrayList<>();
     for (String line : Files.readAllLines(directory.resolve("seeds.jsonl"))) {
@@ -110,6 +110,6 @@ final class RepeatTest {
                 + " --bin "
                 + ProgramFolder.naming(UniqueIdsProgram.class, directory));
     assertThat(bench.status()).as(bench.toString()).isZero();
-    assertThat(bench.out()).doesNotContain("repeatable", "is static");
+    assertThat(bench.out()).doesNotContain("repeatable", "static field");
   }
 }

@@ -41,7 +41,7 @@ final class ReportTest {
   void a_run_leaves_its_page_and_says_where() throws IOException {
     BenchCli bench = test(BroadcastProgram.class, "");
     assertThat(bench.status()).as(bench.toString()).isZero();
-    assertThat(bench.out()).containsPattern("  page          .*/store/broadcast/.*/index\\.html");
+    assertThat(bench.out()).containsPattern("  report        .*/store/broadcast/.*/index\\.html");
     assertThat(Files.readString(latest().resolve("index.html"))).contains("Valid: all ");
   }
 
@@ -118,12 +118,12 @@ final class ReportTest {
     assertThat(limits.status()).isZero();
     assertThat(limits.out())
         .startsWith("Messages per operation")
-        .contains("below 1,000.5   kept", "Cannot show the limits on the run's page: ");
+        .contains("below 1,000.5   kept", "Cannot add the limits to the run's report: ");
 
     BenchCli report = BenchCli.run("report " + latest());
     assertThat(report.status()).isEqualTo(254);
     assertThat(report.err())
-        .contains("is damaged or from another version", "Run the test again", "FINE")
+        .contains("is corrupt or was written by another version", "Run the test again", "FINE")
         .doesNotContain("\tat ");
   }
 

@@ -135,7 +135,7 @@ final class ScriptsTest {
     Path node = Files.writeString(folder.resolve("node.py"), "def f(:\n");
     String sweep = "-w echo --node-count 1 --runs 7 --seed 1";
     assertThat(simulate(node, sweep).out())
-        .contains("the other 2 are left out", "5 of 5 seeds failed");
+        .contains("the remaining 2 seeds are skipped", "5 of 5 seeds failed");
     assertThat(simulate(node, sweep + " --results " + folder.resolve("seeds")).out())
         .contains("7 of 7 seeds failed");
   }

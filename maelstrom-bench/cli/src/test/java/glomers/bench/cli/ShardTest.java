@@ -111,7 +111,7 @@ final class ShardTest {
     assertThat(merged.status()).as(merged.toString()).isEqualTo(2);
     assertThat(merged.out())
         .contains("broadcast: 3 of 4 seeds are missing, first number 1")
-        .contains("1 seeds came twice and count once")
+        .contains("1 duplicate seeds were counted only once")
         .contains("UNKNOWN  1 of 1 seeds valid, 3 missing, in 2 files");
   }
 
@@ -130,7 +130,7 @@ final class ShardTest {
     assertThat(merged.status()).isEqualTo(1);
     assertThat(merged.out())
         .contains("INVALID  broadcast, 2 seeds, first seed 1: ")
-        .containsPattern("repeat with .*--no-store --seed \\d+ -- --step flood")
+        .containsPattern("reproduce     .*--no-store --seed \\d+ -- --step flood")
         .doesNotContain("--shard")
         .doesNotContain("--results");
   }
@@ -181,11 +181,11 @@ final class ShardTest {
     BenchCli.run("test " + test + " --simulate --seed 1 --runs 2 --results " + file("good.jsonl"));
     String good = Files.readString(file("good.jsonl"));
     assertThat(merged(good.replaceFirst("\"place\":0", "\"place\":-1"), StandardCharsets.UTF_8))
-        .contains("line 1 is not a seed's result: place must not be -1");
+        .contains("line 1 is not a valid result: place must not be -1");
     assertThat(merged(good.replaceFirst("\"verdict\":[^,]*,", ""), StandardCharsets.UTF_8))
-        .contains("line 1 is not a seed's result: verdict is missing");
+        .contains("line 1 is not a valid result: verdict is missing");
     assertThat(merged("[".repeat(200_000) + "\n" + good, StandardCharsets.UTF_8))
-        .contains("line 1 is not a seed's result: values are nested");
+        .contains("line 1 is not a valid result: values are nested");
     assertThat(merged("é" + good, StandardCharsets.ISO_8859_1)).contains("not UTF-8");
     assertThat(merged("\ufeff" + good, StandardCharsets.UTF_16LE)).isEmpty();
     assertThat(merged("\n" + good + "\n\n", StandardCharsets.UTF_8)).isEmpty();

@@ -117,7 +117,7 @@ final class SourceProgramTest {
     Files.writeString(source, "class Nothing {}");
     BenchCli bench = BenchCli.run(OPTIONS + source + " --simulate");
     assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err()).contains("must contain one class with a main, not 0");
+    assertThat(bench.err()).contains("must contain exactly one class with a main method, but it has 0");
   }
 
   @Test
@@ -128,14 +128,14 @@ final class SourceProgramTest {
     Files.writeString(source, node.substring(0, run) + call + call + "}");
     BenchCli twice = BenchCli.run(OPTIONS + source + " --simulate");
     assertThat(twice.status()).isEqualTo(254);
-    assertThat(twice.err()).contains("Counting.main runs a second node");
+    assertThat(twice.err()).contains("Counting.main starts a second node");
 
     Files.writeString(
         source, "void main(String[] options) { throw new IllegalStateException(\"no idea\"); }");
     BenchCli failed = BenchCli.run(OPTIONS + source + " --simulate");
     assertThat(failed.status()).isEqualTo(254);
     assertThat(failed.err())
-        .contains("The main of ", " failed: ", "no idea")
+        .contains("The main method of ", " failed: ", "no idea")
         .doesNotContain("Rebuild");
   }
 }

@@ -61,7 +61,7 @@ final class SuiteTest {
     BenchCli together = BenchCli.run("suite " + both + simulated);
 
     assertThat(together.out())
-        .contains("strict runs the same as calm: each seed is simulated once for both")
+        .contains("strict has the same options as calm, so each seed is simulated once for both")
         .containsPattern("\\| calm +\\| 6 of 6 valid \\|");
     assertThat(verdicts(together.out(), "strict"))
         .as("some seeds are valid and some are not")

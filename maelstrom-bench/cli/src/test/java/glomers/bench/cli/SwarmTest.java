@@ -29,7 +29,7 @@ final class SwarmTest {
     return bench
         .out()
         .lines()
-        .filter(line -> line.contains("  repeat with"))
+        .filter(line -> line.contains("  reproduce  "))
         .findFirst()
         .orElseThrow()
         .replaceFirst(".*? test ", "test ");

@@ -244,7 +244,7 @@ final class WasmSourceTest {
     Files.writeString(
         Files.createDirectory(project.resolve("src/bin")).resolve("other.rs"), "fn main() {}");
     assertThat(BenchCli.run(command).err())
-        .contains("has several programs", "node.wasm", "other.wasm");
+        .contains("has several binary targets", "node.wasm", "other.wasm");
   }
 
   @Test

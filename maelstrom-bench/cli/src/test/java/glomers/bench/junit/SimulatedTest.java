@@ -66,12 +66,12 @@ final class SimulatedTest {
         .contains(
             "INVALID  unique-ids, seed 1 of 1 to 5",
             "duplicate-id: ",
-            "repeat with   mvn test -Dtest=" + SimulatedTest.class.getName() + "#a_failure_names",
+            "reproduce     mvn test -Dtest=" + SimulatedTest.class.getName() + "#a_failure_names",
             "-Dsimulated.seed=1");
     String page = failure.getMessage().replaceFirst("(?s).*page +", "").strip();
     assertThat(Path.of(page)).exists().content().contains("duplicate-id");
     assertThatThrownBy(() -> seeds.show("lost", Counting::main))
-        .hasMessageContaining("no seed of 1 to 5 shows lost, they show [duplicate-id]");
+        .hasMessageContaining("no seed of 1 to 5 shows lost; the anomalies found are [duplicate-id]");
   }
 
   @Nested
@@ -89,7 +89,7 @@ final class SimulatedTest {
     Seeds run = Seeds.of(Path.of("src/test/resources/glomers/bench/junit/counting.json"));
     run.show("duplicate-id", UniqueIdsProgram::main);
     assertThatThrownBy(() -> run.areValid(UniqueIdsProgram::main))
-        .hasMessageContaining("repeat with   the same plan");
+        .hasMessageContaining("reproduce     the same plan");
   }
 
   /** Only where all nodes share one count are its identifiers unique. */
@@ -167,6 +167,6 @@ final class SimulatedTest {
     assertThatThrownBy(() -> seeds.areValid(Counting::main))
         .hasMessageContaining("unknown workload 'queue'; known: ");
     assertThatThrownBy(() -> seeds.areValid(commandLine -> {}))
-        .hasMessageContaining("main runs no node");
+        .hasMessageContaining("main does not start a node");
   }
 }

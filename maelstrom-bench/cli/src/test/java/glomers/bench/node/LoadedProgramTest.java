@@ -183,7 +183,7 @@ final class LoadedProgramTest {
   @FieldSource("CHANGING")
   void what_can_change_or_may_is_named(String field) throws Exception {
     assertThat(load(field).remark().orElseThrow())
-        .containsPattern("(it|cells|Tally.ONE) is static and can change");
+        .containsPattern("(it|cells|Tally.ONE) is a mutable static field");
   }
 
   static List<Class<?>> ownChallenges() {

@@ -211,10 +211,10 @@ final class HistoryReaderTest {
   @Test
   void a_flaw_is_told_with_its_line() {
     assertThatThrownBy(() -> read("{:type :ok, :f :read}\n\n{:type :done, :f :read, :process 1}"))
-        .hasMessageContaining("line 3: an event's type is invoke, ok, fail or info")
+        .hasMessageContaining("line 3: an event's type must be invoke, ok, fail or info")
         .hasMessageContaining("\"done\"");
     assertThatThrownBy(() -> read("{:type :ok\n :f :read\n{:type :ok}"))
-        .hasMessageContaining("line 3: a value is missing before the end of the text");
+        .hasMessageContaining("line 3: a value is missing before the end of the input");
   }
 
   /** The last line of a run that was killed. */

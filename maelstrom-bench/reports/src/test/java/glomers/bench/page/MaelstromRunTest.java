@@ -119,8 +119,8 @@ final class MaelstromRunTest {
     FinishedRun run = FinishedRun.read(folder);
     Overview page = Overview.of(run);
     assertThat(run.results().path("title").asString())
-        .isEqualTo("broadcast, 2 nodes, 20 s at 10 a second");
-    assertThat(page.harness()).startsWith("Tested by Maelstrom on real time, 2026-11-2");
+        .isEqualTo("broadcast, 2 nodes, 20 s at 10 ops/s");
+    assertThat(page.harness()).startsWith("Tested by Maelstrom in real time, 2026-11-2");
     assertThat(run.results().path("verdict").asString()).isEqualTo("invalid");
     assertThat(page.sentence()).isEqualTo("Invalid: 1 × lost among 3 operations.");
     assertThat(page.figures())

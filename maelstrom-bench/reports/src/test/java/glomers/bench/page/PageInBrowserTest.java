@@ -96,7 +96,7 @@ final class PageInBrowserTest {
     assertThat(evaluate("document.querySelector('.command code').innerText").asString())
         .isEqualTo("maelstrom-bench test hello");
     assertThat(evaluate("document.getElementById('anomalies').innerText").asString())
-        .contains("lost-update", "× 4", "T0", "T1", "Why each comes before the next");
+        .contains("lost-update", "× 4", "T0", "T1", "Why each transaction precedes the next");
     assertThat(evaluate("document.querySelectorAll('.cycle .box').length").asInt()).isEqualTo(2);
     assertThat(evaluate("document.querySelectorAll('.cycle .edge').length").asInt()).isEqualTo(2);
     assertThat(evaluate("document.getElementById('nodes').textContent").asString())

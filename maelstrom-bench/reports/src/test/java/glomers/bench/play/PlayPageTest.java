@@ -199,7 +199,7 @@ final class PlayPageTest {
 
   @Test
   void the_table_and_the_verdict_say_the_same_of_kills() throws InterruptedException {
-    String promise = "what only a killed node had may be lost";
+    String promise = "data held only by a crashed node may be lost";
     goToStep("gossip");
     after("run.goTo(0).then(() => run.choose('ASK', 'n0', { ask: run.view.asks[0] }))");
     after("run.choose('KILL', 'n0')");

@@ -111,7 +111,7 @@ class LimitsTest {
 
       assertThatThrownBy(() -> FinishedRun.figures(folder))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining(name + " is damaged or incomplete. Run the test again");
+          .hasMessageContaining(name + " is corrupt or incomplete. Run the test again");
     }
   }
 
@@ -119,6 +119,6 @@ class LimitsTest {
   void results_nested_without_end_are_damaged_too() throws IOException {
     Files.writeString(folder.resolve("results.edn"), "[".repeat(1_000_000));
 
-    assertThatThrownBy(() -> FinishedRun.figures(folder)).hasMessageContaining("is damaged");
+    assertThatThrownBy(() -> FinishedRun.figures(folder)).hasMessageContaining("is corrupt");
   }
 }

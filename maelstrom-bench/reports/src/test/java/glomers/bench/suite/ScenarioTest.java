@@ -40,9 +40,9 @@ final class ScenarioTest {
       value = {
         "a -w echo; Line 1 of the list must be NAME | OPTIONS OF test",
         "a | b | c | d; Line 1 of the list must be NAME | OPTIONS OF test",
-        "a b | -w echo; Line 1 of the list must begin with a name of one word",
-        "| -w echo; Line 1 of the list must begin with a name of one word",
-        "a | ; Line 1 of the list has no options of test",
+        "a b | -w echo; Line 1 of the list must begin with a one-word name",
+        "| -w echo; Line 1 of the list must begin with a one-word name",
+        "a | ; Line 1 of the list has no options for the test command",
         "a | --bin \"b; Line 1 of the list has an unclosed quote",
         "# nothing; The list is empty",
       })

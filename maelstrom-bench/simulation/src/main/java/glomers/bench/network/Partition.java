@@ -52,7 +52,7 @@ public record Partition(Map<String, Set<String>> unheard) {
 
   /**
    * Puts it into words for people. Nodes that hear the same others make a group: {@code n0 | n1
-   * n2}. If only one group does not hear all: {@code n0 deaf to n1 n2}.
+   * n2}. If only one group does not hear all: {@code n0 cannot receive from n1 n2}.
    *
    * @param nodes all nodes, in the order in which to name them
    */

@@ -36,7 +36,7 @@ final class ProgramFileTest {
     assertThat(obstacle(ELF_FOR_ARM64, "linux/amd64"))
         .contains(
             "node is built for linux/arm64, but this machine is linux/amd64."
-                + " Build it for this one, in Go with GOOS=linux GOARCH=amd64.");
+                + " Rebuild it for this machine (in Go, with GOOS=linux GOARCH=amd64).");
     assertThat(obstacle(MACH_O_FOR_ARM64, "linux/arm64").orElseThrow())
         .contains("for darwin/arm64, but this machine is linux/arm64");
     assertThat(obstacle("4d5a9000", "linux/amd64").orElseThrow()).contains("for windows, but this");
@@ -67,7 +67,7 @@ final class ProgramFileTest {
   @Test
   void a_first_line_that_runs_nothing_is_told() throws IOException {
     assertThat(script("a", "#!/usr/bin/env sh\r\necho\r\n").orElseThrow())
-        .contains("Windows line ends");
+        .contains("Windows line endings");
     assertThat(script("b", "\ufeff#!/bin/sh\necho\n").orElseThrow()).contains("a byte order mark");
     assertThat(script("c", "#!/no/such/program -x\n"))
         .contains("c needs /no/such/program, which is not installed: #!/no/such/program -x");

@@ -206,7 +206,7 @@ final class SimulatedDiskTest {
   @ParameterizedTest
   @CsvSource({
     "ANSWERS_BEFORE_THE_SYNC, lost 1 record that was not synced",
-    "TRUSTS_A_TORN_RECORD, 'lost 1 record that was not synced, but for a piece of one'",
+    "TRUSTS_A_TORN_RECORD, 'lost 1 record that was not synced, except for a fragment of one'",
     "DOES_NOT_SYNC_SNAPSHOTS, lost 1 record that was not synced",
   })
   void a_careless_node_is_found_and_its_loss_is_told(Flaw flaw, String loss) {

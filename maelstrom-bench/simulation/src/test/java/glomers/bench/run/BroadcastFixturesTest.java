@@ -155,7 +155,7 @@ final class BroadcastFixturesTest {
   void an_invented_value_is_named() {
     JudgedRun run = JudgedRun.of(CALM, BroadcastFixtures.INVENTS);
     assertThat(run.types()).containsExactly("invented");
-    assertThat(run.reasons().getFirst()).contains("invented by n", "which nobody had broadcast");
+    assertThat(run.reasons().getFirst()).contains("invented by n", "which no client had broadcast");
   }
 
   @Test

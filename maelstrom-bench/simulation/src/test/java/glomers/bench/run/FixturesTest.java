@@ -46,7 +46,7 @@ final class FixturesTest {
                 Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 2, OptionalInt.empty()));
     JudgedRun.of(killing, Fixtures.goodUniqueIds()).assertValid();
     JudgedRun run = JudgedRun.of(killing, Fixtures.idsThatRepeatAfterRestart()).assertInvalid();
-    assertThat(run.reasons().getFirst()).contains("duplicate-id", " again at ");
+    assertThat(run.reasons().getFirst()).contains("duplicate-id", " returned it again at ");
   }
 
   @Test
@@ -59,6 +59,6 @@ final class FixturesTest {
     JudgedRun run = JudgedRun.of(total, Fixtures.goodUniqueIds()).assertInvalid();
     assertThat(run.reasons().getFirst())
         .containsPattern(
-            "unavailable: \\d+ of \\d+ operations did not succeed; the first: no answer within 5 s");
+            "unavailable: \\d+ of \\d+ operations did not succeed; first failure: no answer within 5 s");
   }
 }

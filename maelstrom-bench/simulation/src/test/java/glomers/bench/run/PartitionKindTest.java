@@ -123,7 +123,7 @@ final class PartitionKindTest {
     }
     assertThat(deafCounts).hasSize(count - 1).doesNotContain(0);
     assertThat(new Partition(Map.of("n1", Set.of("n0"))).describe(nodes))
-        .isEqualTo("n1 deaf to n0");
+        .isEqualTo("n1 cannot receive from n0");
   }
 
   @Test

@@ -94,7 +94,7 @@ final class PlanFileTest {
     for (String endless : List.of("[".repeat(200_000), "{\"version\":" + "1".repeat(5_000) + "}")) {
       assertThatThrownBy(() -> PlanFile.read(endless))
           .isInstanceOf(PlanFormatException.class)
-          .hasMessageContaining("more than 500 others");
+          .hasMessageContaining("more than 500 levels deep");
     }
   }
 

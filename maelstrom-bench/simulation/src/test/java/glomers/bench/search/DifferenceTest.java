@@ -96,7 +96,7 @@ final class DifferenceTest {
                 trace -> trace.saw(FIRST, Fate.PENDING, at(0)), trace -> meets(trace, Fate.GONE)))
         .contains(
             new Difference(
-                "nothing more happened", "{\"a\":1} came after n1 had gone at 1.000000000 s"));
+                "nothing more happened", "{\"a\":1} arrived after n1 had stopped at 1.000000000 s"));
   }
 
   @Test
@@ -121,7 +121,7 @@ final class DifferenceTest {
     assertThat(first.omittedCount()).isPositive();
     assertThat(Difference.between(RESULT, first, RESULT, first)).isEmpty();
     assertThat(Difference.between(RESULT, first, RESULT, second).orElseThrow().sentence())
-        .endsWith("first something after 2 equal message events; then something else");
+        .endsWith("First run: an unrecorded event after 2 identical message events; second run: a different event");
   }
 
   private static void send(MessageJournal trace, int count, String json) {

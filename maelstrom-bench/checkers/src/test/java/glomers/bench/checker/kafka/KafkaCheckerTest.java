@@ -166,7 +166,7 @@ class KafkaCheckerTest {
         3-4  p2 poll k@2 -> k:1=b
         """,
         "nonmonotonic-poll",
-        "key k: c2 had polled up to offset 1, its next poll began at 1",
+        "key k: c2 had polled up to offset 1, but its next poll began at 1",
         2,
         3);
   }
@@ -198,7 +198,7 @@ class KafkaCheckerTest {
         4-5  p2 poll k@1 -> k:3=d
         """,
         "poll-skip",
-        "key k: c2 had polled up to offset 0, its next poll began at 3, skipping message \"b\""
+        "key k: c2 had polled up to offset 0, but its next poll began at 3, skipping message \"b\""
             + " at offset 1 and 1 more",
         1,
         4,
@@ -251,7 +251,7 @@ class KafkaCheckerTest {
         5-6  p2 poll k@1 l@0 -> k:2=c
         """,
         "poll-skip",
-        "key k: c2 had polled up to offset 0, its next poll began at 2, skipping message \"b\""
+        "key k: c2 had polled up to offset 0, but its next poll began at 2, skipping message \"b\""
             + " at offset 1",
         1,
         4,
@@ -334,7 +334,7 @@ class KafkaCheckerTest {
         2-3  p2 poll k@0 -> k:0=a
         """,
         "phantom",
-        "key k: a poll returned message \"a\" at offset 0, which nobody sent",
+        "key k: a poll returned message \"a\" at offset 0, which no client sent",
         1);
   }
 
@@ -408,7 +408,7 @@ class KafkaCheckerTest {
         2-3  p2 assign k -> k@5
         """,
         "phantom-commit",
-        "key k: c2 was told that offset 5 is committed, but the log ended at offset 0",
+        "key k: c2 received 5 as the committed offset, but the log ended at offset 0",
         2);
   }
 

@@ -75,7 +75,7 @@ final class LinearizabilityCheckerTest {
 
     assertThatThrownBy(() -> new LinearizabilityChecker(Models.lock()).check(history.operations()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("A lock knows no pop");
+        .hasMessage("A lock does not support pop");
   }
 
   @Tag("thorough")

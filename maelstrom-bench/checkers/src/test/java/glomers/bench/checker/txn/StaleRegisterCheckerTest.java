@@ -45,8 +45,8 @@ final class StaleRegisterCheckerTest {
     assertThat(found(writes + "b@n1 [4003..4004]: r x 2")).isEmpty();
     assertThat(found(writes + "b@n1 [4003..4004]: r x 1"))
         .containsExactly(
-            "n1's txn at 0 s read key \"x\" as 1; n0 had acknowledged 2 at 0 s, written by a"
-                + " client who had seen 1; n0 n1 n2 were connected since 0 s");
+            "n1's txn at 0 s read key \"x\" as 1; n0 had acknowledged 2 at 0 s, written by a client that had seen"
+                + " 1; n0 n1 n2 were connected since 0 s");
   }
 
   @Test

@@ -98,7 +98,7 @@ class TxnCheckerTest {
         .extracting(Dependency::why)
         .containsExactly(
             "c0 ran T0 and then T1",
-            "T1 wrote key \"x\" = 2 and T0 wrote 1, and T2 read the latter's although it also"
+            "T1 wrote key \"x\" = 2 and T0 wrote 1, and T2 read the latter value although it also"
                 + " read something that T1 wrote");
     assertThat(anomaly.operations()).extracting(Operation::index).containsExactly(0, 1, 2);
     assertStrongest("read-committed", history);
@@ -158,7 +158,7 @@ class TxnCheckerTest {
     assertThat(anomaly.type()).isEqualTo("stale-session-read");
     assertThat(anomaly.dependencies().getLast().why())
         .isEqualTo(
-            "T1 wrote key \"x\" = 2 and T0 wrote 1, and T2 read the latter's although T1 ran before"
+            "T1 wrote key \"x\" = 2 and T0 wrote 1, and T2 read the latter value although T1 ran before"
                 + " it in its session");
     assertLevels(history, "monotonic-atomic-view", "ok", "serializable", "ok");
   }
@@ -195,7 +195,7 @@ class TxnCheckerTest {
             """);
     assertThat(anomaly.dependencies().getLast().why())
         .isEqualTo(
-            "T1 wrote key \"x\" = 2 and T0 wrote 1, and T4 read the latter's although T1 happened"
+            "T1 wrote key \"x\" = 2 and T0 wrote 1, and T4 read the latter value although T1 happened"
                 + " before it (T1 -wr-> T2 -wr-> T3 -session-> T4)");
   }
 
@@ -380,7 +380,7 @@ class TxnCheckerTest {
                     final bob@n2: r x null => unknown
                     """)
                 .description())
-        .isEqualTo("n2 answered no final read of key \"x\"");
+        .isEqualTo("n2 did not answer any final read of key \"x\"");
   }
 
   @Test
