@@ -8,14 +8,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One violation, and what shows it.
+ * A violation and the evidence for it.
  *
- * @param kind its type, and whose rule it breaks
- * @param description what happened, in a sentence or two that need no look at the history
- * @param operations the operations that show it, in the order in which they tell the story
- * @param dependencies for a cycle of transactions its edges, in order; else empty
- * @param subject the values, keys and node that it is about
- * @param noOrder for a history that is not linearizable how far an order of it goes; else empty
+ * @param kind the type of the violation, and the rule that it breaks
+ * @param description what happened, in one or two sentences that make sense without the history
+ * @param operations the operations that demonstrate it, in the order in which to present them
+ * @param dependencies the edges of a transaction cycle, in order; empty for other anomalies
+ * @param subject the values, keys and node involved
+ * @param noOrder for a history that is not linearizable, the part that could be ordered; otherwise
+ *     empty
  */
 public record Anomaly(
     AnomalyType kind,

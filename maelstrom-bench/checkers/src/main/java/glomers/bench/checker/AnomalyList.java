@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Collects anomalies by type: counts all, shows the first few of each. A broken history can yield a
- * million: only those that are shown are put into words, at the end. Not thread-safe.
+ * Collects anomalies by type. It counts all of them, but keeps only the first few of each type. A
+ * bad history can contain a million anomalies, so descriptions are formatted at the end, and only
+ * for those that are shown. Not thread-safe.
  */
 public final class AnomalyList {
 

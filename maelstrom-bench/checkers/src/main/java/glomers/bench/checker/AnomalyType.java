@@ -3,8 +3,8 @@ package glomers.bench.checker;
 /**
  * A kind of violation.
  *
- * @param name the field's name for it, for example {@code lost-write} or {@code G1a}
- * @param rule whose rule it breaks, as Maelstrom's own source has it
+ * @param name the established name, for example {@code lost-write} or {@code G1a}
+ * @param rule how Maelstrom treats this violation, according to its source code
  */
 public record AnomalyType(String name, Rule rule) {
 

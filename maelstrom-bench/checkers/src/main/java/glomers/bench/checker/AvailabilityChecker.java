@@ -8,10 +8,10 @@ import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
 /**
- * Enough operations have to succeed.
+ * Checks that enough operations succeed.
  *
- * @param requiredOkFraction the part that has to, from 0 to 1; any if empty
- * @param isMaelstroms which operations Maelstrom would have asked for, too
+ * @param requiredOkFraction the fraction that must succeed, from 0 to 1; empty for no requirement
+ * @param isMaelstroms selects the operations that Maelstrom would also have invoked
  */
 public record AvailabilityChecker(
     OptionalDouble requiredOkFraction, Predicate<Operation> isMaelstroms) implements Checker {

@@ -3,7 +3,7 @@ package glomers.bench.checker;
 import glomers.bench.history.Operation;
 import java.util.List;
 
-/** Judges a history. A pure function: the same history gives the same verdict. */
+/** Checks a history. A checker is a pure function: the same history gives the same verdict. */
 @FunctionalInterface
 public interface Checker {
 

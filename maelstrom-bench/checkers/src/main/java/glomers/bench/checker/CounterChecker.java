@@ -15,14 +15,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Judges a counter. As Maelstrom: every final read is the sum of the acknowledged additions and any
- * of the indeterminate ones. Beyond it: every node answers its final read, all with one value in
- * one of two rounds; and a counter that only grows never reads more than was added by then.
+ * Checks a counter. As in Maelstrom, every final read must equal the sum of the acknowledged
+ * additions plus any subset of the indeterminate ones. In addition, every node must reply to its
+ * final read, all nodes must agree in one of the two rounds, and a grow-only counter must never
+ * exceed the total added so far.
  *
- * @param nodes all nodes, each of which has to answer a final read
+ * @param nodes all nodes, each of which must reply to a final read
  * @param mayDecrease whether additions may be negative
- * @param excuses the deaths of nodes that may have taken along what they alone had: of what such a
- *     node acknowledged before nobody knows
+ * @param excuses crashes that may have lost unreplicated data; additions that a node acknowledged
+ *     before such a crash count as indeterminate
  */
 public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths excuses)
     implements Checker {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every answer has to be what was sent. As on Maelstrom, an echo that never came is wrong too,
- * unless nobody waited for it any more.
+ * Checks that every reply equals its request. As in Maelstrom, a missing reply is also a violation,
+ * unless the client had stopped waiting for it.
  */
 public final class EchoChecker implements Checker {
 

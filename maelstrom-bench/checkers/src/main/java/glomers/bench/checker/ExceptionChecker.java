@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * No request may end in an exception that nobody expected. Maelstrom only counts such an operation
- * as indeterminate. An error of another kind is an answer like others: the node means it.
+ * Checks that no request ends in an unexpected exception. Maelstrom only counts such an operation
+ * as indeterminate. Other errors are deliberate replies, and are allowed.
  *
- * @param exceptions the first exception that each node told people of, where it did, by its name
- * @param isUndisturbed whether there were no faults, so that who does not answer has no excuse
+ * @param exceptions the first exception that each node logged, if any, by node name
+ * @param isUndisturbed whether the run had no faults that could explain a missing reply
  */
 public record ExceptionChecker(Map<String, String> exceptions, boolean isUndisturbed)
     implements Checker {

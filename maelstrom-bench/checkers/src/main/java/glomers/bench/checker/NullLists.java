@@ -3,8 +3,8 @@ package glomers.bench.checker;
 import glomers.bench.history.Operation;
 
 /**
- * An answer of {@code null} where a list is due. Maelstrom takes it for an empty list; the protocol
- * has no null there, and a client in a language that tells the two apart breaks on it.
+ * Describes a reply that has {@code null} instead of a list. Maelstrom treats it as an empty list,
+ * but the protocol does not allow null there, and it breaks clients that distinguish the two.
  */
 public final class NullLists {
 

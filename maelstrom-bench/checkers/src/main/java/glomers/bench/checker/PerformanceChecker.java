@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Measures how long successful operations took, in all and by function. Always satisfied. */
+/** Measures the latency of successful operations, overall and by function. Never fails a run. */
 public final class PerformanceChecker implements Checker {
 
   /** How much of a time is told: more than three digits of it. */

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The sums that a counter may have come to: a known one, and any of some additions that may or may
- * not have happened. Kept as ranges without gaps. Large additions can double these each time: when
- * there are too many, only the least and the greatest sum are known.
+ * The possible values of a counter: a known sum plus any subset of the indeterminate additions. The
+ * values are stored as contiguous ranges. Each large addition can double the number of ranges, so
+ * beyond a limit only the minimum and the maximum are kept.
  */
 final class ReachableSums {
 

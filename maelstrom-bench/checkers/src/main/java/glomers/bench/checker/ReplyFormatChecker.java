@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every answer has to look as the protocol says. Maelstrom only counts an operation as
- * indeterminate whose answer does not, which a run without required availability lets pass.
+ * Checks that every reply has the format that the protocol specifies. Maelstrom only counts an
+ * operation with a malformed reply as indeterminate, so the run passes there unless it requires
+ * availability.
  */
 public final class ReplyFormatChecker implements Checker {
 

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Anything still pending after recovery is stuck: all faults have ended, no client asks anything,
- * and the nodes have had their time to recover. No history shows it.
+ * Reports work that is still pending after recovery. By then all faults have ended, clients are
+ * idle, and the nodes have had time to recover, so that work is stuck. The history does not show
+ * this.
  *
- * @param waiting what nodes still wait for, by their names
+ * @param waiting what each node is still waiting for, by node name
  */
 public record RestChecker(Map<String, String> waiting) implements Checker {
 

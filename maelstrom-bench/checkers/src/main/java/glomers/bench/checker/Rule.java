@@ -1,6 +1,6 @@
 package glomers.bench.checker;
 
-/** Whose rule a finding breaks: what the real Maelstrom makes of it. */
+/** Classifies a finding by how the real Maelstrom treats it. */
 public enum Rule {
   /** Maelstrom's: its own checkers find it, too, and its run is invalid. */
   MAELSTROM(""),

@@ -1,6 +1,6 @@
 package glomers.bench.checker;
 
-/** By which rules a run is judged. */
+/** The rules that determine a run's verdict. */
 public enum RuleSet {
   /** By all that there are: Maelstrom's and ours. */
   ALL,

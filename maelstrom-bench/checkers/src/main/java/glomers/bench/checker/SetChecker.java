@@ -18,19 +18,19 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Judges a set that all nodes share and that only grows, {@code g-set} or {@code broadcast}: what
- * Jepsen's {@code set-full} checker finds, and more.
+ * Checks a replicated grow-only set ({@code g-set} or {@code broadcast}). It reports everything
+ * that Jepsen's {@code set-full} checker reports.
  *
- * <p>Beyond it, reads have no value twice, none that nobody added, and none whose addition was
- * refused; a node's reads have what it acknowledged before, and what its earlier reads had; and
- * each node's final read has every acknowledged value. Maelstrom only wants each value to be in the
- * last read of any node.
+ * <p>It also checks that no read contains a duplicate, a value that was never added, or a value
+ * whose addition was refused; that a node's reads contain every value that the node acknowledged or
+ * returned earlier; and that each node's final read contains every acknowledged value. Maelstrom
+ * only requires each value to be in the last read of any node.
  *
- * @param addition how adding is called
- * @param nodes all nodes, each of which has to answer a final read
- * @param nodesKeepTheirMemory whether no node was killed, so that each can be held to what it
+ * @param addition the workload's names for the add operation
+ * @param nodes all nodes, each of which must reply to a final read
+ * @param nodesKeepTheirMemory whether no node was killed, so that each must remember what it
  *     acknowledged
- * @param excuses the deaths of nodes that may have taken along what they alone had
+ * @param excuses crashes that may have lost unreplicated values
  */
 public record SetChecker(
     Addition addition, List<String> nodes, boolean nodesKeepTheirMemory, Deaths excuses)

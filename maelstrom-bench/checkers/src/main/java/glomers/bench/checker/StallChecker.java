@@ -14,25 +14,25 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * While a majority of the nodes is up and connected, what is asked of it has to go on succeeding.
+ * Checks that operations keep succeeding while a majority of the nodes is up and connected.
  *
- * <p>Whoever asks that majority for something, a {@code send} for example, waits until it is
- * answered, or until somebody else succeeds: then it could ask again. A stall is a time in which
- * one after the other waited. This one lasts from 1 to 9 ms, since whoever fails still wants what
- * it asked for:
+ * <p>A client that sends a request to that majority, for example a {@code send}, waits until its
+ * request succeeds, or until another client's does, since it could then retry. A stall is a period
+ * in which some client was always waiting. A client whose request failed counts as still waiting,
+ * so this stall lasts from 1 to 9 ms:
  *
  * <pre>
  * p1 sends a from 1 to 4, and fails
  * p2 sends b from 7 to 9
  * </pre>
  *
- * <p>What succeeds when it is asked for more than a second after the latest failure was not
- * standing still in between. Each function is judged by itself: reads that one node can answer do
- * not hide that writes stand still.
+ * <p>If a successful operation begins more than a second after the latest failure, the gap does not
+ * count as a stall. Each function is checked separately, so that reads which one node can serve do
+ * not hide stalled writes.
  *
- * @param periods when there was such a majority
- * @param exempt functions that nobody expects to succeed
- * @param maxStallSeconds how long a stall may last; any time if empty
+ * @param periods the periods in which such a majority existed
+ * @param exempt functions that are not expected to succeed
+ * @param maxStallSeconds the longest allowed stall; empty for no limit
  */
 public record StallChecker(
     List<ConnectedPeriod> periods, Set<String> exempt, OptionalDouble maxStallSeconds)

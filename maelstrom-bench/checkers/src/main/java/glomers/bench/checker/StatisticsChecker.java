@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Counts how operations ended, in all and by function. As Jepsen's, it is satisfied if every
- * function succeeded at least once.
+ * Counts the outcomes of operations, overall and by function. Like Jepsen's checker, it passes if
+ * every function succeeded at least once.
  *
- * @param mayAlwaysFail functions that need not
- * @param isMaelstroms which operations Maelstrom would have asked for, too: among those each
- *     function has to have succeeded
+ * @param mayAlwaysFail functions that are exempt from this rule
+ * @param isMaelstroms selects the operations that Maelstrom would also have invoked; each function
+ *     must have succeeded among these
  */
 public record StatisticsChecker(Set<String> mayAlwaysFail, Predicate<Operation> isMaelstroms)
     implements Checker {

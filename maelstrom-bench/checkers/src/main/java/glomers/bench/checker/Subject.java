@@ -7,11 +7,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What an anomaly is about: what somebody who looks for its cause follows through the run.
+ * The data that an anomaly concerns, which its trace follows through the run.
  *
- * @param items the values, keys, or versions of keys, the most telling first; none if it is about
- *     none in particular
- * @param node the node that shows it, if it is one node's
+ * @param items the values, keys or key versions, most relevant first; may be empty
+ * @param node the node that shows the anomaly, if there is a single one
  */
 public record Subject(List<Item> items, Optional<String> node) {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** No two answers may be the same identifier. */
+/** Checks that no ID is returned twice. */
 public final class UniqueIdsChecker implements Checker {
 
   private static final AnomalyType DUPLICATE_ID = AnomalyType.ofMaelstrom("duplicate-id");

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a {@link Checker} found.
+ * The result of a {@link Checker}.
  *
- * @param figures what was measured or counted, by name, in the order to print; numbers, texts,
- *     booleans, and lists or maps of these
- * @param anomalies each violation that was found, at most {@link #MAX_ANOMALIES_SHOWN} of a type
- * @param anomalyCounts how many there are of each type, by its name, those not listed too
+ * @param figures the metrics by name, in printing order; each is a number, a string, a boolean, or
+ *     a list or map of these
+ * @param anomalies the violations, at most {@link #MAX_ANOMALIES_SHOWN} of each type
+ * @param anomalyCounts the total number of violations by type name, including unlisted ones
  * @param undecided what could not be decided, if anything
  */
 public record Verdict(

@@ -3,11 +3,11 @@ package glomers.bench.history;
 import java.util.Set;
 
 /**
- * A time during which the same nodes were up and connected, each with each, without a break.
+ * A period in which the same nodes were continuously up and connected to each other.
  *
- * @param nodes who
- * @param fromNanos when that began, since the start of the run
- * @param toNanos when it ended
+ * @param nodes the nodes
+ * @param fromNanos the start of the period, since the start of the run
+ * @param toNanos the end of the period
  */
 public record ConnectedPeriod(Set<String> nodes, long fromNanos, long toNanos) {
 

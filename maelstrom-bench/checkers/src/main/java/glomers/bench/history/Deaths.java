@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * When nodes were killed, and took along what they alone had.
+ * The times at which nodes were killed, and so lost any data that they had not replicated.
  *
- * @param lastNanosByNode when each node that was killed was killed last, in nanoseconds since
- *     clients began
+ * @param lastNanosByNode the last time that each node was killed, in nanoseconds since the clients
+ *     started
  */
 public record Deaths(Map<String, Long> lastNanosByNode) {
 

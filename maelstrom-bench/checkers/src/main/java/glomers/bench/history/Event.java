@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An operation's beginning or its end: what a line of a Jepsen history is.
+ * The invocation or the completion of an operation, which is one line of a Jepsen history.
  *
- * @param isEnd whether it is the end
+ * @param isEnd whether this is the completion
  */
 public record Event(Operation operation, boolean isEnd) {
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Collects operations from anywhere for a checker, in any order. Inputs and outputs are plain Java:
- * numbers, texts, truths, null, lists and maps of these. Each process counts as a node of its own.
- * Not thread-safe.
+ * Builds a history for a checker from operations of any source, added in any order. Inputs and
+ * outputs are plain Java values: numbers, strings, booleans, null, and lists and maps of these.
+ * Each process counts as a separate node. Not thread-safe.
  */
 public final class History {
 

@@ -1,9 +1,9 @@
 package glomers.bench.history;
 
 /**
- * A node was killed, and with it went whatever nobody else had.
+ * The crash of a node, which lost any data that it had not replicated.
  *
- * @param node who
- * @param nanos when, since the start of the run
+ * @param node the node
+ * @param nanos the time of the crash, since the start of the run
  */
 public record MemoryLoss(String node, long nanos) {}

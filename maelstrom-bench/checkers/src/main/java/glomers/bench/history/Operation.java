@@ -8,24 +8,24 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One operation of a client, from its invocation to its completion: the pair of what Jepsen calls
- * an invoke and an ok, fail or info.
+ * One client operation, from its invocation to its completion. In Jepsen's terms, it is an invoke
+ * event together with its ok, fail or info event.
  *
- * @param index its place among all operations, in the order of their invocations
- * @param process the client process that ran it. A process has one operation open at a time and
- *     stays with one node; after an indeterminate operation it is never used again (its worker goes
- *     on as another process)
+ * @param index its position among all operations, in invocation order
+ * @param process the client process that ran it. A process has one open operation at a time, and
+ *     always uses the same node. After an indeterminate operation, its worker continues as a new
+ *     process
  * @param node the node that it was sent to
- * @param function what was asked, for example {@code send}
- * @param input what was asked with: the generator's value
- * @param invokedNanos when it was invoked, since the start of the run
+ * @param function the function, for example {@code send}
+ * @param input the argument, which the generator produced
+ * @param invokedNanos the time of the invocation, since the start of the run
  * @param outcome how it ended
- * @param completedNanos when that was known, since the start of the run
- * @param output the value with which it ended; JSON null unless it is {@link Outcome#OK}
- * @param errorKind why it is not ok; {@link ErrorKind#NONE} if it is
- * @param error the same for people; empty if it is ok
- * @param finalRound to which round of the final phase it belongs, counted from 1, all of which are
- *     after all faults were healed; 0 if it was asked before
+ * @param completedNanos the time of the completion, since the start of the run
+ * @param output the result; JSON null unless the outcome is {@link Outcome#OK}
+ * @param errorKind why it did not succeed; {@link ErrorKind#NONE} if it did
+ * @param error a description of the error; empty if it succeeded
+ * @param finalRound its round in the final phase, which follows the healing of all faults, counted
+ *     from 1; 0 if it was invoked before that phase
  */
 public record Operation(
     int index,

@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Jackson's way from texts and plain Java to trees, and back. */
+/** Converts strings and plain Java values to and from JSON trees, using Jackson Databind. */
 final class Databind {
 
   private final JsonMapper mapper;

@@ -6,8 +6,8 @@ import tools.jackson.core.io.CharacterEscapes;
 import tools.jackson.core.io.SerializedString;
 
 /**
- * What is written for characters that cannot be {@linkplain PlainText shown}. JSON itself asks for
- * an escape of only a few of them.
+ * Escapes the characters that are not {@linkplain PlainText safe to display}. JSON itself requires
+ * escaping only a few of them.
  */
 final class Escapes extends CharacterEscapes {
   private static final long serialVersionUID = 1;

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.NumericNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The bench's JSON, as trees. */
+/** Builds, parses and writes JSON trees. */
 public final class Json {
 
   private static final JsonNodeFactory FACTORY = new SharedNumbers();

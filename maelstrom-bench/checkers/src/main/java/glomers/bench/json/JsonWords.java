@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** JSON in a few words, whoever wrote it and however long it is. */
+/** Abbreviates JSON of any origin and size for display. */
 public final class JsonWords {
 
   private static final int MAX_CHARS = 24;

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Texts that others wrote, nodes above all, as people can be shown them. A control character
- * becomes its picture, for example ␛; what turns the direction of a text, or cannot be seen,
- * becomes �. So no text steers a terminal, looks like another one, or begins a line.
+ * Makes untrusted strings, mainly the output of nodes, safe to display. A control character is
+ * replaced by its symbol, for example ␛, and an invisible or bidirectional formatting character by
+ * �. A string therefore cannot control the terminal, imitate another string, or start a new line.
  */
 public final class PlainText {
 

@@ -2,7 +2,7 @@ package glomers.bench.text;
 
 import java.math.BigDecimal;
 
-/** Moments of a run as people write them: {@code 0.286 s}, {@code 30 s}. */
+/** Formats times within a run, for example {@code 0.286 s} or {@code 30 s}. */
 public final class Seconds {
 
   private Seconds() {}

@@ -29,9 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import tools.jackson.databind.JsonNode;
 
-/**
- * {@code analyze}: Maelstrom's command of the same name, which is {@code check} for a stored run.
- */
+/** {@code analyze}: runs {@code check} on a stored run, like Maelstrom's command of that name. */
 @Command(name = "analyze", sortOptions = false)
 final class AnalyzeCommand extends Subcommand {
 

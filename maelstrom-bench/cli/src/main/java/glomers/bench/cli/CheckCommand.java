@@ -37,7 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code check}: judges a history from any source. */
+/** {@code check}: checks a history from any source. */
 @Command(name = "check", sortOptions = false)
 final class CheckCommand extends Subcommand {
 

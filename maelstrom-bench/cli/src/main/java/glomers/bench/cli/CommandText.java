@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A command line as it can be pasted into a shell. */
+/** Formats a command line so that it can be pasted into a shell. */
 final class CommandText {
 
   /** The launcher of the Java that runs this program. */

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code limits}: holds a finished run against a scenario's limits, whichever harness ran it. */
+/** {@code limits}: checks a finished run of this bench or Maelstrom against performance limits. */
 @Command(name = "limits")
 final class LimitsCommand extends Subcommand {
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** What is to be said and done when the bench has no memory left. */
+/** Reports that the bench is out of memory, and suggests what to do. */
 final class MemoryShortage {
 
   private static final int MEBIBYTE = 1 << 20;

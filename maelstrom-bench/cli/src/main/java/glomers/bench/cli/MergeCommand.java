@@ -17,7 +17,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code merge}: puts the shards of a sweep together. */
+/** {@code merge}: combines the results of a sweep's shards. */
 @Command(name = "merge")
 final class MergeCommand extends Subcommand {
 

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code perf}: measures the echo node, as ratios within one run where that is possible. */
+/** {@code perf}: measures an echo node, relative to baselines from the same run where possible. */
 @Command(name = "perf", sortOptions = false)
 final class PerfCommand extends Subcommand {
 

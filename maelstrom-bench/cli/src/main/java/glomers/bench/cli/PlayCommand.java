@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code play}: a page on which a person decides what happens to messages and nodes. */
+/** {@code play}: serves the playground, in which the user controls messages and nodes. */
 @Command(name = "play", sortOptions = false)
 final class PlayCommand extends Subcommand {
 

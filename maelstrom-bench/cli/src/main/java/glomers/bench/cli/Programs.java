@@ -29,7 +29,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.zip.ZipException;
 
-/** Checks, starts or loads the file of a node's program. Every flaw is a {@link UsageException}. */
+/** Validates, starts or loads a node's program. Every problem becomes a {@link UsageException}. */
 final class Programs {
 
   private Programs() {}

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code report}: makes the page of a finished run, whichever harness ran it. */
+/** {@code report}: writes the HTML report of a finished run of this bench or Maelstrom. */
 @Command(name = "report")
 final class ReportCommand extends Subcommand {
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Writes what there is to keep of a run: its history, faults, messages, results and page. */
+/** Saves a run's history, faults, messages, results and report. */
 public final class RunFiles implements RunArchive {
 
   /** Begins the line that is printed if the disk is full, for example. The verdict stands. */

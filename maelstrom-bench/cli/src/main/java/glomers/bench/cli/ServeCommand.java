@@ -16,7 +16,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code serve}: the store of runs in a browser. */
+/** {@code serve}: serves the stored runs to a browser. */
 @Command(name = "serve", sortOptions = false)
 final class ServeCommand extends Subcommand {
 

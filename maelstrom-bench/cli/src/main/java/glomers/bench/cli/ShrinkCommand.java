@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code shrink}: makes a simulated run that failed smaller, later. */
+/** {@code shrink}: shrinks a stored run that failed. */
 @Command(name = "shrink", sortOptions = false)
 final class ShrinkCommand extends Subcommand {
 

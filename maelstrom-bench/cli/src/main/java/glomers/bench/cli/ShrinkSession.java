@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Shrinks runs that failed, prints the smallest, and keeps its files.
+ * Shrinks failing runs, prints the smallest one, and saves its files.
  *
  * @param bin the program that ran
- * @param node the options that a replay needs besides the plan
- * @param maxSeconds for how long to try with each run
+ * @param node the options that a replay needs in addition to the plan
+ * @param maxSeconds the time limit for shrinking each run
  */
 record ShrinkSession(Terminal terminal, Path bin, NodeOptions node, int maxSeconds) {
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code suite}: a list of tests, one after the other or all simulated, and one table. */
+/** {@code suite}: runs or simulates a list of tests, and prints the results as one table. */
 @Command(name = "suite", sortOptions = false)
 final class SuiteCommand extends Subcommand {
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Folders for what is compiled on the way. */
+/** Creates temporary folders for compiler output. */
 final class TemporaryFolder {
 
   private TemporaryFolder() {}

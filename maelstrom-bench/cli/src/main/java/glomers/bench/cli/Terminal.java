@@ -12,9 +12,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Where the bench talks to people: with colours and a line that is drawn anew only on a terminal.
- */
+/** The bench's console output. It uses colours and a live progress line only on a terminal. */
 final class Terminal {
 
   private static final String ERASE_LINE = "\r\u001b[K";

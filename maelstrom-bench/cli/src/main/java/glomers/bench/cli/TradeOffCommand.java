@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code trade-off}: what a node's option costs and brings, as a table. */
+/** {@code trade-off}: prints a table of how a node's option affects messages and latency. */
 @Command(name = "trade-off", sortOptions = false)
 final class TradeOffCommand extends Subcommand {
 

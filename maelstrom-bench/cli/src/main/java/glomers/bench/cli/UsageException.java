@@ -2,7 +2,7 @@ package glomers.bench.cli;
 
 import glomers.bench.text.PlainText;
 
-/** A command line that makes no sense; its message is a sentence that says what to do. */
+/** An invalid command line. The message is a sentence that says how to correct it. */
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

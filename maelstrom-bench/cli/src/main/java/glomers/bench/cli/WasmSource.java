@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The languages that compile to WebAssembly, each with what to install and a program that compiles
- * wherever any does. A node may be a source file in one of them: the machine's own compiler
- * compiles it, so that trying an idea takes one command.
+ * The languages that the bench compiles to WebAssembly with the locally installed compiler, so that
+ * testing a source file takes one command. Each has installation advice, and a minimal program that
+ * distinguishes a broken toolchain from an error in the source.
  */
 enum WasmSource {
   GO(".go", "Go 1.21 or newer, from https://go.dev/dl", "package main\n\nfunc main() {}\n"),

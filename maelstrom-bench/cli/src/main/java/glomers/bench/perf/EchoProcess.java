@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One echo node as a process, to be measured. Not thread-safe. */
+/** An echo node that runs as a process to be measured. Not thread-safe. */
 final class EchoProcess implements AutoCloseable {
 
   private static final String INIT =

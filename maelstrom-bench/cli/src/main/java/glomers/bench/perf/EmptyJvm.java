@@ -3,7 +3,7 @@ package glomers.bench.perf;
 import java.io.IOException;
 
 /**
- * What every Java program costs: a JVM that waits for a line, answers it, and waits for the end of
+ * The baseline for a Java program: a JVM that replies to one line, and then waits for the end of
  * its input.
  */
 public final class EmptyJvm {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Figures of several programs that were taken in turns, so that what the machine does meanwhile
- * hits them alike, and ratios can be relied on. Medians are told.
+ * Measurements of several programs, reported as medians. The programs are measured in turns, so
+ * that background load affects them equally and their ratios are reliable.
  */
 public final class Measurements {
 

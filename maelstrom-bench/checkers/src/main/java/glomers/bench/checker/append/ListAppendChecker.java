@@ -10,9 +10,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Judges histories of transactions on lists.
+ * Checks histories of transactions on lists.
  *
- * @deprecated {@link TxnChecker#ofLists} does.
+ * @deprecated Use {@link TxnChecker#ofLists}.
  */
 @Deprecated
 public final class ListAppendChecker implements Checker {

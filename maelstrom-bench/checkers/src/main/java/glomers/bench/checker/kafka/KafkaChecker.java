@@ -16,21 +16,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges a history of the {@code kafka} workload: what was acknowledged is in the log, once, at one
- * offset that everybody agrees on, and everybody reads the log forwards without a gap.
+ * Checks a history of the {@code kafka} workload. Every acknowledged message must be in the log
+ * exactly once, at an offset on which all clients agree, and clients must read the log in order and
+ * without gaps.
  *
- * <p>It flags what {@code jepsen.tests.kafka}, the checker that Maelstrom runs, flags for
- * operations that send or poll and are no transactions, under the same names and with the same
- * effect on the verdict, and a few violations that Maelstrom lets pass; {@link LogAnomaly} lists
- * them all. What Maelstrom allows (other producers' messages between two of one's own, write
- * cycles) is not flagged either. A message may become visible late, and a poll may return less than
- * there is: that is {@linkplain KeyLog#lagsNanos measured}, not judged.
+ * <p>For sends and polls outside transactions, it reports the same anomalies as Maelstrom's
+ * checker, {@code jepsen.tests.kafka}, under the same names and with the same effect on the
+ * verdict. It also reports a few violations that Maelstrom accepts; {@link LogAnomaly} lists them
+ * all. Like Maelstrom, it allows write cycles and interleaved messages from different producers. A
+ * message may become visible late, and a poll may return only part of the log: this lag is
+ * {@linkplain KeyLog#lagsNanos measured}, but is not a violation.
  *
- * <p>Unlike Maelstrom's it holds acknowledged messages that nobody polled against a run only if the
- * run had a final phase that should have polled them; without one they are a figure.
+ * <p>Unlike in Maelstrom, an acknowledged message that was never polled is a violation only if the
+ * run had a final phase that should have polled it. Otherwise it is only counted.
  *
- * <p>Its cost is that of reading the history plus a few steps for each polled message. Stateless
- * and thread-safe.
+ * <p>The cost is one pass over the history plus a few steps per polled message. Stateless and
+ * thread-safe.
  */
 public final class KafkaChecker implements Checker {
 

@@ -20,15 +20,20 @@ import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A history of the kafka workload, taken apart by key.
+ * A history of the kafka workload, split by key.
  *
- * <p>It knows these operations: {@code send} of {@code {"key":"3","msg":5}}, answered by {@code
- * {"offset":7}}; {@code poll} of {@code {"offsets":{"3":8}}}, answered by {@code
- * {"msgs":{"3":[[8,6]]}}}; {@code assign} of {@code {"keys":["3"],"seekToBeginning":false}},
- * answered by the positions to poll from, {@code {"offsets":{"3":8}}}, and by the offsets that are
- * {@code committed} where clients don't start there. Any other, like {@code crash}, says nothing
- * about a log. Positions may be missing in a history that somebody else wrote down; then nothing is
- * concluded from them.
+ * <p>It recognizes these operations:
+ *
+ * <ul>
+ *   <li>{@code send} of {@code {"key":"3","msg":5}}, which returns {@code {"offset":7}};
+ *   <li>{@code poll} of {@code {"offsets":{"3":8}}}, which returns {@code {"msgs":{"3":[[8,6]]}}};
+ *   <li>{@code assign} of {@code {"keys":["3"],"seekToBeginning":false}}, which returns the
+ *       positions to poll from, {@code {"offsets":{"3":8}}}, and the {@code committed} offsets if
+ *       the client does not start at them.
+ * </ul>
+ *
+ * <p>Other operations, such as {@code crash}, are ignored. A history from another tool may lack the
+ * positions; the rules that need them are then skipped.
  */
 final class KafkaHistory {
 

@@ -19,8 +19,9 @@ import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One key's log as its sends and polls tell it: which message stands where, and who saw it. All
- * sends are added before all polls, each in the order of invocation. Offsets may be sparse.
+ * The log of one key, reconstructed from its sends and polls: which message is at which offset, and
+ * which clients saw it. All sends are added before all polls, each in invocation order. Offsets may
+ * be sparse.
  */
 final class KeyLog {
 

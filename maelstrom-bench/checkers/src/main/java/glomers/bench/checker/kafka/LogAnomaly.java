@@ -4,9 +4,8 @@ import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Rule;
 
 /**
- * What can be wrong with a log, and the sentence that tells it. Most bear the names of Jepsen's
- * {@code jepsen.tests.kafka}; those under Maelstrom's rule invalidate a run of its kafka workload
- * too.
+ * The anomalies of a log, each with the format of its description. Most have the names used by
+ * Jepsen's {@code jepsen.tests.kafka}. Those with Maelstrom's rule also fail a run on Maelstrom.
  */
 enum LogAnomaly {
   LOST_WRITE(

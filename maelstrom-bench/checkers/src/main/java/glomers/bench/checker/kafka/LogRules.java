@@ -22,17 +22,18 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What holds for a log, whoever looks at it.
+ * The invariants of one key's log.
  *
- * <p>What is polled was sent. It stands at one offset, alone. What was acknowledged, or polled
- * once, stays: it is found by those who read past its offset, and by those who read the whole log
- * at the end.
+ * <p>Every polled message was sent. Each message has one offset, and each offset holds one message.
+ * A message that was acknowledged or polled is never lost: it appears in every poll that passes its
+ * offset, and in the final polls of the whole log.
  *
- * <p>A client reads a log forwards and misses nothing: within one poll, from one poll to its next,
- * and from where it asks. Its own sends stand in the log in their order. It starts where somebody
- * could have committed, or before. That every known offset counts, whenever it came to be known, is
- * Jepsen's rule: what has an offset below one that was returned should have been returned, since it
- * can never be read by that client any more.
+ * <p>A client reads the log in order and skips nothing, whether within a poll, between consecutive
+ * polls, or after the offset that it requested. Its own messages appear in the order in which it
+ * sent them. It starts at or before an offset that a client could have committed.
+ *
+ * <p>As in Jepsen, every known offset counts, no matter when it became known. A message below a
+ * returned offset should have been returned too, because that client can never read it later.
  */
 final class LogRules {
 

@@ -5,11 +5,11 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What an operation asked of an object, and what it was told.
+ * The request and the result of an operation on an object.
  *
- * @param function what was asked, for example {@code write}
- * @param input what it was asked with; JSON null if with nothing
- * @param output what was answered; empty if nobody knows
+ * @param function the function, for example {@code write}
+ * @param input the argument; JSON null if there is none
+ * @param output the result; empty if it is unknown
  */
 public record Action(String function, JsonNode input, Optional<JsonNode> output) {
 

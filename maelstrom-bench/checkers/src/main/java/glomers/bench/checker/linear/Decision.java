@@ -3,7 +3,7 @@ package glomers.bench.checker.linear;
 import glomers.bench.history.Operation;
 import java.util.List;
 
-/** What a search came to. */
+/** The result of a search for a linearization. */
 public sealed interface Decision {
 
   /**

@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Judges {@code lin-kv}: each key is a register with compare-and-set that has no value at first.
- * Inputs are {@code [key, null]} for {@code read}, {@code [key, value]} for {@code write}, {@code
- * [key, [from, to]]} for {@code cas}; a read's output is {@code [key, value]}. Where an operation
- * has no key all are taken to be of a single register, which may begin with a value.
+ * Checks {@code lin-kv}, in which each key is a compare-and-set register that is initially empty.
+ * Inputs are {@code [key, null]} for {@code read}, {@code [key, value]} for {@code write}, and
+ * {@code [key, [from, to]]} for {@code cas}; a read's output is {@code [key, value]}. If any
+ * operation has no key, the history is treated as that of a single register, which may have an
+ * initial value.
  *
- * <p>What Knossos decides for Maelstrom is decided first of all. Beyond it, an answer that says
- * what the key's value is not is held to its word: that there is no such key (error 20, or null for
- * a value), and that a cas found another value (error 22). Knossos takes null for any value, and
- * leaves refused operations out.
+ * <p>The checker first makes the same decision as Knossos does for Maelstrom. It then also checks
+ * negative replies: that the key does not exist (error 20, or a null value), and that a cas found a
+ * different value (error 22). Knossos lets null match any value, and ignores refused operations.
  */
 public final class LinKvChecker implements Checker {
 

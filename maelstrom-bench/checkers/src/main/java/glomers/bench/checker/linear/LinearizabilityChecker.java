@@ -8,8 +8,9 @@ import glomers.bench.history.Operation;
 import java.util.List;
 
 /**
- * Decides whether the history of one object is linearizable, or that of many of the same kind.
- * Operations of unknown outcome may take effect late or never, those that failed never do.
+ * Decides whether the history of one object, or of many objects of the same kind, is linearizable.
+ * An operation of unknown outcome may take effect late or never. A failed operation never takes
+ * effect.
  */
 public final class LinearizabilityChecker implements Checker {
 

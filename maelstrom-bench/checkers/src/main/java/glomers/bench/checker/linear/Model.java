@@ -3,10 +3,10 @@ package glomers.bench.checker.linear;
 import java.util.Optional;
 
 /**
- * What a single copy of an object does when it is asked one thing after the other.
+ * The sequential specification of an object.
  *
- * @param <S> its states: values that never change, with {@code equals} and {@code hashCode}. Their
- *     {@code toString} is shown to people
+ * @param <S> the type of its states, which are immutable and implement {@code equals} and {@code
+ *     hashCode}. Reports show their {@code toString}
  */
 public interface Model<S> {
 

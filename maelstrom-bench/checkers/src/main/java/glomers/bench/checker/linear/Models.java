@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Models of the usual objects. */
+/** Sequential models of common objects. */
 public final class Models {
 
   private Models() {}

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Has each of a history's objects decided on, and sums up what was decided. */
+/** Checks each object of a history separately, and combines the results into one verdict. */
 final class ObjectVerdicts {
 
   private static final int MAX_STATES_NAMED = 8;

@@ -18,23 +18,25 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Looks for an order of one object's operations, depth first: whatever is under way before the
- * first end among the operations not yet placed may come next. Exact.
+ * Searches depth first for a linearization of one object's operations. The candidates for the next
+ * position are the unplaced operations that began before the earliest completion of any unplaced
+ * operation. The search is exact.
  *
- * <p>Besides Lowe's memory of the configurations that led nowhere (the operations placed, and the
- * state), five things keep it small, none of which can change the outcome:
+ * <p>Following Lowe, it memoizes the configurations (placed operations and state) that were dead
+ * ends. Five more optimizations shrink the search without changing its outcome:
  *
  * <ul>
- *   <li>All that ended before the first operation not yet placed is placed. So a configuration is
- *       that operation, a few bits for those concurrent with it, and the state.
- *   <li>An operation that changes no state is placed as soon as the state is one that answers as it
- *       was answered: nobody can tell later.
- *   <li>Of operations that ask for the same, and are answered the same, the first to end is placed
- *       first; or the first to be invoked, if nobody knows their outcomes.
- *   <li>No operation of unknown outcome is placed in vain: where it leaves the state as it is, or
- *       where the next operation would have led to the same state without it.
- *   <li>A configuration leads nowhere if a like one did that had used fewer operations of unknown
- *       outcome: it still had all choices of this one.
+ *   <li>Every operation that completed before the first unplaced one began is already placed. A
+ *       configuration is therefore that operation, a few bits for the concurrent ones, and the
+ *       state.
+ *   <li>A read-only operation is placed as soon as the state matches its result, because it cannot
+ *       affect later operations.
+ *   <li>Among operations with the same input and output, the first to complete is placed first. If
+ *       their outcomes are unknown, the first to be invoked is.
+ *   <li>An operation of unknown outcome is not placed where it leaves the state unchanged, or where
+ *       the next operation would reach the same state without it.
+ *   <li>A configuration is a dead end if an otherwise equal one that had used fewer operations of
+ *       unknown outcome was, because that one had all the same choices.
  * </ul>
  */
 final class Search<S> {

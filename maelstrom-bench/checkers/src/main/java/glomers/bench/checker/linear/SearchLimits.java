@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * When a search gives up. Deciding linearizability is NP-complete, so some histories ask for more
- * than anybody has.
+ * The limits at which a search gives up. Deciding linearizability is NP-complete, so some histories
+ * cannot be checked in practice.
  *
- * @param configurations how many situations it remembers of one object, at some 250 bytes each
- * @param time how long it may take for one object; without it the same history always gives the
- *     same verdict
+ * @param configurations the maximum number of configurations to memoize per object, at about 250
+ *     bytes each
+ * @param time the time limit per object; without one, the verdict is deterministic
  */
 public record SearchLimits(int configurations, Optional<Duration> time) {
 

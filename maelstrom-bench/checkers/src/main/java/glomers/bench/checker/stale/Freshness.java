@@ -12,25 +12,25 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Which reads have to know of which acknowledgements: those that began when both nodes had been up
- * and connected, on the same side of whatever partition there was, for the given time since the
- * acknowledgement, or since they were connected if that was later. Such a read has to end while
- * they still are.
+ * Determines which acknowledged writes a read must reflect. A read must reflect a write if both
+ * nodes had been up and on the same side of any partition for {@code maxStaleSeconds} when the read
+ * began, and still were when it ended. That time is counted from the acknowledgement or from when
+ * the nodes became connected, whichever is later.
  *
- * <p>What a node had acknowledged before it was killed is not asked for: it may have been the only
- * one who had it. That includes what it was asked before it was killed, whenever the answer came.
- * That a node was paused, or cut off, takes nothing from it.
+ * <p>Writes that a node acknowledged before it was killed are exempt, because it may have held the
+ * only copy. This includes requests that it received before it was killed, whenever the reply
+ * arrived. A pause or a partition exempts nothing.
  *
- * <p>A node that was killed is held to what the others have acknowledged from the moment on at
- * which it is up again: its side begins anew then, and so does its time to catch up.
+ * <p>A restarted node must reflect the writes that the other nodes acknowledged. Its restart begins
+ * a new connected period, and with it a new deadline to catch up.
  *
- * <p>Messages that are lost, repeated or late end no side: who wants to know whether nodes catch up
- * through them within the given time asks for a time in which they can.
+ * <p>Lost, duplicated and delayed messages do not end a connected period, so the limit must leave
+ * enough time to recover from them.
  *
- * @param sides the sides of partitions, and the whole network while there was none
- * @param majorities when a majority of the nodes was connected that remembered what it had known
- * @param memoryLosses who was killed, and when
- * @param maxStaleSeconds the given time
+ * @param sides the sides of each partition, and the whole cluster while there was none
+ * @param majorities the periods in which a majority of nodes that had not lost data was connected
+ * @param memoryLosses which nodes were killed, and when
+ * @param maxStaleSeconds the time that nodes have to catch up
  */
 public record Freshness(
     List<ConnectedPeriod> sides,

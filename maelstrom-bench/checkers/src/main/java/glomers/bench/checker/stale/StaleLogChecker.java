@@ -18,10 +18,10 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Logs catch up: polls show what was sent, and whoever is assigned a key starts where others have
- * committed.
+ * Checks that logs catch up: polls return the messages that were sent, and a client that is
+ * assigned a key starts at the offset that other clients committed.
  *
- * @param freshness what polls and assigns have to know of
+ * @param freshness determines which operations a poll or an assign must reflect
  */
 public record StaleLogChecker(Freshness freshness) implements Checker {
 

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Collects reads that lack what they should have. Those of one node on one side are one anomaly,
- * told by the first of them. Not thread-safe.
+ * Collects stale reads. All stale reads of one node in one connected period form one anomaly, which
+ * describes the first of them. Not thread-safe.
  */
 public final class StaleReads {
 

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Counters catch up: a read has the sum of all additions that it has to know of, and perhaps any of
- * the others that had begun and did not fail. So it lies between what the sum can be at least, with
- * the decrements among those others, and at most, with the increments among them. Of a counter that
- * only grows that leaves the lower bound: the sum of what the read has to know of.
+ * Checks that counters catch up. A read must include every addition that it is required to reflect,
+ * and may include any other addition that had begun and did not fail. Its lower bound therefore
+ * includes the optional decrements, and its upper bound the optional increments. For a grow-only
+ * counter, only the lower bound applies: the sum of the required additions.
  *
- * @param freshness what reads have to know of
+ * @param freshness determines which additions a read must reflect
  */
 public record StaleSumChecker(Freshness freshness) implements Checker {
 

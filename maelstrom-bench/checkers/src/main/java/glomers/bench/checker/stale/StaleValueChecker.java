@@ -16,9 +16,10 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Sets that only grow catch up, broadcasts too: a read holds every value that it has to know of.
+ * Checks that grow-only sets, including broadcast, catch up: a read must contain every value that
+ * it is required to reflect.
  *
- * @param freshness what reads have to know of
+ * @param freshness determines which additions a read must reflect
  */
 public record StaleValueChecker(Freshness freshness) implements Checker {
 

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The consistency models that Elle knows, under its names, with what follows from what and which
- * anomalies Elle holds against each of them. The weaker ones come first. All from {@link
- * #SESSION_SERIALIZABLE} on keep sessions.
+ * The consistency models that Elle supports, under Elle's names, with their implications and the
+ * anomalies that each one forbids. Weaker models come first. The models from {@link
+ * #SESSION_SERIALIZABLE} onward preserve session order.
  *
- * <p>Every model asks that a reply repeats the transaction that was sent, that every value read was
- * written by somebody, and that a transaction which reads what it has written itself finds that.
+ * <p>Every model requires that a reply matches the transaction that was sent, that every value read
+ * was written by some transaction, and that a transaction reads its own writes.
  *
- * <p>Elle's table of implications is kept but for one thing. {@link #MONOTONIC_ATOMIC_VIEW}, {@link
- * #READ_ATOMIC} and {@link #CAUSAL} include here the order in which a session issued its
- * transactions, as the axioms of Biswas and Enea do ("On the Complexity of Checking Transactional
- * Consistency", OOPSLA 2019). So they don't follow from models that keep no sessions, as {@link
- * #SERIALIZABLE}, but from {@link #STRONG_SESSION_SNAPSHOT_ISOLATION} and what is stronger. None of
- * them accepts a history that Elle refuses under the same name.
+ * <p>The implications are Elle's, with one exception. Here, {@link #MONOTONIC_ATOMIC_VIEW}, {@link
+ * #READ_ATOMIC} and {@link #CAUSAL} include session order, as in the axioms of Biswas and Enea ("On
+ * the Complexity of Checking Transactional Consistency", OOPSLA 2019). They therefore follow from
+ * {@link #STRONG_SESSION_SNAPSHOT_ISOLATION} and stronger models, but not from models without
+ * session order, such as {@link #SERIALIZABLE}. None of them accepts a history that Elle rejects
+ * under the same name.
  */
 public enum ConsistencyModel {
   /** No write cycle (Adya, "Weak Consistency", 1999). */

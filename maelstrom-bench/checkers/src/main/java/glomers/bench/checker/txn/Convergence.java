@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks that all nodes end with the same value for every key. No consistency model asks for this:
- * replicas that never hear of each other keep causal consistency.
+ * Checks that all nodes end with the same value for every key. No consistency model requires this:
+ * replicas that never communicate are still causally consistent.
  *
- * <p>The final phase reads every key from every node, and a second time if the values differ. Nodes
- * have diverged only if a key differs in two rounds, because a transaction of unknown outcome may
- * take effect during one round. A node's last final read of a key counts.
+ * <p>The final phase reads every key from every node, and does so again if the values differ. Nodes
+ * have diverged only if a key differs in both rounds, because a transaction of unknown outcome may
+ * take effect during one round. Each node's last final read of a key is the one that counts.
  */
 final class Convergence {
 

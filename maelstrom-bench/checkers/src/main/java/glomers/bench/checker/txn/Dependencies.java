@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the edges between the transactions of a history. Each method adds one sort. */
+/** Collects the dependency edges between transactions. Each method adds one kind of edge. */
 final class Dependencies {
   /** The limit for edges from reads of initial versions, which can be quadratic in number. */
   private static final int MAX_EDGES_FROM_INITIAL = 4_000_000;

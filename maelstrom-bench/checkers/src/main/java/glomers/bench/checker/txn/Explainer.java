@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Puts cycles into words, with the reads that prove them.
+ * Describes dependency cycles, together with the reads that prove them.
  *
- * @param graph has the cycles, and the edges from which others were inferred
+ * @param graph contains the cycles, and the edges from which other edges were inferred
  */
 record Explainer(TxnHistory history, Graph graph) {
   private static final int MAX_SHOWN = 8;

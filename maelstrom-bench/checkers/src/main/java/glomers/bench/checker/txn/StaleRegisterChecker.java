@@ -26,24 +26,25 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks that registers catch up: no read returns an older version than one that it has to know of.
+ * Checks that registers catch up: no read returns a version older than one that it must reflect.
  *
- * <p>Replicated registers promise one order of a key's versions for all nodes, and that each node
- * keeps the last version that it has. That order need not be real time, so we infer it:
+ * <p>Replicated registers guarantee that all nodes order a key's versions in the same way, and that
+ * each node keeps the newest version that it has received. That order need not match real time, so
+ * the checker infers it:
  *
  * <ul>
- *   <li>If a read has to know of a version and returns another, the other is the later one.
- *   <li>If a session has read or written an acknowledged version, its next write is a later one.
+ *   <li>If a read must reflect one version but returns another, the returned version is newer.
+ *   <li>If a session has read or written an acknowledged version, its next write is newer.
  * </ul>
  *
- * <p>A cycle in these edges proves that one of its reads was stale. If it has only one read, it is
- * that one. A read that finds no value is stale if it has to know of any version.
+ * <p>A cycle in these edges proves that one of its reads was stale. If the cycle has only one read,
+ * that read is the stale one. A read that finds no value is stale if it must reflect any version.
  *
- * <p>The check accuses no system that orders a session's writes after what the session has seen,
- * such as last writer wins with Lamport clocks. It misses a stale read if nothing shows which
- * version is newer.
+ * <p>The check has no false positives for a system that orders a session's writes after the
+ * versions that the session has seen, such as last-writer-wins with Lamport clocks. It misses a
+ * stale read if nothing shows which version is newer.
  *
- * @param freshness what transactions have to know of
+ * @param freshness determines which writes a transaction must reflect
  */
 public record StaleRegisterChecker(Freshness freshness) implements Checker {
 

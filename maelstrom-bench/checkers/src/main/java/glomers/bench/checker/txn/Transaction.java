@@ -8,8 +8,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a client asked for in one operation, and what it was answered. {@link TxnHistory} adds the
- * session and the versions.
+ * The request and the reply of one transaction. {@link TxnHistory} adds its session and versions.
  */
 final class Transaction {
   /** One read or write. Key and value are in canonical form. */

@@ -20,20 +20,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Judges histories of transactions on registers or on lists: operations of function {@code txn}
- * whose input is {@code [["r", key, null], ["w", key, value], …]}, or {@code "append"} in place of
- * {@code "w"}, and whose output, if they were acknowledged, is the same with the values or lists
- * that were read, null where there was none. No two writes of one key write one value, and none
- * writes null.
+ * Checks histories of transactions on registers or lists. Each operation has the function {@code
+ * txn} and the input {@code [["r", key, null], ["w", key, value], …]}, with {@code "append"}
+ * instead of {@code "w"} for lists. The output of an acknowledged operation repeats the input with
+ * the values or lists that were read, or null where there was none. Written values must be unique
+ * within a key, and must not be null.
  *
- * <p>The verdict shows every {@link ConsistencyModel}. A history is valid if it keeps the demanded
- * ones, and if its final reads, where there are any, find the same values at all nodes. An
- * undecided history is not valid. For registers the models up to causal consistency are always
- * decided; serializability and the models of snapshots are NP-complete, and their search may hit
- * its limit.
+ * <p>The verdict covers every {@link ConsistencyModel}. A history is valid if it satisfies the
+ * required models, and if its final reads, if any, return the same values at all nodes. An
+ * undecided history is not valid. For registers, the models up to causal consistency are always
+ * decided. Serializability and the snapshot models are NP-complete, so their search may reach its
+ * limit.
  *
- * <p>A session is a process. A transaction of unknown outcome took effect if an acknowledged one
- * read from it. The models judge the final reads like all other transactions.
+ * <p>Each process is a session. A transaction of unknown outcome took effect if an acknowledged
+ * transaction read from it. The models apply to final reads as to any other transaction.
  *
  * <p>Immutable and thread-safe.
  */

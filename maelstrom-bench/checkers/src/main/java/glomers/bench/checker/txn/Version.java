@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** What a key held for a while: a register's value, or a list up to one element. */
+/** One state of a key: a register's value, or a list's prefix that ends in a given element. */
 final class Version {
   /** Stands for no transaction. */
   static final int NOBODY = -1;

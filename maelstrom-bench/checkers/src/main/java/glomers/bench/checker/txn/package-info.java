@@ -1,5 +1,5 @@
 /**
- * Judges transactions on registers and on lists.
+ * Checks transactions on registers and on lists.
  *
  * <p>The terms are those of Adya and of Elle. One transaction depends on another by
  *
