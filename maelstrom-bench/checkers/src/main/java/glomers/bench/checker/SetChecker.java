@@ -322,7 +322,7 @@ public record SetChecker(
           added.isOk() ? "acknowledged it at " + added.ended() : "received it at " + added.began();
       String lacking = isInLastReads ? read.node() + " still lacks" : "no node has";
       String words =
-          "value %s is lost: %s %s, %s it at %s"
+          "value %s is lost: %s %s, but %s it at %s"
               .formatted(value, added.node(), given, lacking, read.began());
       return new Anomaly(LOST, words, List.of(added, read)).about(Subject.ofValue(value));
     }

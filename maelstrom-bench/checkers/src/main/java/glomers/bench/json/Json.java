@@ -171,7 +171,7 @@ public final class Json {
       place.append(
           name == null ? "[" + step.getIndex() + "]" : place.isEmpty() ? name : "." + name);
     }
-    return (place.isEmpty() ? "this" : place)
+    return (place.isEmpty() ? "the value" : place)
         + (value.isMissingNode() ? " is missing" : " must not be " + value);
   }
 

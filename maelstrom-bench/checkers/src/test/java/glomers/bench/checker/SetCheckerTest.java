@@ -84,7 +84,7 @@ final class SetCheckerTest {
     assertThat(verdict.isValid()).isFalse();
     assertThat(types(verdict)).containsExactly("lost");
     assertThat(verdict.anomalies().getFirst().description())
-        .isEqualTo("value 7 is lost: n0 acknowledged it at 0.01 s, no node has it at 0.04 s");
+        .isEqualTo("value 7 is lost: n0 acknowledged it at 0.01 s, but no node has it at 0.04 s");
   }
 
   @Test
@@ -175,7 +175,7 @@ final class SetCheckerTest {
         .finalRead("n1", 102, 112, "[]");
     assertThat(verdict("n0", "n1", "n2").anomalies().getFirst().reason())
         .isEqualTo(
-            "lost: value 7 is lost: n0 acknowledged it at 0.01 s, n1 still lacks it at 0.102 s");
+            "lost: value 7 is lost: n0 acknowledged it at 0.01 s, but n1 still lacks it at 0.102 s");
   }
 
   @Test

@@ -61,6 +61,22 @@ final class ReportTest {
   }
 
   @Test
+  void the_report_of_a_shrunk_run_states_one_number_of_operations() throws IOException {
+    BenchCli bench = test(NeverGossips.class, " --shrink-seconds 3600");
+    FinishedRun shrunk = FinishedRun.read(latest().resolve("shrunk"));
+    String size = shrunk.results().at("/takenAway/0").asString();
+    assertThat(size).startsWith("2 nodes, 2 operations");
+    assertThat(bench.out()).contains("Smallest failing run: " + size);
+    // The history also has final reads that the failure does not need.
+    assertThat(shrunk.history()).hasSizeGreaterThan(2);
+    assertThat(Overview.of(shrunk).sentence()).contains(" × lost").doesNotContain("operations");
+
+    FinishedRun whole = FinishedRun.read(latest());
+    assertThat(Overview.of(whole).sentence())
+        .endsWith(" among " + whole.history().size() + " operations.");
+  }
+
+  @Test
   void summary_results_and_report_tell_how_the_first_anomaly_came_about() throws IOException {
     BenchCli bench = test(NeverGossips.class, " --no-shrink");
     assertThat(bench.out())

@@ -89,7 +89,7 @@ final class SimulatedTest {
     Seeds run = Seeds.of(Path.of("src/test/resources/glomers/bench/junit/counting.json"));
     run.show("duplicate-id", UniqueIdsProgram::main);
     assertThatThrownBy(() -> run.areValid(UniqueIdsProgram::main))
-        .hasMessageContaining("reproduce     the same plan");
+        .hasMessageContaining("reproduce     use the same plan");
   }
 
   /** Only where all nodes share one count are its identifiers unique. */

@@ -204,7 +204,7 @@ function order(run, anomaly) {
     element(
       "p",
       {},
-      `The blue line orders ${Format.plural(prefix.length, "operation")}${shown}. The red operation fits no order. Dashed operations ran concurrently.`,
+      `The blue line orders ${Format.plural(prefix.length, "operation")}${shown}. The red operation cannot be linearized. Dashed operations ran concurrently.`,
     ),
     box,
     first > 0 ? all : "",

@@ -113,7 +113,7 @@ public final class RpcClient implements Receiver {
       return; // an answer that came too late
     }
     if (inReplyTo > lastMsgId) {
-      stray = " with \"in_reply_to\":" + lastMsgId + ", but " + answer;
+      stray = " with \"in_reply_to\":" + lastMsgId + ", but received " + answer;
     } else if (answer.path("type").asString("").equals("error")) {
       refused(
           new Result.Refused(

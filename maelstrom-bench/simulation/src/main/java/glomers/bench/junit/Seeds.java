@@ -427,7 +427,7 @@ public final class Seeds {
     String seed = "" + seed(run);
     String command =
         test.map(name -> command(name) + " -D" + SEED_PROPERTY + "=" + seed)
-            .orElse("the same " + (plan.isPresent() ? "plan" : "conditions and seed " + seed));
+            .orElse("use the same " + (plan.isPresent() ? "plan" : "conditions and seed " + seed));
     String name = test.map(each -> each.replace('#', '.')).orElse(options.workload());
     Path folder = Path.of("target", "simulated", name, seed);
     List<String> lines = new ArrayList<>();

@@ -118,7 +118,7 @@ final class ObjectVerdicts {
   private static String words(Decision.Refused refused) {
     Operation unplaced = refused.unplaced();
     List<String> states = refused.states();
-    return "%s's %s from %s to %s fits no order: the state could %s%s%s"
+    return "%s's %s from %s to %s cannot be linearized: the state could %s%s%s"
         .formatted(
             unplaced.node(),
             Action.of(unplaced).words(),

@@ -35,7 +35,7 @@ final class LinKvCheckerTest {
     Anomaly anomaly = verdict.anomalies().getFirst();
     assertThat(anomaly.reason())
         .isEqualTo(
-            "nonlinearizable: key 7: n3's read → 1 from 0.04 s to 0.05 s fits no order: the state"
+            "nonlinearizable: key 7: n3's read → 1 from 0.04 s to 0.05 s cannot be linearized: the state"
                 + " could only be 2");
     assertThat(anomaly.noOrder())
         .contains(new Anomaly.NoOrder(List.of(0, 1, 2), 3, List.of(), List.of("2")));
