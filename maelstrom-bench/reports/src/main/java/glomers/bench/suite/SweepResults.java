@@ -140,7 +140,7 @@ public final class SweepResults {
                 Collectors.groupingBy(SweepResults::kind, LinkedHashMap::new, Collectors.toList()));
     for (List<SeedLine> alike : byKind.values()) {
       lines.addAll(describe(alike.getFirst(), alike.size(), color).lines().toList());
-      lines.add("  repeat with   " + alike.getFirst().command());
+      lines.add("  reproduce     " + alike.getFirst().command());
     }
     return lines;
   }
