@@ -145,7 +145,12 @@ public final class Log {
   public void advanceHighWaterMark(long mark) {
     if (mark < highWaterMark || mark > end()) {
       throw new IllegalStateException(
-          "the high-water mark cannot move from " + highWaterMark + " to " + mark + " in a log that ends at " + end());
+          "the high-water mark cannot move from "
+              + highWaterMark
+              + " to "
+              + mark
+              + " in a log that ends at "
+              + end());
     }
     highWaterMark = mark;
   }

@@ -158,7 +158,9 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
       throw new UncheckedIOException("cannot write " + disk + ": " + e.getMessage(), e);
     }
     if (truncatedBytes > 0) {
-      log.accept("truncated an incomplete write at the end of %s (%d bytes)".formatted(disk, truncatedBytes));
+      log.accept(
+          "truncated an incomplete write at the end of %s (%d bytes)"
+              .formatted(disk, truncatedBytes));
     }
   }
 
@@ -170,7 +172,8 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
     String name = start == 0 ? defaultName : new String(line, 0, start - 1, StandardCharsets.UTF_8);
     Class<? extends R> type = typesByName.get(name);
     if (type == null) {
-      throw unusable("it contains '%.80s' records, which this program does not define".formatted(name));
+      throw unusable(
+          "it contains '%.80s' records, which this program does not define".formatted(name));
     }
     return codec.bindStored(line, start, ChecksummedLine.contentLength(line) - start, type);
   }

@@ -303,7 +303,8 @@ class JournalTest {
     byte[] bytes = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(bytes, bytes.length - 5));
     assertThat(sumAfter(10)).isEqualTo(13);
-    assertThat(words.toString(StandardCharsets.UTF_8)).contains("truncated an incomplete write", file.toString());
+    assertThat(words.toString(StandardCharsets.UTF_8))
+        .contains("truncated an incomplete write", file.toString());
     words.reset();
     assertThat(sumAfter()).isEqualTo(13);
     assertThat(words.size()).isZero();

@@ -78,7 +78,8 @@ class NodeHostTest {
         new Inbound.Delivered(
             new Message<>("c1", "n1", new Gossip(), OptionalLong.of(5), OptionalLong.empty())));
     assertThat(world.sent.get(1))
-        .contains("\"in_reply_to\":5,\"code\":10,\"text\":\"only nodes may send this message type\"");
+        .contains(
+            "\"in_reply_to\":5,\"code\":10,\"text\":\"only nodes may send this message type\"");
   }
 
   @Test

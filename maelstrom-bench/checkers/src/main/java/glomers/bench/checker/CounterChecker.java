@@ -79,7 +79,8 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     Map<String, Object> finalReads = new LinkedHashMap<>();
     if (history.stream().noneMatch(Operation::isFinal)) {
       anomalies.addUndecided(
-          "the history has no final read (:final? true), and only final reads must return the complete sum", Rule.OURS);
+          "the history has no final read (:final? true), and only final reads must return the complete sum",
+          Rule.OURS);
     }
     SetChecker.checkFinalReads(
         history,
@@ -119,7 +120,8 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     return Json.whole(add.input())
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "%s received a request to add %s, which is not an integer".formatted(add.node(), add.input())));
+                "%s received a request to add %s, which is not an integer"
+                    .formatted(add.node(), add.input())));
   }
 
   /**

@@ -134,7 +134,9 @@ final class AnalyzeCommand extends Subcommand {
   /** A folder, or, as on Maelstrom, a file in it. */
   private Path named() {
     Path path = Path.of(test);
-    require(Files.exists(path), "There is no run " + path + ". Pass a run's folder or number to --test.");
+    require(
+        Files.exists(path),
+        "There is no run " + path + ". Pass a run's folder or number to --test.");
     return Files.isDirectory(path) ? path : path.toAbsolutePath().getParent();
   }
 
@@ -145,7 +147,12 @@ final class AnalyzeCommand extends Subcommand {
             .toList();
     int place = number < 0 ? runs.size() + number : number;
     boolean exists = place >= 0 && place < runs.size();
-    require(exists, "There is no run %d in %s (number of stored runs: %d).", number, store, runs.size());
+    require(
+        exists,
+        "There is no run %d in %s (number of stored runs: %d).",
+        number,
+        store,
+        runs.size());
     return runs.get(place);
   }
 }

@@ -142,7 +142,10 @@ final class CheckCommand extends Subcommand {
   private List<Operation> history() {
     String analyze = CommandText.of("analyze", "--test", file);
     require(
-        !Files.isDirectory(Path.of(file)), "%s is a folder. To check a stored run, use: %s", file, analyze);
+        !Files.isDirectory(Path.of(file)),
+        "%s is a folder. To check a stored run, use: %s",
+        file,
+        analyze);
     List<String> nodes =
         IntStream.range(0, nodeCount == null ? 0 : nodeCount)
             .mapToObj(number -> "n" + number)

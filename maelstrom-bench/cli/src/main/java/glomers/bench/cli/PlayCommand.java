@@ -77,7 +77,9 @@ final class PlayCommand extends Subcommand {
       arguments = new ArrayList<>(one.arguments());
       workload = bin.size() == 1 ? List.of(one.options().workload()) : workload;
     });
-    require(workload.size() == bin.size(), "Each --bin needs a matching --workload, unless you use --plan.");
+    require(
+        workload.size() == bin.size(),
+        "Each --bin needs a matching --workload, unless you use --plan.");
     int max = PlayApp.MAX_NODES;
     require(nodeCount >= 1 && nodeCount <= max, "--node-count must be from 1 to %d.", max);
     int place = arguments.indexOf(STEP);

@@ -112,7 +112,9 @@ final class TestCommand extends Subcommand {
     sweep.tellFailures();
     SweepResults results = sweep.results;
     if (mayGiveUp && results.missing() > 0) {
-      print("Every run so far was aborted, so the remaining %,d seeds are skipped.", results.missing());
+      print(
+          "Every run so far was aborted, so the remaining %,d seeds are skipped.",
+          results.missing());
     }
     int unknown = results.count(Validity.UNKNOWN);
     int notRepeatable = results.count(outcome -> !outcome.isRepeatable());

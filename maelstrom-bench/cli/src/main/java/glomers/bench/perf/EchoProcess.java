@@ -111,7 +111,9 @@ final class EchoProcess implements AutoCloseable {
       int request = number.find() ? Integer.parseInt(number.group(1)) : 0;
       boolean isDue = request >= 1 && request <= requests && !answered.get(request);
       require(
-          isDue && line.contains("\"Please echo " + request % 128 + "\""), "unexpected reply %s", line);
+          isDue && line.contains("\"Please echo " + request % 128 + "\""),
+          "unexpected reply %s",
+          line);
       isInOrder &= request == ++count;
       answered.set(request);
     }

@@ -62,7 +62,10 @@ public final class Measurements {
     table("echo requests per second (%,d requests):".formatted(messages), rates, "%,10.0f", lines);
     areInOrder.forEach((program, isInOrder) ->
         lines.add(
-            "  " + program.name + ": no replies lost, " + (isInOrder ? "in order" : "not in order")));
+            "  "
+                + program.name
+                + ": no replies lost, "
+                + (isInOrder ? "in order" : "not in order")));
     return lines;
   }
 

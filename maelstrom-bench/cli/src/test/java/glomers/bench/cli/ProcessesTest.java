@@ -85,7 +85,8 @@ final class ProcessesTest {
     BenchCli bench = test(ShellNode.ids("$count"), "-w unique-ids --node-count 3 --time-limit 2");
     assertThat(bench.status()).isEqualTo(1);
     assertThat(bench.out())
-        .containsPattern("duplicate-id: n\\d returned \"0\" at .* s, and n\\d returned it again at ");
+        .containsPattern(
+            "duplicate-id: n\\d returned \"0\" at .* s, and n\\d returned it again at ");
   }
 
   @Tag("thorough")
@@ -129,7 +130,8 @@ final class ProcessesTest {
     }
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
-        .containsPattern("duplicate-id: (n\\d) returned \"\\1-\\d+\" at .* s, and \\1 returned it again at ");
+        .containsPattern(
+            "duplicate-id: (n\\d) returned \"\\1-\\d+\" at .* s, and \\1 returned it again at ");
   }
 
   @Tag("thorough")

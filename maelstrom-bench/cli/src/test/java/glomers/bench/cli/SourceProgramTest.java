@@ -117,7 +117,8 @@ final class SourceProgramTest {
     Files.writeString(source, "class Nothing {}");
     BenchCli bench = BenchCli.run(OPTIONS + source + " --simulate");
     assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err()).contains("must contain exactly one class with a main method, but it has 0");
+    assertThat(bench.err())
+        .contains("must contain exactly one class with a main method, but it has 0");
   }
 
   @Test

@@ -71,7 +71,8 @@ final class SimulatedTest {
     String page = failure.getMessage().replaceFirst("(?s).*page +", "").strip();
     assertThat(Path.of(page)).exists().content().contains("duplicate-id");
     assertThatThrownBy(() -> seeds.show("lost", Counting::main))
-        .hasMessageContaining("no seed of 1 to 5 shows lost; the anomalies found are [duplicate-id]");
+        .hasMessageContaining(
+            "no seed of 1 to 5 shows lost; the anomalies found are [duplicate-id]");
   }
 
   @Nested

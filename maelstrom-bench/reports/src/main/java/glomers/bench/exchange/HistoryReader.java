@@ -165,7 +165,8 @@ public final class HistoryReader {
       return word.isEmpty() ? Character.toString(text.take()) : word;
     } catch (IOException e) {
       if (text.peek() == Edn.END && text.line() - line <= 1 && !isEmpty()) {
-        notes.accept("it ends in the middle of line " + line + "; only the preceding lines are checked");
+        notes.accept(
+            "it ends in the middle of line " + line + "; only the preceding lines are checked");
       } else if (isMap) {
         flaw = flaw.or(() -> Optional.of(e.getMessage()));
       } else {
@@ -189,8 +190,7 @@ public final class HistoryReader {
       } else {
         Object type = value.has("type") ? value.get("type") : "missing";
         boolean isEvent = value.has("f") || value.has("process");
-        require(
-            !isEvent, "an event's type must be invoke, ok, fail or info, not %s", type);
+        require(!isEvent, "an event's type must be invoke, ok, fail or info, not %s", type);
         return brief(value);
       }
     } catch (IllegalArgumentException e) {

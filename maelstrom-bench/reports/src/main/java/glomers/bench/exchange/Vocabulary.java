@@ -50,7 +50,9 @@ public final class Vocabulary {
     if (!fitsAny || fitting.get(workload) < most) {
       fitting.values().retainAll(List.of(most));
       String advice =
-          fitsAny ? "Try -w " + String.join(" or -w ", fitting.keySet()) : "No workload has these operations";
+          fitsAny
+              ? "Try -w " + String.join(" or -w ", fitting.keySet())
+              : "No workload has these operations";
       throw new IllegalArgumentException(
           "not a history of %s: it has %s. %s.".formatted(workload, words(counts), advice));
     }

@@ -78,7 +78,9 @@ public record Overview(String harness, String sentence, List<Figure.Row> figures
     // A shrunk run's report states its size separately, without the irrelevant final reads that
     // the history also contains. A second count here would contradict that size.
     String size =
-        run.results().has("shrunkFrom") ? "" : format(" among %,d operations", run.history().size());
+        run.results().has("shrunkFrom")
+            ? ""
+            : format(" among %,d operations", run.history().size());
     return format("%s: %s%s%s.", words, cause, String.join(", ", anomalies), size);
   }
 

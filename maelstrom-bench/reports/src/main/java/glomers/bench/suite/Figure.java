@@ -28,7 +28,10 @@ public enum Figure {
       RunFigures::operationMedianMillis,
       "Median latency of successful operations."),
   MAXIMUM(
-      "Latency, maximum", "%,.1f ms", RunFigures::operationMaxMillis, "Latency of the slowest successful operation."),
+      "Latency, maximum",
+      "%,.1f ms",
+      RunFigures::operationMaxMillis,
+      "Latency of the slowest successful operation."),
   STABLE_MEDIAN(
       "Stable latency, median",
       "%,.0f ms",

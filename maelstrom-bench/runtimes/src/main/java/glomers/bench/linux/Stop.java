@@ -39,6 +39,8 @@ record Stop(int status) {
   /** Describes how a process has ended, as words that follow its name. */
   String ending() {
     int signal = status & STOPPED;
-    return signal == 0 ? "exited with status " + (status >> 8) : "was terminated by signal " + signal;
+    return signal == 0
+        ? "exited with status " + (status >> 8)
+        : "was terminated by signal " + signal;
   }
 }

@@ -127,7 +127,8 @@ record CompiledModule(
       trial.export(START);
     } catch (WasmEngineException e) {
       throw new IllegalArgumentException(
-          "no function " + START + ". Compile a program that has a main function, and target WASI", e);
+          "no function " + START + ". Compile a program that has a main function, and target WASI",
+          e);
     }
     return compiled;
   }

@@ -13,8 +13,7 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
 
   public static final ValueShape INTEGER =
       new ValueShape(
-          "a 64-bit integer",
-          value -> value.isIntegralNumber() && value.canConvertToLong());
+          "a 64-bit integer", value -> value.isIntegralNumber() && value.canConvertToLong());
 
   /**
    * Returns the shape of a list whose elements have the given shape. As on Maelstrom, null is

@@ -45,8 +45,7 @@ public final class VirtualEventLoop extends EventLoop {
             format("stopped at %.3f s of virtual time", nowNanos / 1e9));
       }
       if (!step(Long.MAX_VALUE - 1)) {
-        throw new IllegalStateException(
-            "the simulation ran out of events before it was stopped");
+        throw new IllegalStateException("the simulation ran out of events before it was stopped");
       }
     }
   }

@@ -63,7 +63,8 @@ public final class Services {
 
   private static ObjectNode unknownVerb(JsonNode request) {
     return error(
-        ErrorCode.NOT_SUPPORTED, "this service does not support the message type " + request.path("type"));
+        ErrorCode.NOT_SUPPORTED,
+        "this service does not support the message type " + request.path("type"));
   }
 
   /** {@code lin-tso}: gives out the whole numbers from 0, each once. */

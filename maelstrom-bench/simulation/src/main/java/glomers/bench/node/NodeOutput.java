@@ -113,7 +113,9 @@ public final class NodeOutput {
       misbehaved("sent a message to '" + dest + "', but there is no such node", json, () -> "");
     } else if (json.length > MAX_LINE_BYTES) {
       String what =
-          format("sent %s a message of %,d bytes, but the limit is %,d", dest, json.length, MAX_LINE_BYTES);
+          format(
+              "sent %s a message of %,d bytes, but the limit is %,d",
+              dest, json.length, MAX_LINE_BYTES);
       misbehaved(what, json, () -> "");
     } else {
       network.send(src, dest, json);

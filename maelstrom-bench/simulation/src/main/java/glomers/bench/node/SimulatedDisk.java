@@ -263,7 +263,9 @@ public final class SimulatedDisk implements Disk {
     }
     String what = lost.size() == 1 ? "1 record that was" : lost.size() + " records that were";
     String but =
-        pieces == 0 ? "" : ", except for a fragment of " + (pieces == 1 ? "one" : "each of " + pieces);
+        pieces == 0
+            ? ""
+            : ", except for a fragment of " + (pieces == 1 ? "one" : "each of " + pieces);
     losses.add(" lost " + what + " not synced" + but);
     return Arrays.copyOf(written.toByteArray(), end);
   }

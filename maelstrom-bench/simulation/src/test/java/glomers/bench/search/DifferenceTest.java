@@ -96,7 +96,8 @@ final class DifferenceTest {
                 trace -> trace.saw(FIRST, Fate.PENDING, at(0)), trace -> meets(trace, Fate.GONE)))
         .contains(
             new Difference(
-                "nothing more happened", "{\"a\":1} arrived after n1 had stopped at 1.000000000 s"));
+                "nothing more happened",
+                "{\"a\":1} arrived after n1 had stopped at 1.000000000 s"));
   }
 
   @Test
@@ -121,7 +122,8 @@ final class DifferenceTest {
     assertThat(first.omittedCount()).isPositive();
     assertThat(Difference.between(RESULT, first, RESULT, first)).isEmpty();
     assertThat(Difference.between(RESULT, first, RESULT, second).orElseThrow().sentence())
-        .endsWith("First run: an unrecorded event after 2 identical message events; second run: a different event");
+        .endsWith(
+            "First run: an unrecorded event after 2 identical message events; second run: a different event");
   }
 
   private static void send(MessageJournal trace, int count, String json) {

@@ -154,7 +154,12 @@ final class Convergence {
     if (!unread.isEmpty()) {
       String others = unread.size() == 1 ? "" : " and " + (unread.size() - 1) + " more";
       anomalies
-          .add(UNANSWERED, "%s did not answer any final read of key %s%s", node, unread.getFirst(), others)
+          .add(
+              UNANSWERED,
+              "%s did not answer any final read of key %s%s",
+              node,
+              unread.getFirst(),
+              others)
           .about(Subject.ofKey(unread.getFirst()).at(node));
     }
   }
