@@ -68,7 +68,7 @@ final class SimulatedTest {
             "duplicate-id: ",
             "reproduce     mvn test -Dtest=" + SimulatedTest.class.getName() + "#a_failure_names",
             "-Dsimulated.seed=1");
-    String page = failure.getMessage().replaceFirst("(?s).*page +", "").strip();
+    String page = failure.getMessage().replaceFirst("(?s).*\n  report +", "").strip();
     assertThat(Path.of(page)).exists().content().contains("duplicate-id");
     assertThatThrownBy(() -> seeds.show("lost", Counting::main))
         .hasMessageContaining(

@@ -39,7 +39,7 @@ final class ReplyShapeTest {
     assertThat(SHAPE.flaw(answer("{\"type\":5}"))).contains("its type is '5', not 'read_ok'");
     assertThat(SHAPE.flaw(answer("{\"type\":\"read_ok\"}"))).contains("it lacks the key 'value'");
     assertThat(SHAPE.flaw(answer("{\"type\":\"read_ok\",\"value\":[1]}")).orElseThrow())
-        .startsWith("the value of 'value' is not an integer");
+        .startsWith("the value of 'value' is not a 64-bit integer");
     assertThat(SHAPE.flaw(answer("{\"type\":\"read_ok\",\"value\":1,\"msg_id\":{\"a\":1}}")))
         .contains("its msg_id is not an integer");
     assertThat(SHAPE.flaw(answer("{\"type\":\"read_ok\",\"value\":1,\"more\":{\"type\":\"x\"}}")))
