@@ -90,7 +90,7 @@ final class PageInBrowserTest {
     open(Pages.withTextEverywhere(directory, "hello"));
     assertThat(browser.complaints()).isEmpty();
     assertThat(evaluate("document.getElementById('sentence').innerText").asString())
-        .isEqualTo("Invalid: hello. 4 × hello, 4 × lost-update among 3 operations.");
+        .isEqualTo("Invalid: hello. 4 × hello, 4 × lost-update.");
     assertThat(evaluate("document.getElementById('figures').innerText").asString())
         .contains("Messages per operation", "1.50", "below 1", "missed");
     assertThat(evaluate("document.querySelector('.command code').innerText").asString())
