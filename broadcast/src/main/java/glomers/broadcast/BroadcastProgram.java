@@ -36,7 +36,7 @@ public final class BroadcastProgram {
   static Promises faultTolerance() {
     return Promises.DEFAULTS
         .toleratingStandardFaults()
-        .alsoTolerating(Hardship.ONE_WAY)
+        .alsoTolerating(Hardship.ONE_WAY, Hardship.CLOCK)
         .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS)
         .totallyAvailable();
   }

@@ -66,7 +66,7 @@ public final class KafkaProgram {
   private static Promises raftGuarantees(Options options) {
     return Promises.DEFAULTS
         .toleratingStandardFaults()
-        .alsoTolerating(Hardship.ONE_WAY)
+        .alsoTolerating(Hardship.ONE_WAY, Hardship.CLOCK)
         .underKills(Down.MINORITY, Durability.CLUSTER)
         .freshWithin(Duration.ofSeconds(3))
         .upToLatency(Duration.ofSeconds(1))

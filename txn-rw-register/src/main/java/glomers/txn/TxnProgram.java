@@ -66,7 +66,7 @@ public final class TxnProgram {
     return available("causal-cerone")
         .consistent(List.of("causal-cerone"), List.of(modelAfterCrashes))
         .toleratingStandardFaultsExcept(Hardship.REPETITION_ELSEWHERE)
-        .alsoTolerating(Hardship.ONE_WAY)
+        .alsoTolerating(Hardship.ONE_WAY, Hardship.CLOCK)
         .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS)
         .freshWithin(Duration.ofSeconds(3))
         .withJournal(options);

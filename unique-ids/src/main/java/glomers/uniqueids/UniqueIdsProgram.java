@@ -1,6 +1,7 @@
 package glomers.uniqueids;
 
 import glomers.core.message.UniqueIdsVerbs.Request;
+import glomers.core.node.Hardship;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Promises;
 import glomers.core.node.Promises.Down;
@@ -27,6 +28,7 @@ public final class UniqueIdsProgram {
                 .promising(
                     Promises.DEFAULTS
                         .toleratingStandardFaults()
+                        .alsoTolerating(Hardship.CLOCK)
                         .underKills(Down.ALL, Durability.CLUSTER)
                         .totallyAvailable())));
   }

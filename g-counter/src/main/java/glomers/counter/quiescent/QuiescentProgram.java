@@ -20,7 +20,7 @@ public final class QuiescentProgram implements NodeProgram<Request, QuiescentNod
   public static Promises faultTolerance(Duration roundLength) {
     return Promises.DEFAULTS
         .toleratingStandardFaultsExcept(Hardship.REPETITION_ELSEWHERE)
-        .alsoTolerating(Hardship.ONE_WAY)
+        .alsoTolerating(Hardship.ONE_WAY, Hardship.CLOCK)
         .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS)
         .totallyAvailable()
         .freshWithin(Duration.ofMillis(Math.max(3_000, 12 * roundLength.toMillis())));

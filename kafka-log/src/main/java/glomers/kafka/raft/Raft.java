@@ -161,7 +161,22 @@ final class Raft {
     commitIndex = Math.max(commitIndex, index);
     while (commitIndex > lastApplied) {
       lastApplied++;
+      long term = log.termAt(lastApplied);
+      if (term != log.termAt(log.lastApplied())) {
+        // State Machine Safety (Figure 3). By Log Matching, the first entries of terms suffice.
+        report("term of applied entry " + lastApplied, term);
+      }
       membership.onApplied(log.applyNext());
+    }
+  }
+
+  /**
+   * Lets the bench compare a fact across nodes. Only a leader with peers reports, because followers
+   * and lone nodes apply entries before their disk has synced, and a crash may still undo that.
+   */
+  private void report(String key, Object value) {
+    if (role == Role.LEADER && !context.peers().isEmpty()) {
+      context.invariant(key, value);
     }
   }
 
@@ -260,6 +275,7 @@ final class Raft {
   private void becomeLeader() {
     role = Role.LEADER;
     leaderId = Optional.of(context.self());
+    report("leader of term " + currentTerm, context.self()); // Election Safety (Figure 3)
     electionTimer.onElectionWon();
     for (String peer : context.peers()) {
       nextIndex.put(peer, log.lastIndex() + 1);

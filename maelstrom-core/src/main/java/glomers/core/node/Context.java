@@ -121,6 +121,20 @@ public interface Context {
   /** Writes a line to the node's log (STDERR). */
   void log(String line);
 
+  /**
+   * Reports a fact on which all nodes must agree forever, for example {@code invariant("leader of
+   * term 3", "n1")}. The bench fails a run in which two reports for one key differ, often long
+   * before a client could notice. Report only facts that no crash can undo.
+   *
+   * <p>The report is the log line {@code @invariant KEY = VALUE}, which Maelstrom ignores.
+   *
+   * @param key the subject of the fact, on one line and without {@code " = "}
+   * @param value its value, whose string form is compared
+   */
+  default void invariant(String key, Object value) {
+    log("@invariant " + key + " = " + value);
+  }
+
   /** A handle to a scheduled action. */
   interface Timer {
     /** Cancels the action. Does nothing if the action has already run. */

@@ -33,5 +33,11 @@ public enum Hardship {
    * The network is partitioned asymmetrically: links drop messages in one direction only. A program
    * must opt in to this fault with {@link Promises#alsoTolerating}.
    */
-  ONE_WAY
+  ONE_WAY,
+
+  /**
+   * Nodes' wall clocks are skewed or jump, and their wall and monotonic clocks drift. A program
+   * must opt in to this fault with {@link Promises#alsoTolerating}.
+   */
+  CLOCK
 }

@@ -89,14 +89,17 @@ public record Promises(
     consistencyModelsAfterKills = List.copyOf(consistencyModelsAfterKills);
   }
 
-  /** Returns a copy that tolerates the standard faults: all except {@link Hardship#ONE_WAY}. */
+  /** Returns a copy that tolerates the standard faults: all that need no opting in. */
   public Promises toleratingStandardFaults() {
     return toleratingStandardFaultsExcept();
   }
 
-  /** Returns a copy that tolerates all faults except {@link Hardship#ONE_WAY} and those given. */
+  /**
+   * Returns a copy that tolerates all faults except {@link Hardship#ONE_WAY}, {@link
+   * Hardship#CLOCK} and those given.
+   */
   public Promises toleratingStandardFaultsExcept(Hardship... exceptions) {
-    Set<Hardship> all = EnumSet.complementOf(EnumSet.of(Hardship.ONE_WAY));
+    Set<Hardship> all = EnumSet.complementOf(EnumSet.of(Hardship.ONE_WAY, Hardship.CLOCK));
     all.removeAll(List.of(exceptions));
     return withFaults(all);
   }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Formats a command line so that it can be pasted into a shell. */
 final class CommandText {
@@ -16,6 +17,8 @@ final class CommandText {
   /** What says which seeds of a sweep to run, not what a test is like. */
   private static final Set<String> REPETITIONS =
       Set.of("--seed", "--runs", "--test-count", "--shard", "--results");
+
+  private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
   private CommandText() {}
 
@@ -38,7 +41,7 @@ final class CommandText {
     List<String> words = new ArrayList<>();
     for (int i = 0; i < end; i++) {
       String word = arguments.get(i);
-      if (!REPETITIONS.contains(word.replaceFirst("(?s)=.*", ""))) {
+      if (!REPETITIONS.contains(word.split("=", 2)[0])) {
         words.add(word);
       } else if (!word.contains("=")) {
         i++; // its value is the next word
@@ -82,6 +85,6 @@ final class CommandText {
   }
 
   private static String quote(String word) {
-    return word.matches("[A-Za-z0-9_./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

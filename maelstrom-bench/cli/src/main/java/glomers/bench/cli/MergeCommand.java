@@ -40,6 +40,7 @@ final class MergeCommand extends Subcommand {
         results.failed() > 0 ? Validity.INVALID : missing > 0 ? Validity.UNKNOWN : Validity.VALID;
     String tally = results.tally() + (missing == 0 ? "" : ", %,d missing".formatted(missing));
     print("%s  %s, in %,d files", validity.word(hasColor()), tally, files.size());
+    print(results.faults());
     return validity.exitStatus();
   }
 

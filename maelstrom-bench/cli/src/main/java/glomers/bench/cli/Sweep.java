@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -42,6 +43,7 @@ final class Sweep {
   private final Terminal terminal;
   private final Shard shard;
   private final Writer file;
+  private final boolean writesResults;
   private final Map<String, Seed> toShrinkByFinding = new LinkedHashMap<>();
   private final long startNanos = System.nanoTime();
 
@@ -70,6 +72,7 @@ final class Sweep {
         "--shard needs --seed, so that all parts share one sweep.");
     this.terminal = terminal;
     Path path = options.results;
+    writesResults = path != null;
     try {
       shard = options.shard == null ? Shard.WHOLE : Shard.parse(options.shard);
       if (path != null && path.getParent() != null) {
@@ -147,7 +150,7 @@ final class Sweep {
     Map<Integer, SeedOutcome> known = new ConcurrentHashMap<>();
     run(
         tests.size() * seeds,
-        Double.POSITIVE_INFINITY,
+        () -> false,
         mayGiveUp,
         place -> simulate(tests.get(place / seeds), place % seeds, tests, known));
   }
@@ -177,15 +180,16 @@ final class Sweep {
   }
 
   /**
-   * Simulates this shard's part of so many seeds, and begins none after so many seconds.
+   * Simulates this shard's part of so many seeds.
    *
+   * @param isOver whether to begin no more seeds; asked by any thread
    * @param simulation simulates the seed at a place
    */
-  void run(int count, double maxSeconds, boolean mayGiveUp, IntFunction<Seed> simulation) {
+  void run(int count, BooleanSupplier isOver, boolean mayGiveUp, IntFunction<Seed> simulation) {
     Stream<Supplier<Seed>> seeds =
         shard
             .places(count)
-            .takeWhile(_ -> seconds() < maxSeconds)
+            .takeWhile(_ -> !isOver.getAsBoolean())
             .mapToObj(place -> () -> simulation.apply(place));
     try (file;
         Stream<Seed> done = SeedPool.inOrder(seeds.iterator());
@@ -212,8 +216,10 @@ final class Sweep {
     if (terminal.isInteractive()) {
       terminal.progress("  " + results.seeds() + " seeds, " + results.failed() + " failures");
     }
-    file.write(seed.line.write() + "\n");
-    file.flush(); // what was written stays, whatever becomes of the sweep
+    if (writesResults) {
+      file.write(seed.line.write() + "\n");
+      file.flush(); // what was written stays, whatever becomes of the sweep
+    }
   }
 
   /** Whether it failed and can be repeated. If it broke off, a client must have been answered. */
@@ -228,6 +234,7 @@ final class Sweep {
   int conclude(Validity validity, String tally, TestFlags flags) {
     String verdict = validity.word(terminal.hasColor());
     terminal.println("%s  %s, in %.1f s".formatted(verdict, tally, seconds()));
+    results.faults().forEach(terminal::println);
     if (flags.isShrinkWanted()) {
       shrink(flags.shrinkSeconds, flags.store());
     }
@@ -247,7 +254,7 @@ final class Sweep {
     results.failures(terminal.hasColor()).forEach(terminal::println);
   }
 
-  private double seconds() {
+  double seconds() {
     return (System.nanoTime() - startNanos) / 1e9;
   }
 }

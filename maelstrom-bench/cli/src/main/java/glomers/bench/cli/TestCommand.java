@@ -34,6 +34,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -126,7 +128,36 @@ final class TestCommand extends Subcommand {
                 ? ""
                 : " (" + failedOtherwise + " by " + others + ")")
             + (notRepeatable == 0 ? "" : ", " + notRepeatable + " not repeatable");
-    return sweep.conclude(results.worst(), tally, flags);
+    int status = sweep.conclude(results.worst(), tally, flags);
+    if (results.worst() == Validity.VALID) {
+      recommendSearch(options);
+    }
+    return status;
+  }
+
+  /** Points out that consistency bugs usually survive a test with random faults. */
+  private void recommendSearch(TestOptions options) {
+    String workload = options.workload();
+    boolean isTransactional = workload.startsWith("txn-");
+    if (!isTransactional && !workload.equals("lin-kv")
+        || options.nodes().size() == 1
+        || options.adversity().isAdaptive()
+        || flags.plan != null) {
+      return;
+    }
+    List<String> words =
+        new ArrayList<>(List.of("swarm", "-w", workload, "--bin", flags.bin.toString()));
+    if (isTransactional) {
+      Collections.addAll(
+          words, "--consistency-models", String.join(",", options.demands().consistencyModels()));
+    }
+    words.addAll(flags.wasm.words());
+    if (!flags.arguments.isEmpty()) {
+      words.add("--");
+      words.addAll(flags.arguments);
+    }
+    print("A test like this misses most consistency bugs. To search for them, run:");
+    print("  " + CommandText.of(words));
   }
 
   /** A single run: prints its verdict, keeps its files, and shrinks it if it failed. */
@@ -181,6 +212,9 @@ final class TestCommand extends Subcommand {
         && shrinking.shrinkReported(planned, run, folder.map(RunFolder::path))
             != ShrinkSession.Result.SHRUNK) {
       print(story);
+    }
+    if (isValid) {
+      recommendSearch(options);
     }
     return judgement.validity();
   }

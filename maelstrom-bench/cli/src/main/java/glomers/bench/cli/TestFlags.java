@@ -192,6 +192,11 @@ final class TestFlags {
    * @throws UsageException if they make no sense
    */
   TestOptions read(long seed) {
+    return read(seed, Map.of());
+  }
+
+  /** Reads the options of one test, with other defaults for some. */
+  TestOptions read(long seed, Map<String, String> defaults) {
     // The course's own page has an en dash in one command; Maelstrom takes it for an argument.
     for (String argument : arguments) {
       require(
@@ -210,6 +215,7 @@ final class TestFlags {
     require(!isSweep || simulate, "--runs needs --simulate; with processes, use --test-count.");
     require(!isSweep || testCount == 1, "--runs and --test-count cannot be combined.");
     Map<String, String> given = given();
+    defaults.forEach(given::putIfAbsent);
     if (!given.containsKey("--node-count") && (nodesFile != null || !node.isEmpty())) {
       given.put("--nodes", String.join(",", nodes(given)));
     }
@@ -217,6 +223,9 @@ final class TestFlags {
     require(
         simulate || !options.adversity().nemeses().contains(NemesisKind.DISK),
         "--nemesis disk needs --simulate: the disks of processes are the system's.");
+    require(
+        simulate || !options.adversity().nemeses().contains(NemesisKind.CLOCK),
+        "--nemesis clock needs --simulate, because processes use the system's clock.");
     return options;
   }
 
@@ -279,7 +288,8 @@ final class TestFlags {
     require(Set.copyOf(options.nodes()).size() == nodes, "Two nodes have the same name.");
     int unit = Workloads.concurrencyUnit(options.workload(), nodes);
     require(
-        options.load().concurrency() % unit == 0,
+        options.data().generator() == TestOptions.Generator.STRICT
+            || options.load().concurrency() % unit == 0,
         "--concurrency must be a multiple of 2n for %s, here of %d.",
         options.workload(),
         unit);

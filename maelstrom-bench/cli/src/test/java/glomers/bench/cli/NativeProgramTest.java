@@ -99,6 +99,19 @@ final class NativeProgramTest {
     return script;
   }
 
+  @Tag("thorough")
+  @Test
+  void a_search_kills_a_raft_that_syncs_files_and_finds_no_bug_in_the_correct_one()
+      throws Exception {
+    BenchCli bench =
+        run(
+            "swarm -w lin-kv --no-store --mode deep --seed 1 --runs 6 --seed-time 3600 ",
+            "raft.go");
+    assertThat(bench.out())
+        .as(bench.err())
+        .contains("The nodes sync files", "VALID  6 of 6 seeds valid", " kills");
+  }
+
   // A sweep runs its first seed twice, and refuses the program if the two runs differ.
   @ParameterizedTest
   @ValueSource(

@@ -82,7 +82,7 @@ final class SwarmTest {
   @Tag("thorough")
   @Test
   void a_swarm_ends_when_its_time_is_over_and_says_what_it_covered() throws IOException {
-    BenchCli bench = BenchCli.run(swarm() + " --time 2 --seed-time 1");
+    BenchCli bench = BenchCli.run(swarm() + " --time 2 --seed-time 1 --keep-going");
     assertThat(bench.out())
         .contains("| feature ", "| --node-count ")
         .containsPattern("\\d+ of \\d+ seeds (valid|failed)"); // some may take longer than a second

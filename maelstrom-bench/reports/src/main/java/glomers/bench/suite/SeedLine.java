@@ -3,11 +3,14 @@ package glomers.bench.suite;
 import static glomers.bench.flag.Flags.require;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.bench.json.Json;
+import glomers.bench.search.FaultCoverage;
 import glomers.bench.search.SeedOutcome;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -19,6 +22,7 @@ import tools.jackson.databind.JsonNode;
  * @param seconds the elapsed real time
  * @param features the configuration that a swarm generated; empty for other sweeps
  * @param command the command that reproduces the seed
+ * @param coverage the faults that a seed of a swarm had
  */
 public record SeedLine(
     @JsonUnwrapped Test test,
@@ -26,7 +30,23 @@ public record SeedLine(
     @JsonUnwrapped SeedOutcome outcome,
     double seconds,
     List<String> features,
-    String command) {
+    String command,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FaultCoverage> coverage) {
+
+  /** Creates a line without coverage. */
+  public SeedLine(
+      Test test,
+      int place,
+      SeedOutcome outcome,
+      double seconds,
+      List<String> features,
+      String command) {
+    this(test, place, outcome, seconds, features, command, Optional.empty());
+  }
+
+  public SeedLine with(FaultCoverage measured) {
+    return new SeedLine(test, place, outcome, seconds, features, command, Optional.of(measured));
+  }
 
   /**
    * One test of a sweep.

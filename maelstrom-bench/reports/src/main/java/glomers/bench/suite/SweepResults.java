@@ -4,9 +4,12 @@ import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.run.RunFigures;
 import glomers.bench.run.Validity;
+import glomers.bench.search.FaultCoverage;
 import glomers.bench.search.SeedOutcome;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +37,25 @@ public final class SweepResults {
   private static final Pattern PROGRAM =
       Pattern.compile("^(?:java -jar )?(?:'[^']*'|\\\\.|[^\\s'\\\\]++)+ (?=(?:test|swarm) )");
 
-  /** The tests in order, each with its seeds by index. */
-  private final SortedMap<SeedLine.Test, SortedMap<Integer, SeedLine>> tests =
+  private final SortedMap<SeedLine.Test, Seeds> tests =
       new TreeMap<>(Comparator.comparing(SeedLine.Test::order).thenComparing(SeedLine.Test::name));
+
+  /** For each feature of a swarm: how many seeds had it, and how many of those failed. */
+  private final Map<String, long[]> countsByFeature = new HashMap<>();
+
+  private FaultCoverage faultCoverage = FaultCoverage.NONE;
 
   private String sweep = "";
   private int failed;
   private int repeated;
+
+  /**
+   * The seeds of one test.
+   *
+   * @param places the indexes of the seeds that have been added
+   * @param lines their lines, except for the valid seeds of a swarm, which may be millions
+   */
+  private record Seeds(BitSet places, SortedMap<Integer, SeedLine> lines) {}
 
   /**
    * Adds a seed.
@@ -51,26 +66,40 @@ public final class SweepResults {
     SeedLine.Test test = line.test();
     sweep = sweep.isEmpty() ? test.sweep() : sweep;
     boolean isSame =
-        PROGRAM
-            .matcher(sweep)
-            .replaceFirst("")
-            .equals(PROGRAM.matcher(test.sweep()).replaceFirst(""));
+        sweep.equals(test.sweep())
+            || PROGRAM
+                .matcher(sweep)
+                .replaceFirst("")
+                .equals(PROGRAM.matcher(test.sweep()).replaceFirst(""));
     require(isSame, "the files are from different sweeps, '%s' and '%s'", sweep, test.sweep());
-    if (tests.computeIfAbsent(test, _ -> new TreeMap<>()).putIfAbsent(line.place(), line) != null) {
+    Seeds seeds = tests.computeIfAbsent(test, _ -> new Seeds(new BitSet(), new TreeMap<>()));
+    if (seeds.places.get(line.place())) {
       repeated++;
-    } else if (!line.isGood()) {
-      failed++;
+      return;
+    }
+    seeds.places.set(line.place());
+    int failures = line.isGood() ? 0 : 1;
+    failed += failures;
+    for (String feature : line.features()) {
+      long[] counts = countsByFeature.computeIfAbsent(feature, _ -> new long[2]);
+      counts[0]++;
+      counts[1] += failures;
+    }
+    faultCoverage = line.coverage().map(faultCoverage::plus).orElse(faultCoverage);
+    if (line.features().isEmpty() || failures > 0 || !line.outcome().isValid()) {
+      seeds.lines.put(line.place(), line);
     }
   }
 
   private Stream<SeedLine> all() {
-    return tests.values().stream().flatMap(seeds -> seeds.values().stream());
+    return tests.values().stream().flatMap(seeds -> seeds.lines.values().stream());
   }
 
   public synchronized int seeds() {
-    return tests.values().stream().mapToInt(Map::size).sum();
+    return tests.values().stream().mapToInt(seeds -> seeds.places.cardinality()).sum();
   }
 
+  /** Counts the seeds of a kind. The valid seeds of a swarm are not kept, and never count. */
   public synchronized int count(Predicate<SeedOutcome> kind) {
     return (int) all().map(SeedLine::outcome).filter(kind).count();
   }
@@ -92,7 +121,7 @@ public final class SweepResults {
   }
 
   public synchronized List<RunFigures> figures(SeedLine.Test test) {
-    return tests.get(test).values().stream().map(seed -> seed.outcome().figures()).toList();
+    return tests.get(test).lines.values().stream().map(seed -> seed.outcome().figures()).toList();
   }
 
   /** Formats the counts for a sweep's last line. */
@@ -119,7 +148,7 @@ public final class SweepResults {
   }
 
   private int missing(SeedLine.Test test) {
-    return Math.max(0, test.seeds() - tests.get(test).size());
+    return Math.max(0, test.seeds() - tests.get(test).places.cardinality());
   }
 
   /** Counts the duplicate lines. */
@@ -175,21 +204,21 @@ public final class SweepResults {
 
   /** Returns whether each seed has its own configuration. */
   public synchronized boolean isSwarm() {
-    return all().anyMatch(line -> !line.features().isEmpty());
+    return !countsByFeature.isEmpty();
+  }
+
+  /** Describes the faults of all seeds, in lines to print below the verdict. */
+  public synchronized List<String> faults() {
+    return faultCoverage == FaultCoverage.NONE ? List.of() : faultCoverage.describe();
   }
 
   /** Returns a table of a swarm's seeds and failures by feature. */
   public synchronized List<String> coverage() {
-    SortedMap<String, List<SeedLine>> byFeature = new TreeMap<>(FEATURE_ORDER);
-    for (SeedLine line : all().toList()) {
-      line.features()
-          .forEach(one -> byFeature.computeIfAbsent(one, _ -> new ArrayList<>()).add(line));
-    }
-    List<List<String>> rows = new ArrayList<>();
-    byFeature.forEach((feature, seeds) -> {
-      long failures = seeds.stream().filter(line -> !line.isGood()).count();
-      rows.add(List.of(feature, "" + seeds.size(), "" + failures));
-    });
+    List<List<String>> rows =
+        countsByFeature.entrySet().stream()
+            .sorted(Map.Entry.comparingByKey(FEATURE_ORDER))
+            .map(each -> List.of(each.getKey(), "" + each.getValue()[0], "" + each.getValue()[1]))
+            .toList();
     return SuiteTable.aligned(List.of("feature", "  seeds", "failures"), 1, rows);
   }
 
@@ -198,7 +227,7 @@ public final class SweepResults {
   }
 
   private SuiteTable.Row row(SeedLine.Test test) {
-    double seconds = tests.get(test).values().stream().mapToDouble(SeedLine::seconds).sum();
+    double seconds = tests.get(test).lines.values().stream().mapToDouble(SeedLine::seconds).sum();
     return SuiteTable.Row.ofSeeds(test.name(), figures(test), test.limits(), seconds);
   }
 
@@ -208,7 +237,7 @@ public final class SweepResults {
   }
 
   private String gap(SeedLine.Test test) {
-    long present = Stream.iterate(0, tests.get(test)::containsKey, place -> place + 1).count();
+    int present = tests.get(test).places.nextClearBit(0);
     return "%s: %,d of %,d seeds are missing, first number %,d"
         .formatted(test.name(), missing(test), test.seeds(), present + 1);
   }

@@ -51,7 +51,7 @@ final class SharedMemory {
     kernel.call(Syscall.FTRUNCATE, fd, BYTES, 0);
     memory = kernel.map(fd, BYTES);
     writeVdso(memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN));
-    memory.set(JAVA_LONG, WALL_OFFSET, wallOffsetNanos);
+    setWallOffset(wallOffsetNanos);
   }
 
   /** Writes the smallest shared library that glibc, musl and Go accept; see elf(5). */
@@ -101,6 +101,11 @@ final class SharedMemory {
 
   void advanceTo(long nanos) {
     memory.set(JAVA_LONG, NOW, Math.max(nanos, nowNanos()));
+  }
+
+  /** Sets how far the wall clock is ahead of the monotonic clock. A clock fault changes that. */
+  void setWallOffset(long nanos) {
+    memory.set(JAVA_LONG, WALL_OFFSET, nanos);
   }
 
   void beginTurn() {

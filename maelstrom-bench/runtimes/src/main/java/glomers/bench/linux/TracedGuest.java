@@ -46,6 +46,7 @@ final class TracedGuest extends StreamGuest {
       tracer.launch();
     }
     node.shared.advanceTo(world.nanoTime());
+    node.shared.setWallOffset(world.wallClockNanos() - world.nanoTime());
     do {
       wakeUpNanos = runUntilIdle();
     } while (node.drainOutput());

@@ -56,7 +56,7 @@ final class LockstepGuest extends StreamGuest {
   static boolean endsForWantOfProcess(SocketChannel life, Path folder) throws IOException {
     var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(life)));
     byte[] surroundings = ("0 0 1 false " + folder).getBytes(StandardCharsets.UTF_8);
-    life.write(turn(0, surroundings));
+    life.write(turn(0, 0, surroundings));
     boolean wantsProcess = false;
     int kind;
     while (KINDS.indexOf(kind = in.read()) >= 0 && kind != 'x') {
@@ -67,15 +67,15 @@ final class LockstepGuest extends StreamGuest {
         if (content.get() != 0 || dueNanos > MAX_TRIAL_NANOS) {
           return false;
         }
-        life.write(turn(dueNanos, new byte[0]));
+        life.write(turn(dueNanos, 0, new byte[0]));
       }
     }
     return wantsProcess;
   }
 
-  private static ByteBuffer turn(long nanos, byte[] input) {
-    ByteBuffer turn = ByteBuffer.allocate(Long.BYTES + Integer.BYTES + input.length);
-    return turn.putLong(nanos).putInt(input.length).put(input).flip();
+  private static ByteBuffer turn(long nanos, long wallOffsetNanos, byte[] input) {
+    ByteBuffer turn = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + input.length);
+    return turn.putLong(nanos).putInt(input.length).putLong(wallOffsetNanos).put(input).flip();
   }
 
   @Override
@@ -100,7 +100,8 @@ final class LockstepGuest extends StreamGuest {
       if (channel == null) {
         connect();
       }
-      channel.write(turn(world.nanoTime(), input.toByteArray()));
+      long now = world.nanoTime();
+      channel.write(turn(now, world.wallClockNanos() - now, input.toByteArray()));
       input.reset();
       return listen();
     } catch (EOFException e) {
@@ -156,7 +157,7 @@ final class LockstepGuest extends StreamGuest {
                 files.synced(inode);
               }
             });
-    return world.nanoTime() + nanos;
+    return world.nanoTimeAfter(nanos);
   }
 
   /** What its interpreter writes when it cannot go on, or has to be stopped: where it is. */

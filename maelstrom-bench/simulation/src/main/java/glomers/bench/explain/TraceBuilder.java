@@ -24,6 +24,11 @@ final class TraceBuilder {
   private record Timed(Line line, long endNanos) {}
 
   private final List<Timed> timed = new ArrayList<>();
+  private final boolean foldsRepeats;
+
+  TraceBuilder(boolean foldsRepeats) {
+    this.foldsRepeats = foldsRepeats;
+  }
 
   /** Adds a line with the time at which it took effect, or began if it never did. */
   void add(Line line, long endNanos) {
@@ -41,7 +46,7 @@ final class TraceBuilder {
         .collect(groupingBy(one -> groupKey(one.line), LinkedHashMap::new, toList()))
         .values()
         .stream()
-        .flatMap(TraceBuilder::foldRepeats)
+        .flatMap(group -> foldsRepeats ? foldRepeats(group) : group.stream())
         .sorted(
             Comparator.comparingLong((Timed one) -> one.line.timeNanos())
                 .thenComparingInt(one -> rank(one.line)))

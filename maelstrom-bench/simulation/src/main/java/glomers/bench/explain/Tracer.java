@@ -14,8 +14,10 @@ import glomers.bench.json.JsonWords;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.RunResult;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -38,6 +41,7 @@ public final class Tracer {
   private static final int MAX_OF_A_TYPE = 3;
   private static final int MAX_TINY_OPERATIONS = 8;
   private static final int MAX_TINY_MESSAGES = 5_000;
+  private static final int MAX_OUTLINED_OPERATIONS = 30;
   private static final int MAX_WRITES = 3;
   private static final int MAX_OPERATIONS = 10;
   private static final int MAX_FAILED_OPERATIONS = 2;
@@ -58,7 +62,10 @@ public final class Tracer {
   private final boolean isTiny;
   private final Trail trail;
   private final OperationText operationText;
-  private final TraceBuilder builder = new TraceBuilder();
+  private final TraceBuilder builder;
+
+  /** The pace of the adaptive faults, if the run is a small plan with such faults. */
+  private final Optional<Long> paceNanos;
 
   /** When the last operation that shows the anomaly completed. */
   private final long endNanos;
@@ -69,6 +76,14 @@ public final class Tracer {
     this.isTiny =
         run.history().stream().filter(not(Operation::isFinal)).count() <= MAX_TINY_OPERATIONS
             && run.messages().size() <= MAX_TINY_MESSAGES;
+    this.paceNanos =
+        run.plan()
+            .filter(plan -> plan.operations().size() <= MAX_OUTLINED_OPERATIONS)
+            .map(plan -> plan.options().adversity())
+            .filter(Adversity::isAdaptive)
+            .filter(_ -> run.messages().size() <= MAX_TINY_MESSAGES)
+            .map(adversity -> (long) (1e9 * adversity.nemesisIntervalSeconds()));
+    this.builder = new TraceBuilder(paceNanos.isEmpty());
     this.trail = new Trail(anomaly.subject(), run);
     this.operationText = new OperationText(anomaly);
     this.endNanos =
@@ -96,7 +111,47 @@ public final class Tracer {
     return new Tracer(anomaly, run).build();
   }
 
+  /** Outlines the run up to the anomaly: its operations, its faults, and the changes of roles. */
+  private Trace outline(long pace) {
+    long end =
+        run.logs().conflicts().isEmpty() || !anomaly.operations().isEmpty()
+            ? endNanos
+            : run.logs().conflicts().getFirst().second().timeNanos();
+    Stream.concat(
+            run.history().stream().filter(one -> !one.isFinal() && one.invokedNanos() <= end),
+            selectOperations())
+        .distinct()
+        .forEach(this::add);
+    run.faults().stream()
+        .filter(event -> event.timeNanos() <= end && !isReplacedAtOnce(event))
+        .forEach(this::add);
+    List<TracedMessage> messages = serverMessages().filter(one -> one.sentNanos() <= end).toList();
+    Collection<List<TracedMessage>> groups =
+        KeyMessages.select(messages, pace, Set.copyOf(trail.carriers()));
+    groups.forEach(this::add);
+    int more = messages.size() - groups.stream().mapToInt(List::size).sum();
+    String remark =
+        format("Not shown: %,d more message%s between nodes.", more, more == 1 ? "" : "s");
+    return new Trace(
+        anomaly.description(), builder.lines(), more > 0 ? List.of(remark) : List.of());
+  }
+
+  /** Tests for the end of a partition that the next partition follows immediately. */
+  private boolean isReplacedAtOnce(FaultEvent end) {
+    return !end.isStart()
+        && end.nodes().isEmpty()
+        && run.faults().stream()
+            .anyMatch(next ->
+                next.isStart()
+                    && next.fault().equals(end.fault())
+                    && next.timeNanos() >= end.timeNanos()
+                    && next.timeNanos() - end.timeNanos() <= 1_000_000);
+  }
+
   private Trace build() {
+    if (paceNanos.isPresent()) {
+      return outline(paceNanos.get());
+    }
     List<Operation> operations = selectOperations().distinct().toList();
     operations.forEach(this::add);
     List<TracedMessage> messages = selectMessages();
@@ -336,13 +391,22 @@ public final class Tracer {
   }
 
   private void add(TracedMessage message) {
+    add(List.of(message));
+  }
+
+  /** Adds one line for equal messages. */
+  private void add(List<TracedMessage> equal) {
+    TracedMessage message = equal.getFirst();
     long sentNanos = message.isCopy() ? message.endNanos() : message.sentNanos();
     String fate =
         switch (message.fate()) {
           case DELIVERED -> "";
           case LOST -> "lost";
           case CUT -> "dropped by partition";
-          case GONE -> "not delivered: " + message.dest() + " is down";
+          case GONE ->
+              "not delivered: "
+                  + (equal.size() > 1 ? "they are" : message.dest() + " is")
+                  + " down";
           case PENDING -> "in flight at the end";
         };
     String text =
@@ -351,7 +415,17 @@ public final class Tracer {
             : MessageText.of(JsonWords.body(message.json()), trail::mentions)
                 + (message.isCopy() ? ", duplicate" : "");
     Line line =
-        new Line(sentNanos, message.src(), Arrow.TO, message.dest(), text, List.of(message.id()));
+        new Line(
+            sentNanos,
+            equal.stream()
+                .map(TracedMessage::src)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" ")),
+            Arrow.TO,
+            equal.stream().map(TracedMessage::dest).distinct().collect(Collectors.joining(" ")),
+            text,
+            equal.stream().map(TracedMessage::id).toList());
     builder.add(line.with(fate, !fate.isEmpty()), fate.isEmpty() ? message.endNanos() : sentNanos);
   }
 

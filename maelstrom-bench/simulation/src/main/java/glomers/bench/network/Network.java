@@ -15,8 +15,10 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -53,6 +55,7 @@ public final class Network {
   private LinkFaults linkFaults;
   private Partition partition = Partition.NONE;
   private final List<Observer> observers = new ArrayList<>();
+  private Optional<Predicate<Packet>> interceptor = Optional.empty();
   private boolean areAllThere;
   private long nextId;
   private long queued;
@@ -180,6 +183,37 @@ public final class Network {
     return !partition.cutsAnything();
   }
 
+  /**
+   * Shows each message between nodes to an interceptor when it is sent. If the interceptor returns
+   * true, it has taken the message, and must later {@link #lose} or {@link #release} it. Those
+   * methods record ordinary decisions, so a plan replays the run without the interceptor.
+   */
+  public void intercept(Predicate<Packet> takes) {
+    interceptor = Optional.of(takes);
+  }
+
+  public void stopIntercepting() {
+    interceptor = Optional.empty();
+  }
+
+  /** Loses a message that the interceptor took. */
+  public void lose(Packet packet) {
+    packet.happens(Kind.LOSS, 1);
+    tell(packet, Fate.LOST);
+  }
+
+  /** Lets a message that the interceptor took travel on after a delay. */
+  public void release(Packet packet, long delayNanos) {
+    packet.decide(Kind.HOLD, 0, _ -> loop.nowNanos() + delayNanos - packet.sentNanos());
+    loop.after(delayNanos, () -> enqueue(packet, latencyNanos(packet)));
+  }
+
+  /** Sends a duplicate of an earlier message after a delay. A message can have one duplicate. */
+  public void duplicate(Packet packet, long delayNanos) {
+    packet.happens(Kind.COPY, 1);
+    release(packet.copied(), delayNanos);
+  }
+
   public void observe(Observer observer) {
     observers.add(observer);
   }
@@ -219,6 +253,12 @@ public final class Network {
       if (packet.happens(Kind.LOSS, linkFaults.lossProbability())) {
         tell(packet, Fate.LOST);
         return;
+      }
+      if (link.isBetweenNodes && interceptor.isPresent()) {
+        if (!interceptor.get().test(packet)) {
+          routeBetweenNodes(packet);
+        }
+        return; // the interceptor makes the duplicates
       }
       routeBetweenNodes(packet);
       if (packet.happens(Kind.COPY, linkFaults.duplicateProbability())) {

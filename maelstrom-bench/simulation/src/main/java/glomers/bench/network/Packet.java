@@ -4,6 +4,7 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Subject;
 import glomers.bench.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -27,6 +28,8 @@ public record Packet(
     long number,
     int copy) {
 
+  private static final byte[] TYPE_KEY = {'t', 'y', 'p', 'e'};
+
   /** One on whose way nothing out of the ordinary happens. */
   public Packet(long id, String src, String dest, byte[] json) {
     this(id, src, dest, 0, json, (kind, number, copy, usual, draw) -> usual, id, 0);
@@ -40,6 +43,38 @@ public record Packet(
   /** What it says; empty if it has no body that is an object. */
   public ObjectNode body() {
     return Json.parse(json).path("body") instanceof ObjectNode body ? body : Json.object();
+  }
+
+  /**
+   * Returns the {@code type} of the body, or an empty string. It is much cheaper than {@link
+   * #body}.
+   */
+  public String type() {
+    int depth = 0;
+    boolean isTypeNext = false;
+    for (int i = 0; i < json.length; i++) {
+      switch (json[i]) {
+        case '{', '[' -> {
+          depth++;
+          isTypeNext = false;
+        }
+        case '}', ']' -> depth--;
+        case ',' -> isTypeNext = false;
+        case '"' -> {
+          int start = ++i;
+          while (i < json.length && json[i] != '"') {
+            i += json[i] == '\\' ? 2 : 1;
+          }
+          i = Math.min(i, json.length);
+          if (isTypeNext) {
+            return new String(json, start, i - start, StandardCharsets.UTF_8);
+          }
+          isTypeNext = depth == 2 && Arrays.equals(json, start, i, TYPE_KEY, 0, TYPE_KEY.length);
+        }
+        default -> {}
+      }
+    }
+    return "";
   }
 
   public long decide(Decisions.Kind kind, long usual, Decisions.Draw draw) {

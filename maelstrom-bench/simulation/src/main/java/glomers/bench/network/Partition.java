@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Who does not hear whom.
@@ -36,6 +37,32 @@ public record Partition(Map<String, Set<String>> unheard) {
 
   public boolean cutsAnything() {
     return unheard.values().stream().anyMatch(senders -> !senders.isEmpty());
+  }
+
+  /** Returns whether the nodes fall into groups that are connected within, and not across. */
+  public boolean isSplit(List<String> nodes) {
+    Function<String, Set<String>> blocked = node -> unheard.getOrDefault(node, Set.of());
+    return nodes.stream()
+        .allMatch(one ->
+            nodes.stream()
+                .allMatch(other ->
+                    cuts(one, other)
+                        ? cuts(other, one)
+                        : blocked.apply(one).equals(blocked.apply(other))));
+  }
+
+  /** Lists the links that it cuts, for example {@code cuts n0 ↔ n1, n2 → n0}. */
+  public String describeLinks(List<String> nodes) {
+    List<String> links = new ArrayList<>();
+    for (String src : nodes) {
+      for (String dest : nodes) {
+        boolean isMutual = cuts(dest, src);
+        if (cuts(src, dest) && (!isMutual || nodes.indexOf(src) < nodes.indexOf(dest))) {
+          links.add(src + (isMutual ? " ↔ " : " → ") + dest);
+        }
+      }
+    }
+    return "cuts " + String.join(", ", links);
   }
 
   public Partition among(List<String> some) {

@@ -98,6 +98,7 @@ public interface Guest {
    */
   record World(
       EventLoop loop,
+      SimulatedClock clock,
       long clockOriginNanos,
       RandomGenerator random,
       Decisions decisions,
@@ -105,17 +106,19 @@ public interface Guest {
       NodeOutput output,
       Consumer<Runnable> whenSafe) {
 
-    /** The time of day at which every simulation begins: 2026-01-01T00:00:00Z. */
-    private static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
-
     /** A monotonic clock in nanoseconds. */
     public long nanoTime() {
-      return loop.nowNanos() + clockOriginNanos;
+      return clock.monotonicNanos() + clockOriginNanos;
+    }
+
+    /** Returns what {@link #nanoTime} will show after a span of true time, at its present rate. */
+    public long nanoTimeAfter(long trueNanos) {
+      return nanoTime() + clock.measure(trueNanos);
     }
 
     /** The time of day, in nanoseconds since 1970. */
     public long wallClockNanos() {
-      return EPOCH_NANOS + loop.nowNanos();
+      return clock.wallNanos();
     }
 
     /** Sends a message once all journal writes are durable; see {@link NodeOutput#send}. */

@@ -27,6 +27,7 @@ public final class NodeOutput {
   private final ExceptionFinder exceptions = new ExceptionFinder();
   private final LogRecorder logRecorder;
   private final FailureListener listener;
+  private Invariants invariants = new Invariants();
   private long originNanos;
 
   /** Receives a node's fatal failure. */
@@ -64,6 +65,13 @@ public final class NodeOutput {
     return Seconds.of(loop.nowNanos() - originNanos);
   }
 
+  /**
+   * Compares this node's invariant reports with those of others. Call it before the node starts.
+   */
+  public void share(Invariants ofCluster) {
+    invariants = ofCluster;
+  }
+
   public LogRecorder logRecorder() {
     return logRecorder;
   }
@@ -79,6 +87,7 @@ public final class NodeOutput {
    */
   void log(String line, String logged) {
     exceptions.look(line);
+    invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);
     log.line(logged);
   }

@@ -52,6 +52,7 @@ public final class ServerNode implements Receiver {
   private final Chance chance;
   private final Decisions decisions;
   private final SimulatedDisk disk;
+  private final SimulatedClock clock;
 
   private long latestActionNanos;
   private int starts;
@@ -76,6 +77,7 @@ public final class ServerNode implements Receiver {
     this.chance = chance;
     this.decisions = decisions;
     this.disk = new SimulatedDisk(loop, output.name());
+    this.clock = new SimulatedClock(loop);
   }
 
   /** Starts it, or, after {@link #kill}, starts it again with empty memory. */
@@ -115,6 +117,19 @@ public final class ServerNode implements Receiver {
   public void setDisk(SimulatedDisk.State state, Consumer<String> whenEnded) {
     disk.set(state);
     onEnd = whenEnded;
+  }
+
+  /** Calls the listener whenever the node's simulated disk begins a sync. */
+  public void observeSyncs(Runnable listener) {
+    disk.observeSyncs(listener);
+  }
+
+  /** Gives the node's simulated clocks an error, or corrects them. */
+  public void setClock(ClockError error) {
+    clock.set(error);
+    if (incarnation != null) {
+      incarnation.armWakeUp(); // a faster clock reaches the next timer sooner
+    }
   }
 
   /** Stops it from running until {@link #resume}. */
@@ -234,7 +249,8 @@ public final class ServerNode implements Receiver {
       clockOriginNanos = random.nextLong(TimeUnit.DAYS.toNanos(1));
       guest =
           starter.apply(
-              new Guest.World(loop, clockOriginNanos, random, own, disk, output, this::whenSafe));
+              new Guest.World(
+                  loop, clock, clockOriginNanos, random, own, disk, output, this::whenSafe));
     }
 
     /** Reacts to a message after a while, and after all before it. */
@@ -298,7 +314,8 @@ public final class ServerNode implements Receiver {
 
     private void armWakeUp() {
       long dueNanos = guest.nextTimerNanos();
-      long timeNanos = dueNanos == Long.MAX_VALUE ? dueNanos : dueNanos - clockOriginNanos;
+      long timeNanos =
+          dueNanos == Long.MAX_VALUE ? dueNanos : clock.loopNanosAt(dueNanos - clockOriginNanos);
       if (timeNanos < wakeUpNanos) {
         wakeUp.cancel();
         wakeUpNanos = timeNanos;

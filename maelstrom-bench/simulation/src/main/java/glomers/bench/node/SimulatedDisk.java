@@ -50,6 +50,7 @@ public final class SimulatedDisk implements Disk {
 
   private Decisions.Subject decisions;
   private State state = State.WELL;
+  private Runnable syncListener = () -> {};
   private boolean hasRefused;
   private long syncs;
   private long syncBeginsNanos;
@@ -97,6 +98,10 @@ public final class SimulatedDisk implements Disk {
     syncs = 0;
     syncBeginsNanos = -1;
     safeAtNanos = 0;
+  }
+
+  void observeSyncs(Runnable listener) {
+    syncListener = listener;
   }
 
   void set(State other) {
@@ -184,8 +189,9 @@ public final class SimulatedDisk implements Disk {
     archiveSizeAtLastChange = archive.size();
   }
 
-  /** How long the next sync takes. */
+  /** Begins a sync, and returns how long it takes. */
   public long syncNanos() {
+    syncListener.run();
     return decisions.decide(Kind.SYNC, syncs++, 0, MEAN_SYNC_NANOS, SimulatedDisk::drawSyncNanos);
   }
 

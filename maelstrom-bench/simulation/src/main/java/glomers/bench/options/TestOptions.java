@@ -3,6 +3,7 @@ package glomers.bench.options;
 import static glomers.bench.flag.Flags.require;
 import static glomers.bench.text.PlainText.label;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
@@ -69,10 +70,33 @@ public record TestOptions(
       @Flag(value = "--nemesis-delay", label = "SECONDS", preset = "0") double nemesisDelaySeconds,
       @Flag(value = "--nemesis-end", label = "SECONDS") OptionalDouble nemesisEndSeconds,
       @Flag(value = "--max-down", label = "NUM") OptionalInt maxDown,
-      @Flag(value = "--durability", label = "SCOPE", preset = "cluster") Durability durability) {
+      @Flag(value = "--durability", label = "SCOPE", preset = "cluster") Durability durability,
+      @Flag(value = "--nemesis-timing", label = "TIMING", preset = "random") NemesisTiming timing) {
 
     /** A network without latency, on which nothing goes wrong. */
     public static final Adversity NONE = Flags.read(Adversity.class, Map.of());
+
+    /** Creates faults with random timing. */
+    public Adversity(
+        Latency latency,
+        LinkFaults linkFaults,
+        Set<NemesisKind> nemeses,
+        double nemesisIntervalSeconds,
+        double nemesisDelaySeconds,
+        OptionalDouble nemesisEndSeconds,
+        OptionalInt maxDown,
+        Durability durability) {
+      this(
+          latency,
+          linkFaults,
+          nemeses,
+          nemesisIntervalSeconds,
+          nemesisDelaySeconds,
+          nemesisEndSeconds,
+          maxDown,
+          durability,
+          NemesisTiming.RANDOM);
+    }
 
     /** Faults from the beginning to the end, which take along nothing that was acknowledged. */
     public Adversity(
@@ -95,6 +119,12 @@ public record TestOptions(
     /** Whether nodes may end, and start again without what they had in memory. */
     public boolean hasDeaths() {
       return nemeses.stream().anyMatch(NemesisKind::takesMemory);
+    }
+
+    /** Returns whether faults are aimed at what the nodes do. */
+    @JsonIgnore
+    public boolean isAdaptive() {
+      return timing == NemesisTiming.ADAPTIVE;
     }
 
     /** The same, with the nodes left alone for a while at the start. */
@@ -130,10 +160,21 @@ public record TestOptions(
           int maxTxnLength,
       @Flag(value = "--max-writes-per-key", label = "INT", preset = "16", isPositive = true)
           int maxWritesPerKey,
-      @Flag(value = "--value-bytes", label = "NUM", preset = "0") int valueBytes) {
+      @Flag(value = "--value-bytes", label = "NUM", preset = "0") int valueBytes,
+      @Flag(value = "--generator", label = "NAME", preset = "maelstrom") Generator generator) {
 
     /** Maelstrom's defaults. */
     public static final Data DEFAULTS = Flags.read(Data.class, Map.of());
+
+    /** Creates options for Maelstrom's generator. */
+    public Data(
+        String topology,
+        OptionalInt keyCount,
+        int maxTxnLength,
+        int maxWritesPerKey,
+        int valueBytes) {
+      this(topology, keyCount, maxTxnLength, maxWritesPerKey, valueBytes, Generator.MAELSTROM);
+    }
 
     public Data withValueBytes(int bytes) {
       return Flags.with(this, Map.of("--value-bytes", "" + bytes));
@@ -175,6 +216,24 @@ public record TestOptions(
     }
   }
 
+  /** How clients choose their operations. */
+  public enum Generator {
+    /** Generates the same operations as Maelstrom. */
+    MAELSTROM,
+    /**
+     * Generates operations in which no later operation and no coincidence of values hides a bug.
+     */
+    STRICT
+  }
+
+  /** When faults begin. */
+  public enum NemesisTiming {
+    /** At random times, as on Maelstrom. */
+    RANDOM,
+    /** In reaction to what the nodes do, for example when a node starts an election. */
+    ADAPTIVE
+  }
+
   public enum NemesisKind {
     /** Nodes are cut from nodes. */
     PARTITION,
@@ -185,7 +244,9 @@ public record TestOptions(
     /** Nodes are cut from nodes that still hear them. */
     ONE_WAY,
     /** Nodes' disks are full, or fail. Nodes that have to write end, and start again later. */
-    DISK;
+    DISK,
+    /** Nodes' clocks are skewed, jump or drift. */
+    CLOCK;
 
     /** What stands in a schedule: all partitions are of one kind, for there is one at a time. */
     public NemesisKind scheduled() {
@@ -194,7 +255,7 @@ public record TestOptions(
 
     /** Whether nodes may be down for it, of which there are never more than allowed. */
     public boolean takesNodesDown() {
-      return scheduled() != PARTITION;
+      return this == KILL || this == PAUSE || this == DISK;
     }
 
     /** Whether such nodes have lost what was in their memory when they are up again. */
@@ -242,6 +303,10 @@ public record TestOptions(
     require(
         adversity.nemesisEndSeconds().orElse(Double.MAX_VALUE) > delay,
         "--nemesis-end must be later than --nemesis-delay");
+    require(
+        !adversity.isAdaptive()
+            || demands.maxStallSeconds().isEmpty() && demands.maxStaleSeconds().isEmpty(),
+        "--max-stall and --max-stale need --nemesis-timing random, because adaptive faults never leave the network stable");
     require(
         maxDownOrMinority() >= 1 && maxDownOrMinority() <= nodes.size(),
         "--max-down must be from 1 to " + nodes.size() + ", the number of nodes");

@@ -6,6 +6,8 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
+import glomers.bench.node.ClockError;
+import glomers.bench.node.Invariants;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;
@@ -45,6 +47,7 @@ final class Cluster {
   private final Map<String, Integer> incarnationsByNode = new HashMap<>();
   private final Map<String, Integer> clientsByNode = new HashMap<>();
   private final List<NodeOutput> outputs = new ArrayList<>();
+  private final Invariants invariants = new Invariants();
   private int nextClient = FIRST_CLIENT;
 
   Cluster(TestRun run) {
@@ -60,8 +63,10 @@ final class Cluster {
       output
           .logRecorder()
           .setBudget(run.journal.keepsMessages() ? NodeLogs.BUDGET_BYTES / names.size() : 0);
+      output.share(invariants);
       outputs.add(output);
       ServerNode node = factory.create(output, run.chance, run.decisions);
+      node.observeSyncs(() -> run.syncBegins(name));
       nodes.put(name, node);
       incarnationsByNode.put(name, 0);
       run.network.attach(name, node);
@@ -107,9 +112,14 @@ final class Cluster {
   /** What each kind of fault does to a node, and how that is undone. */
   Map<NemesisKind, NodeFault> faults() {
     return Map.of(
-        NemesisKind.KILL, new NodeFault((name, _) -> kill(name), this::restart),
-        NemesisKind.PAUSE, new NodeFault((name, _) -> pause(name), this::resume),
-        NemesisKind.DISK, new NodeFault(this::breakDisk, this::mendDisk));
+        NemesisKind.KILL,
+        new NodeFault((name, _) -> kill(name), this::restart),
+        NemesisKind.PAUSE,
+        new NodeFault((name, _) -> pause(name), this::resume),
+        NemesisKind.DISK,
+        new NodeFault(this::breakDisk, this::mendDisk),
+        NemesisKind.CLOCK,
+        new NodeFault(this::breakClock, this::correctClock));
   }
 
   /** Kills a node, and returns what it loses of its disk, in words. */
@@ -158,6 +168,16 @@ final class Cluster {
     tell(name, calls, onReady);
   }
 
+  private String breakClock(String name, FaultSpan fault) {
+    nodes.get(name).setClock(fault.clockError());
+    return "";
+  }
+
+  private void correctClock(String name, Runnable onReady) {
+    nodes.get(name).setClock(ClockError.NONE);
+    onReady.run();
+  }
+
   private String pause(String name) {
     nodes.get(name).pause();
     return "";
@@ -183,7 +203,8 @@ final class Cluster {
 
   /** Returns the nodes' STDERR, with times counted from the given time on the loop's clock. */
   NodeLogs logs(long originNanos) {
-    return NodeLogs.merge(outputs.stream().map(NodeOutput::logRecorder).toList(), originNanos);
+    return NodeLogs.merge(
+        outputs.stream().map(NodeOutput::logRecorder).toList(), invariants, originNanos);
   }
 
   void stop() {

@@ -1,6 +1,7 @@
 package glomers.bench.run;
 
 import glomers.bench.network.Partition;
+import glomers.bench.node.ClockError;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
  * @param nodes who is killed or paused; nobody for a partition
  * @param partition who does not hear whom from then on; nothing is cut unless it is a partition
  * @param label how such a partition is called, or whether a disk is full or fails; else empty
+ * @param clockError what is wrong with the clocks of its nodes, if it is a clock fault
  */
 public record FaultSpan(
     NemesisKind kind,
@@ -20,7 +22,19 @@ public record FaultSpan(
     long stopNanos,
     List<String> nodes,
     Partition partition,
-    String label) {
+    String label,
+    ClockError clockError) {
+
+  /** Creates a fault that leaves clocks alone. */
+  public FaultSpan(
+      NemesisKind kind,
+      long startNanos,
+      long stopNanos,
+      List<String> nodes,
+      Partition partition,
+      String label) {
+    this(kind, startNanos, stopNanos, nodes, partition, label, ClockError.NONE);
+  }
 
   /** Nodes that are killed or paused. */
   public FaultSpan(NemesisKind kind, long startNanos, long stopNanos, List<String> nodes) {
@@ -33,7 +47,7 @@ public record FaultSpan(
   }
 
   public FaultSpan at(long start, long stop) {
-    return new FaultSpan(kind, start, stop, nodes, partition, label);
+    return new FaultSpan(kind, start, stop, nodes, partition, label, clockError);
   }
 
   /** The same among some of the nodes only. */
@@ -44,7 +58,8 @@ public record FaultSpan(
         stopNanos,
         nodes.stream().filter(some::contains).toList(),
         partition.among(some),
-        label);
+        label,
+        clockError);
   }
 
   /** Whether it does no harm to anybody. */

@@ -85,8 +85,14 @@ public final class Judge {
     remarkOnProtocolErrors();
     check("performance", new PerformanceChecker());
     // Before those that see what came of it.
-    boolean isQuiet = run.faults().isEmpty() && run.network().missedCount(Fate.LOST) == 0;
+    boolean isQuiet =
+        !options.adversity().isAdaptive()
+            && run.faults().isEmpty()
+            && run.network().missedCount(Fate.LOST) == 0;
     check("exceptions", new ExceptionChecker(run.exceptions(), isQuiet));
+    if (!run.logs().conflicts().isEmpty()) {
+      check("invariants", new InvariantChecker(run.logs().conflicts()));
+    }
     Demands demands = options.demands();
     boolean mayAllFail =
         demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;

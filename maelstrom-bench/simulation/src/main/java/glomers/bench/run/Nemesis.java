@@ -5,6 +5,7 @@ import glomers.bench.engine.EventLoop;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.network.Network;
 import glomers.bench.network.Partition;
+import glomers.bench.node.ClockError;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.text.PlainText;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -60,9 +62,12 @@ public final class Nemesis {
     this.network = network;
     this.nodeFaults = nodeFaults;
     this.observer = observer;
+    // Adaptive faults drop messages outside partitions, so a restarted node may never have
+    // recovered.
+    BooleanSupplier isConnected = () -> network.isWhole() && !options.adversity().isAdaptive();
     this.budget =
         new DownBudget(
-            options.nodes(), options.maxDownOrMinority(), loop, network::isWhole, this::watch);
+            options.nodes(), options.maxDownOrMinority(), loop, isConnected, this::watch);
     var sound = new Connections(options.nodes(), budget::isSound, network::hears);
     var up = new Connections(options.nodes(), budget::isUp, network::hears);
     this.majorities = new ConnectionWatch(elapsedNanos, sound::majority);
@@ -70,16 +75,43 @@ public final class Nemesis {
   }
 
   private void watch() {
-    majorities.update();
-    sides.update();
+    // Under adaptive faults no group of nodes is known to be connected.
+    if (!options.adversity().isAdaptive()) {
+      majorities.update();
+      sides.update();
+    }
   }
 
   /** Begins to inject faults as planned. */
   public void start(List<FaultSpan> plan) {
     watch();
     for (FaultSpan span : plan) {
-      later(span.startNanos(), () -> start(span, budget.take(span.nodes())));
+      later(span.startNanos(), () -> start(span, take(span.kind(), span.nodes())));
     }
+  }
+
+  /**
+   * Begins a fault of nodes now. It spares nodes that already have such a fault, and those that the
+   * limit on nodes down at once protects.
+   */
+  void inject(NemesisKind kind, List<String> wanted, long durationNanos, RandomGenerator random) {
+    List<String> nodes = isOver ? List.of() : take(kind, wanted);
+    if (!nodes.isEmpty()) {
+      long now = elapsedNanos.getAsLong();
+      start(nodeFault(kind, now, now + durationNanos, nodes, random), nodes);
+    }
+  }
+
+  /** Returns those of the wanted nodes that a fault may hit now. */
+  private List<String> take(NemesisKind kind, List<String> wanted) {
+    if (kind.takesNodesDown()) {
+      return budget.take(wanted);
+    }
+    List<String> free = new ArrayList<>(wanted);
+    present.keySet().stream()
+        .filter(span -> span.kind() == kind)
+        .forEach(span -> free.removeAll(span.nodes()));
+    return free;
   }
 
   private void later(long delayNanos, Runnable action) {
@@ -126,18 +158,28 @@ public final class Nemesis {
   }
 
   private FaultSpan draw(NemesisKind kind, long now, long stop, RandomGenerator random) {
-    if (kind != NemesisKind.PARTITION) {
-      List<String> nodes = budget.take(random);
-      String how = kind != NemesisKind.DISK ? "" : random.nextBoolean() ? "full" : "failing";
-      return new FaultSpan(kind, now, stop, nodes, Partition.NONE, how);
-    }
     List<String> nodes = options.nodes();
+    if (kind.takesNodesDown()) {
+      return nodeFault(kind, now, stop, budget.take(random), random);
+    }
+    if (kind == NemesisKind.CLOCK) {
+      int count = 1 + random.nextInt(Math.max(1, nodes.size() - 1));
+      return nodeFault(
+          kind, now, stop, PartitionKind.shuffled(nodes, random).subList(0, count), random);
+    }
     List<PartitionKind> ways = PartitionKind.thatCut(nodes, options.adversity().nemeses());
     if (ways.isEmpty()) {
       return new FaultSpan(now, stop, Partition.NONE, "");
     }
     PartitionKind way = ways.get(random.nextInt(ways.size()));
     return new FaultSpan(now, stop, way.draw(nodes, random), way.label());
+  }
+
+  private static FaultSpan nodeFault(
+      NemesisKind kind, long now, long stop, List<String> nodes, RandomGenerator random) {
+    String how = kind != NemesisKind.DISK ? "" : random.nextBoolean() ? "full" : "failing";
+    ClockError error = kind == NemesisKind.CLOCK ? ClockError.sample(random) : ClockError.NONE;
+    return new FaultSpan(kind, now, stop, List.copyOf(nodes), Partition.NONE, how, error);
   }
 
   /** Injects a fault; of the nodes that it is for, those are harmed that may be. */
@@ -154,6 +196,9 @@ public final class Nemesis {
       return "no nodes to cut off";
     }
     network.setPartition(span.partition());
+    if (options.adversity().isAdaptive() && !span.partition().isSplit(options.nodes())) {
+      return span.partition().describeLinks(options.nodes());
+    }
     return (span.label() + " " + span.partition().describe(options.nodes())).strip();
   }
 
@@ -161,7 +206,11 @@ public final class Nemesis {
     String how = span.label().isEmpty() ? "" : " " + span.label() + ":";
     String whom =
         nodes.isEmpty() ? "nobody: enough nodes are down or recovering" : String.join(" ", nodes);
-    StringBuilder words = new StringBuilder(PlainText.label(span.kind()) + how + " " + whom);
+    StringBuilder words =
+        new StringBuilder(
+            span.kind() == NemesisKind.CLOCK
+                ? "clock of " + whom + " " + span.clockError().describe()
+                : PlainText.label(span.kind()) + how + " " + whom);
     for (String node : nodes) {
       String more = nodeFaults.get(span.kind()).harm().apply(node, span);
       words.append(more.isEmpty() ? "" : "; " + node + more);
@@ -179,13 +228,16 @@ public final class Nemesis {
       return;
     }
     for (String node : nodes) {
-      nodeFaults.get(kind).undo().accept(node, () -> budget.giveBack(node, kind.takesMemory()));
+      Runnable onReady =
+          kind.takesNodesDown() ? () -> budget.giveBack(node, kind.takesMemory()) : () -> {};
+      nodeFaults.get(kind).undo().accept(node, onReady);
     }
     String what =
         switch (kind) {
           case KILL -> "restarted ";
           case PAUSE -> "resumed ";
           case DISK -> "disk well again: ";
+          case CLOCK -> "clock corrected: ";
           default -> PlainText.label(kind) + " over: ";
         };
     note(kind, false, what + (nodes.isEmpty() ? "nobody" : String.join(" ", nodes)), nodes);

@@ -13,8 +13,11 @@ import glomers.bench.json.Json;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Partition;
 import glomers.bench.network.Services;
+import glomers.bench.node.ClockError;
 import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Generator;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.options.TestOptions.NemesisTiming;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
 import java.math.BigDecimal;
@@ -42,6 +45,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Plans as JSON that people can read and edit: one thing that happens a line. Of a wrong one it is
@@ -85,7 +89,9 @@ public final class PlanFile {
       Seconds untilSeconds,
       Optional<String> called,
       Optional<Map<String, ? extends Collection<String>>> unheard,
-      Optional<List<String>> nodes) {}
+      Optional<List<String>> nodes,
+      Optional<Long> clockOffsetMillis,
+      Optional<Double> clockRate) {}
 
   /** All that is decided about one message, timer or request. */
   private record Decided(
@@ -171,6 +177,8 @@ public final class PlanFile {
 
   private static Fault fault(FaultSpan fault) {
     Optional<FaultSpan> cut = Optional.of(fault).filter(one -> one.partition().cutsAnything());
+    Optional<ClockError> clock =
+        Optional.of(fault.clockError()).filter(_ -> fault.kind() == NemesisKind.CLOCK);
     boolean isNamed = cut.isPresent() || !fault.label().isEmpty();
     return new Fault(
         fault.kind(),
@@ -178,7 +186,9 @@ public final class PlanFile {
         new Seconds(fault.stopNanos()),
         isNamed ? Optional.of(fault.label()) : Optional.empty(),
         cut.map(one -> one.partition().unheard()),
-        cut.isPresent() ? Optional.empty() : Optional.of(fault.nodes()));
+        cut.isPresent() ? Optional.empty() : Optional.of(fault.nodes()),
+        clock.map(ClockError::offsetMillis),
+        clock.map(ClockError::rate));
   }
 
   private static Collection<Decided> decided(SortedMap<DecisionName, Long> decisions) {
@@ -268,6 +278,8 @@ public final class PlanFile {
   /** Options with which a test can begin. */
   private static TestOptions options(JsonNode json) {
     try {
+      addDefault(json.path("adversity"), "timing", NemesisTiming.RANDOM);
+      addDefault(json.path("data"), "generator", Generator.MAELSTROM);
       TestOptions options = Json.convert(json, TestOptions.class);
       requireFreeNames(options.nodes());
       requireWithin("load.recoverySeconds", options.load().recoverySeconds(), 1e6);
@@ -283,6 +295,13 @@ public final class PlanFile {
       throw new PlanFormatException("options: " + Json.flaw(e, json));
     } catch (RuntimeException e) {
       throw new PlanFormatException("options: they are not valid: " + e.getMessage());
+    }
+  }
+
+  /** Fills in an option that plans of earlier releases do not have. */
+  private static void addDefault(JsonNode options, String key, Enum<?> value) {
+    if (options instanceof ObjectNode object) {
+      object.putIfAbsent(key, Json.text(value.name()));
     }
   }
 
@@ -330,7 +349,13 @@ public final class PlanFile {
       requireNodes(place, options, unheard.keySet());
       unheard.values().forEach(senders -> requireNodes(place, options, senders));
       String label = fault.called().orElse("");
-      spans.add(new FaultSpan(kind, start, stop, victims, new Partition(unheard), label));
+      var clock =
+          new ClockError(fault.clockOffsetMillis().orElse(0L), fault.clockRate().orElse(1.0));
+      require(
+          clock.isPlausible(),
+          "%s: clockRate must be from 0.001 to 1000, and clockOffsetMillis within 50 years",
+          place);
+      spans.add(new FaultSpan(kind, start, stop, victims, new Partition(unheard), label, clock));
     }
     spans.sort(Comparator.comparingLong(FaultSpan::startNanos));
     return spans;

@@ -33,6 +33,9 @@ public interface RunObserver extends Network.Observer {
    */
   default void operation(Operation operation) {}
 
+  /** A simulated node has begun to sync its disk. */
+  default void syncBegins(String node) {}
+
   /** The nemesis has begun something, or ended it. */
   default void fault(FaultEvent event) {}
 

@@ -63,6 +63,7 @@ public final class TestRun {
   /** By their places; null for those that have not ended. */
   private final List<Operation> operations = new ArrayList<>();
 
+  private Optional<AdaptiveNemesis> adaptive = Optional.empty();
   private Map<String, String> waiting = Map.of();
   private OptionalDouble busyPart = OptionalDouble.empty();
   private Optional<RunResult.Failure> failure = Optional.empty();
@@ -118,6 +119,7 @@ public final class TestRun {
     Map<String, String> exceptions;
     try {
       loop.run();
+      adaptive.ifPresent(AdaptiveNemesis::end);
       busyPart = busyPart.isPresent() ? busyPart : loop.busyPart();
       if (failure.isEmpty()) {
         cluster.checkAllAreUp(); // a node may have answered all and then broken down
@@ -182,14 +184,29 @@ public final class TestRun {
     if (test.isSimulated()) {
       network.observe(this::watchForStorms);
     }
-    test.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), () -> nemesis.start(chance));
+    test.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), this::startRandomFaults);
     options
         .adversity()
         .nemesisEndSeconds()
         .ifPresent(seconds -> loop.after((long) (seconds * 1e9), this::endFaults));
   }
 
+  private void startRandomFaults() {
+    if (options.adversity().isAdaptive()) {
+      nemesis.start(List.of());
+      adaptive = Optional.of(new AdaptiveNemesis(options, loop, network, nemesis, chance));
+    } else {
+      nemesis.start(chance);
+    }
+  }
+
+  void syncBegins(String node) {
+    observer.syncBegins(node);
+    adaptive.ifPresent(one -> one.syncBegins(node));
+  }
+
   private void endFaults() {
+    adaptive.ifPresent(AdaptiveNemesis::end);
     nemesis.heal();
     network.setLinkFaults(LinkFaults.NONE);
   }

@@ -90,6 +90,20 @@ public record ConfigurationSource(
   /** How long a scenario's load outlasts the guaranteed time spans, so that violations show. */
   private static final int OBSERVATION_SECONDS = 6;
 
+  /** Returns how many nodes of a cluster may be down at once. */
+  static int maxDown(Promises promises, int nodes) {
+    return switch (promises.down()) {
+      case MINORITY -> (nodes - 1) / 2;
+      case ALL_BUT_ONE -> nodes - 1;
+      case ALL -> nodes;
+    };
+  }
+
+  /** Returns a guaranteed time span, with an allowance for latency. */
+  static double spanSeconds(Duration promised, double latencyMillis) {
+    return promised.toMillis() / 1e3 + LATENCIES_PER_SPAN * latencyMillis / 1e3;
+  }
+
   /** Returns the configuration of a seed. */
   public Configuration draw(long seed) {
     return new Drawing(seed).draw();
@@ -460,16 +474,11 @@ public record ConfigurationSource(
     }
 
     private double spanSeconds(Duration promised) {
-      return promised.toMillis() / 1e3 + LATENCIES_PER_SPAN * latencyMillis / 1e3;
+      return ConfigurationSource.spanSeconds(promised, latencyMillis);
     }
 
     private void faults(double seconds) {
-      int mostDown =
-          switch (promises.down()) {
-            case MINORITY -> (nodes - 1) / 2;
-            case ALL_BUT_ONE -> nodes - 1;
-            case ALL -> nodes;
-          };
+      int mostDown = maxDown(promises, nodes);
       boolean isKilled =
           mostDown > 0
               && (scenario == Scenario.LATE_MESSAGES
@@ -579,16 +588,19 @@ public record ConfigurationSource(
     }
 
     private static String feature(String name, String value) {
-      if (!value.matches("[0-9.]+")) {
+      if (!value.chars().allMatch(digit -> digit == '.' || Character.isDigit(digit))) {
         return name + " " + value;
       }
       if (!ALWAYS_SET.contains(name)) {
         return name;
       }
-      String whole = value.replaceFirst("[.].*", "");
+      String whole = value.split("\\.", 2)[0];
       int digits = whole.length();
       String least = digits == 1 ? "2" : "1" + "0".repeat(digits - 1);
-      return name + (whole.matches("[01]") ? " 1" : " " + least + " to " + "9".repeat(digits));
+      return name
+          + (whole.equals("0") || whole.equals("1")
+              ? " 1"
+              : " " + least + " to " + "9".repeat(digits));
     }
 
     /** Returns the command line, with the node's own options after {@code --}. */

@@ -8,6 +8,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.run.Judgement;
 import glomers.bench.run.Remark;
 import glomers.bench.run.RunFigures;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.bench.text.PlainText;
@@ -36,9 +37,14 @@ public record SeedOutcome(
 
   /** Runs a test, without figures that take long; if that goes wrong, so does the seed. */
   public static SeedOutcome of(SeedTest test, Repetition repetition) {
+    return of(test, repetition, RunObserver.NONE);
+  }
+
+  /** Runs a test like {@link #of(SeedTest, Repetition)}, and lets an observer watch. */
+  public static SeedOutcome of(SeedTest test, Repetition repetition, RunObserver observer) {
     long seed = test.options().seed();
     try {
-      return of(SeedRun.briefly(test, repetition));
+      return of(SeedRun.briefly(test, repetition, observer));
     } catch (CancellationException e) {
       return unjudged(seed, "out-of-time", e.getMessage());
     } catch (Guest.Unsupported e) {

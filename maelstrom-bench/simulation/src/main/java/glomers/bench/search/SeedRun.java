@@ -38,6 +38,11 @@ public record SeedRun(
     return of(test, repetition, RunObserver.NONE, false, true);
   }
 
+  /** Runs a test like {@link #briefly(SeedTest, Repetition)}. The observer sees no repetition. */
+  static SeedRun briefly(SeedTest test, Repetition repetition, RunObserver observer) {
+    return of(test, repetition, observer, false, true);
+  }
+
   /** Runs a test once without the slow metrics, and keeps its messages if a hint needs them. */
   public static SeedRun briefly(SeedTest test, boolean hasMessages, RunObserver observer) {
     return of(test, Repetition.NEVER, observer, hasMessages, true);

@@ -12,8 +12,11 @@ import glomers.bench.explain.Hint;
 import glomers.bench.explain.Hints;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.FaultSpan;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
@@ -35,6 +38,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -56,6 +60,8 @@ public final class Shrinker {
 
   /** How often a plan is tried on real time before it is given up. */
   private static final int REAL_TRIES = 3;
+
+  private static final int SEEDS_PER_SMALLER_TEST = 400;
 
   private final long startNanos = System.nanoTime();
   private final long endNanos;
@@ -153,6 +159,10 @@ public final class Shrinker {
 
   private Shrunk shrink() {
     Plan whole = plan;
+    if (isSimulated && plan.options().adversity().isAdaptive()) {
+      searchSmallerSeeds();
+      mergeIntoPartitions();
+    }
     Plan before;
     do {
       before = plan;
@@ -350,6 +360,55 @@ public final class Shrinker {
   }
 
   // --------------------------------------------------------------------------------- what is tried
+
+  /**
+   * Looks for the same anomaly in other seeds with fewer nodes, less time or fewer operations. In a
+   * protocol with random timeouts, any change to a plan alters all later elections, so a long run
+   * shrinks badly. A short run that fails in the first place is a better start.
+   */
+  private void searchSmallerSeeds() {
+    long searchEndNanos = startNanos + (endNanos - startNanos) / 2;
+    for (UnaryOperator<Plan> smaller : Simplifications.smallerOptions()) {
+      TestOptions options = smaller.apply(plan).options();
+      if (!options.equals(plan.options())) {
+        accept(
+            SEEDS_PER_SMALLER_TEST,
+            index ->
+                System.nanoTime() < searchEndNanos
+                    ? failingPlan(options.withSeed(options.seed() + index))
+                    : plan);
+      }
+    }
+  }
+
+  /** Returns the plan of a seed if it shows the anomaly, and otherwise the present plan. */
+  private Plan failingPlan(TestOptions options) {
+    SeedTest test = new SeedTest(options, program, plan.arguments());
+    attempts.incrementAndGet();
+    try {
+      return first(SeedRun.briefly(test, false, new Deadline()), wanted).isPresent()
+          ? test.toPlan()
+          : plan;
+    } catch (CancellationException e) {
+      return plan;
+    }
+  }
+
+  /** Replaces the many single messages that an adaptive nemesis stopped with a few partitions. */
+  private void mergeIntoPartitions() {
+    accept(
+        plan.without(plan.named(Set.of(Kind.HANDLING, Kind.REACTION, Kind.LATENESS, Kind.SYNC))));
+    cutTheEnd(32);
+    keepFewer(plan.named(Set.of(Kind.COPY)), Simplifications::duplicatingOnly);
+    keepFewer(Simplifications.heldMessages(plan), Simplifications::holdingOnly);
+    if (plan.faults().stream().noneMatch(fault -> fault.kind() == NemesisKind.PARTITION)
+        && !isTimeUp()) {
+      List<TracedMessage> messages = run(plan, RunObserver.NONE).result().messages();
+      for (MergedLosses merged : MergedLosses.in(plan, messages)) {
+        accept(merged.applyTo(plan));
+      }
+    }
+  }
 
   private void takeAway() {
     if (!isSimulated) {

@@ -44,6 +44,9 @@ public record Shrunk(
   private static final int MAX_LAST_MESSAGES = 12;
   private static final int MAX_PREEMPTIONS = 10;
 
+  /** A bug that needs adaptive faults often takes several elections to show. */
+  private static final int MAX_OUTLINE_LINES = 100;
+
   /** Of a run that was broken off only the last messages among the nodes are told. */
   Trace trace() {
     RunResult result = run.result();
@@ -71,7 +74,9 @@ public record Shrunk(
     anomaly.reason().lines().forEach(line -> text.add("  " + line));
     preemptions().forEach(line -> text.add("  " + line));
     text.add("");
-    trace().text(Trace.MAX_PRINTED).forEach(line -> text.add("  " + line));
+    trace()
+        .text(plan.options().adversity().isAdaptive() ? MAX_OUTLINE_LINES : Trace.MAX_PRINTED)
+        .forEach(line -> text.add("  " + line));
     text.add("");
     if (hasEvidence && !run.judgement().evidence().isEmpty()) {
       run.judgement().evidence().forEach(line -> text.add("  " + line));

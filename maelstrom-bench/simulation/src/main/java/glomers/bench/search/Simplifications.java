@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,11 +97,7 @@ final class Simplifications {
    */
   static List<Plan> withCut(Plan plan) {
     TestOptions options = plan.options();
-    Set<NemesisKind> nemeses = EnumSet.of(NemesisKind.PARTITION);
-    nemeses.addAll(options.adversity().nemeses());
-    Plan whole =
-        plan.without(plan.named(Set.of(Kind.LOSS)))
-            .withOptions(options.withAdversity(options.adversity().withNemeses(nemeses)));
+    Plan whole = allowingPartitions(plan).without(plan.named(Set.of(Kind.LOSS)));
     return options.nodes().stream()
         .map(alone -> {
           List<String> nodes = new ArrayList<>(options.nodes());
@@ -112,6 +109,63 @@ final class Simplifications {
           return whole.withFaults(faults);
         })
         .toList();
+  }
+
+  static Plan allowingPartitions(Plan plan) {
+    TestOptions options = plan.options();
+    Set<NemesisKind> nemeses = EnumSet.of(NemesisKind.PARTITION);
+    nemeses.addAll(options.adversity().nemeses());
+    return plan.withOptions(options.withAdversity(options.adversity().withNemeses(nemeses)));
+  }
+
+  /** Returns changes to a plan's options that each give shorter runs, in the order to try them. */
+  static List<UnaryOperator<Plan>> smallerOptions() {
+    UnaryOperator<Plan> threeNodes =
+        plan -> plan.withNodes(plan.options().nodes().stream().limit(3).toList());
+    UnaryOperator<Plan> halfTheTime =
+        plan ->
+            with(
+                plan,
+                "--time-limit "
+                    + Math.max(
+                        (long) plan.options().adversity().nemesisDelaySeconds() + 1,
+                        Math.ceilDiv(plan.options().load().timeLimitSeconds(), 2)));
+    UnaryOperator<Plan> halfTheRate =
+        plan -> with(plan, "--rate " + plan.options().load().rate() / 2);
+    return List.of(threeNodes, halfTheTime, halfTheRate, halfTheTime, halfTheTime);
+  }
+
+  private static Plan with(Plan plan, String options) {
+    return plan.withOptions(plan.options().with(options));
+  }
+
+  /** Returns the messages that are held back, apart from duplicates. */
+  static List<DecisionName> heldMessages(Plan plan) {
+    return plan.named(Set.of(Kind.HOLD)).stream().filter(name -> name.copy() == 0).toList();
+  }
+
+  /** Returns a plan that holds back only the given messages, and loses the other held ones. */
+  static Plan holdingOnly(Plan plan, List<DecisionName> kept) {
+    Set<DecisionName> stillHeld = new HashSet<>(kept);
+    return plan.deciding(all -> {
+      for (DecisionName name : heldMessages(plan)) {
+        if (!stillHeld.contains(name)) {
+          all.remove(name);
+          all.put(new DecisionName(Kind.LOSS, name.subject(), name.number(), 0), 1L);
+        }
+      }
+    });
+  }
+
+  /** Returns a plan that keeps only the given duplicates. */
+  static Plan duplicatingOnly(Plan plan, List<DecisionName> kept) {
+    Set<DecisionName> copies = new HashSet<>(kept);
+    return plan.deciding(all ->
+        all.keySet()
+            .removeIf(name ->
+                (name.kind() == Kind.COPY || name.copy() > 0)
+                    && !copies.contains(
+                        new DecisionName(Kind.COPY, name.subject(), name.number(), 0))));
   }
 
   // ------------------------------------------------------------------------------- easier to read

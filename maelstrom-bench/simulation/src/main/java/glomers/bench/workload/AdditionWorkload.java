@@ -50,12 +50,19 @@ final class AdditionWorkload implements Workload {
   private static final int MIN_DELTA = -5;
   private static final int DELTAS = 10;
 
+  /**
+   * Strict deltas are never 0 and seldom equal, so that a lost addition shows, and a duplicated one
+   * does not cancel it. Larger ones would give unknown outcomes too many possible sums to check.
+   */
+  private static final int MAX_STRICT_DELTA = 1_000;
+
   private static final Invocation READ = new Invocation("read", Json.nothing());
 
   private final Dialect dialect;
   private final TestOptions options;
   private final Padding padding;
   private final boolean hasDecrements;
+  private final StrictValues strictValues = new StrictValues();
   private long nextElement;
 
   AdditionWorkload(Dialect dialect, TestOptions options) {
@@ -76,14 +83,16 @@ final class AdditionWorkload implements Workload {
 
   @Override
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
+    boolean isStrict = StrictValues.areWanted(options.data());
     if (dialect != COUNTER) {
-      return random.nextBoolean() ? add(nextElement++) : READ;
+      return random.nextBoolean() ? add(isStrict ? strictValues.next() : nextElement++) : READ;
     }
     while (!random.nextBoolean()) {
       int delta = MIN_DELTA + random.nextInt(DELTAS);
       // As on Maelstrom a grow-only counter's decrements are left out: a third of it are additions.
       if (hasDecrements || delta >= 0) {
-        return add(delta);
+        return add(
+            !isStrict ? delta : (delta < 0 ? -1 : 1) * random.nextLong(1, MAX_STRICT_DELTA + 1));
       }
     }
     return READ;

@@ -5,6 +5,7 @@ import glomers.bench.checker.linear.LinKvChecker;
 import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.ValueShape;
+import glomers.bench.engine.Decisions;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
@@ -12,6 +13,7 @@ import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +31,9 @@ final class LinKvWorkload implements Workload {
   /** A client waits as many mean latencies of the network for an answer. */
   private static final int LATENCIES_PER_TIMEOUT = 10;
 
+  /** A strict client waits through several elections, since a late reply may reveal a bug. */
+  private static final int FAULTS_PER_TIMEOUT = 8;
+
   private static final int VALUES = 5;
   private static final int MAX_PROCESSES_PER_KEY = 20;
 
@@ -40,6 +45,9 @@ final class LinKvWorkload implements Workload {
   private final int[] newProcesses;
   private int nextKey;
 
+  /** Present with the strict generator. */
+  private final Optional<CasChains> chains;
+
   LinKvWorkload(TestOptions options) {
     this.options = options;
     this.concurrency = options.load().concurrency();
@@ -48,6 +56,7 @@ final class LinKvWorkload implements Workload {
     this.newProcesses = new int[concurrency];
     this.nextKey = concurrency / groupSize;
     this.padding = new Padding(options.data().valueBytes());
+    this.chains = Optional.of(options.data()).filter(StrictValues::areWanted).map(CasChains::new);
   }
 
   static int groupSize(int nodes) {
@@ -68,14 +77,17 @@ final class LinKvWorkload implements Workload {
    */
   @Override
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
+    if (chains.isPresent()) {
+      return chains.get().next(random);
+    }
     if (concurrency % groupSize != 0) {
       throw new IllegalArgumentException(
           "lin-kv with %d nodes needs a multiple of %d clients, not %d"
               .formatted(options.nodes().size(), groupSize, concurrency));
     }
-    int key = keys[worker / groupSize];
+    JsonNode key = Json.number(keys[worker / groupSize]);
     if (worker % groupSize < groupSize / 2) {
-      return invocation("read", key, Json.nothing());
+      return read(key);
     }
     return random.nextInt(3) == 0
         ? invocation("write", key, value(random))
@@ -88,6 +100,7 @@ final class LinKvWorkload implements Workload {
    */
   @Override
   public void completed(Operation operation) {
+    chains.ifPresent(strict -> strict.completed(operation));
     int group = operation.process() % concurrency / groupSize;
     if (operation.outcome() == Outcome.INFO
         && ++newProcesses[group] > Math.max(0, MAX_PROCESSES_PER_KEY - groupSize)) {
@@ -100,7 +113,11 @@ final class LinKvWorkload implements Workload {
     return Json.number(random.nextInt(VALUES));
   }
 
-  private static Invocation invocation(String function, int key, JsonNode asked) {
+  static Invocation read(JsonNode key) {
+    return invocation("read", key, Json.nothing());
+  }
+
+  static Invocation invocation(String function, JsonNode key, JsonNode asked) {
     return new Invocation(function, Json.array().add(key).add(asked));
   }
 
@@ -115,6 +132,7 @@ final class LinKvWorkload implements Workload {
           reply -> attempt.ok(Json.array().add(key).add(padding.plain(reply.get("value")))));
       return;
     }
+
     ObjectNode change =
         invocation.function().equals("write")
             ? Json.request("write").set("key", key).set("value", padding.padded(asked))
@@ -133,7 +151,21 @@ final class LinKvWorkload implements Workload {
   @Override
   public Duration callTimeout() {
     long slow = LATENCIES_PER_TIMEOUT * options.adversity().latency().meanMillis();
+    if (chains.isPresent() && options.adversity().isAdaptive()) {
+      double intervalMillis = 1_000 * options.adversity().nemesisIntervalSeconds();
+      slow = Math.max(slow, (long) (FAULTS_PER_TIMEOUT * intervalMillis));
+    }
     return Duration.ofMillis(Math.max(SHORTEST_TIMEOUT_MILLIS, slow));
+  }
+
+  @Override
+  public Optional<FinalPhase> finalPhase(Decisions decisions) {
+    return chains.map(strict -> strict.finalReads(options.nodes().size()));
+  }
+
+  @Override
+  public boolean isFinalPhaseMaelstroms() {
+    return chains.isEmpty();
   }
 
   @Override

@@ -21,6 +21,8 @@ final class TransactionSource {
   private final int maxWritesPerKey;
   private final List<Long> activeKeys = new ArrayList<>();
   private final Map<Long, Long> nextValueByKey = new HashMap<>();
+  private final boolean isStrict;
+  private final StrictValues strictValues = new StrictValues();
   private long nextKey;
 
   /** The value of a read is 0. */
@@ -28,6 +30,7 @@ final class TransactionSource {
 
   TransactionSource(TestOptions.Data data, int maxLength) {
     this.maxLength = maxLength;
+    this.isStrict = StrictValues.areWanted(data);
     this.maxWritesPerKey = data.maxWritesPerKey();
     while (nextKey < data.keyCount().orElse(DEFAULT_KEY_COUNT)) {
       activeKeys.add(nextKey++);
@@ -51,7 +54,7 @@ final class TransactionSource {
         activeKeys.set(place, nextKey++);
       } else {
         nextValueByKey.put(key, value + 1);
-        accesses.add(new Access(true, key, value));
+        accesses.add(new Access(true, key, isStrict ? strictValues.next() : value));
       }
     }
     return accesses;

@@ -13,6 +13,7 @@ import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class TxnWorkload implements Workload {
 
   private static final int MAX_FINAL_READS_PER_TXN = 100;
+
+  /**
+   * A checker can order a register's versions only if a transaction reads the register before it
+   * writes it. The strict generator adds those reads to all but one in this many transactions.
+   */
+  private static final int BLIND_WRITE_ODDS = 4;
 
   /** Half of what one line may hold. */
   private static final int MAX_FINAL_BYTES_PER_TXN = 8 << 20;
@@ -63,7 +70,15 @@ final class TxnWorkload implements Workload {
   @Override
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
     ArrayNode txn = Json.array();
+    boolean readsFirst =
+        !hasLists
+            && StrictValues.areWanted(options.data())
+            && random.nextInt(BLIND_WRITE_ODDS) != 0;
+    Set<Long> accessed = new HashSet<>();
     for (TransactionSource.Access access : source.next(random)) {
+      if (accessed.add(access.key()) && access.isWrite() && readsFirst) {
+        txn.addArray().add("r").add(Json.number(access.key())).add(Json.nothing());
+      }
       txn.addArray()
           .add(access.isWrite() ? change : "r")
           .add(Json.number(access.key()))

@@ -43,7 +43,15 @@ final class NemesisTest {
         loop::nowNanos,
         new Network(
             loop, NODES, Latency.NONE, LinkFaults.NONE, true, Decisions.drawnFrom(new Chance(1))),
-        Map.of(NemesisKind.KILL, harmless, NemesisKind.PAUSE, harmless, NemesisKind.DISK, harmless),
+        Map.of(
+            NemesisKind.KILL,
+            harmless,
+            NemesisKind.PAUSE,
+            harmless,
+            NemesisKind.DISK,
+            harmless,
+            NemesisKind.CLOCK,
+            harmless),
         event -> {});
   }
 

@@ -2,7 +2,7 @@
 'use strict';
 const { readSync, writeSync } = require('fs');
 const { steps } = require('worker_threads').workerData;
-const HEAD_BYTES = 12;
+const HEAD_BYTES = 20;
 const MAX_BUFFERED_BYTES = 1 << 20;
 const NEVER = 0x7fffffffffffffffn;
 
@@ -51,6 +51,7 @@ function listen() {
   steps[1] = 1;
   bench.now = Number(answer.readBigInt64BE());
   const size = answer.readUInt32BE(8);
+  bench.wallOffset = Number(answer.readBigInt64BE(12));
   if (size) {
     const end = HEAD_BYTES + size;
     if (end > answer.length) answer = Buffer.concat([answer], 2 * end);

@@ -36,7 +36,7 @@ exports.pauseUntil = pauseUntil;
 
 // ---------------------------------------------------------------------------------------- clocks
 
-const wallMillis = () => Math.floor((nanos() + wallOffset) / 1e6);
+const wallMillis = () => Math.floor((nanos() + (bench.wallOffset ?? wallOffset)) / 1e6);
 const RealDate = Date;
 const FakeDate = new Proxy(RealDate, {
   construct: (target, words, kind) => Reflect.construct(target, words.length ? words : [wallMillis()], kind === FakeDate ? target : kind),

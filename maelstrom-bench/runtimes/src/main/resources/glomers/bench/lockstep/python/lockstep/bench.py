@@ -14,7 +14,7 @@ from types import MethodType
 NEVER = (1 << 63) - 1
 MAX_STEP_SECONDS = 5
 MAX_BUFFERED_BYTES = 1 << 20
-TURN, FRAME, WAIT = struct.Struct(">qi"), struct.Struct(">ci"), struct.Struct(">ciq?")
+TURN, FRAME, WAIT = struct.Struct(">qiq"), struct.Struct(">ci"), struct.Struct(">ciq?")
 
 now = 0  # in nanoseconds, on a clock that only the bench sets
 turns = 0  # how often the bench has let the node go on
@@ -157,10 +157,10 @@ def _receive(count, answer=b""):
 
 def _listen():
     """Waits until the bench lets the program go on; returns what comes on STDIN."""
-    global now, turns, is_waiting
+    global now, wall_offset, turns, is_waiting
     is_waiting = True
     turn = _receive(TURN.size)
-    now, size = TURN.unpack_from(turn)
+    now, size, wall_offset = TURN.unpack_from(turn)
     turns += 1
     is_waiting = False
     return _receive(size, turn[TURN.size :])

@@ -1,0 +1,122 @@
+package glomers.bench.explain;
+
+import glomers.bench.json.JsonWords;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.run.PhaseChanges;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Selects the messages between nodes that outline a run of an unknown protocol: the broadcasts with
+ * which a node takes a new role, the first replies to them, the messages that spread the anomaly's
+ * data, and those that arrive late or twice.
+ */
+final class KeyMessages {
+
+  /** The messages of one broadcast leave a node within this time. */
+  private static final long BURST_NANOS = 5_000_000;
+
+  private final long paceNanos;
+  private final PhaseChanges phases;
+
+  /** The first message of the latest broadcast with which each node took a new role. */
+  private final Map<String, TracedMessage> roles = new HashMap<>();
+
+  /** The links and roles for which a carrier or a reply has been selected. */
+  private final Set<List<Object>> covered = new HashSet<>();
+
+  private final Map<List<Object>, List<TracedMessage>> lines = new LinkedHashMap<>();
+
+  private KeyMessages(long paceNanos) {
+    this.paceNanos = paceNanos;
+    this.phases = new PhaseChanges(paceNanos / 2);
+  }
+
+  /**
+   * Returns the selected messages in groups that share a line, because they have the same content
+   * and fate, and either the same sender or the same receiver.
+   *
+   * @param messages the messages between nodes, in the order of sending
+   * @param paceNanos the protocol's timeout
+   * @param carriers the messages that contain what the anomaly is about
+   */
+  static Collection<List<TracedMessage>> select(
+      List<TracedMessage> messages, long paceNanos, Set<TracedMessage> carriers) {
+    KeyMessages selection = new KeyMessages(paceNanos);
+    for (int i = 0; i < messages.size(); i++) {
+      selection.consider(messages.subList(i, messages.size()), carriers.contains(messages.get(i)));
+    }
+    return selection.lines.values();
+  }
+
+  private void consider(List<TracedMessage> rest, boolean isCarrier) {
+    TracedMessage message = rest.getFirst();
+    boolean isLate = message.endNanos() - message.sentNanos() > paceNanos / 2;
+    if (message.hasArrived() && (message.isCopy() || isLate)) {
+      add(message, message);
+    }
+    if (message.isCopy()) {
+      return;
+    }
+    if (phases.begins(message.src(), type(message), message.sentNanos()) && takesRole(rest)) {
+      roles.put(message.src(), message);
+    }
+    TracedMessage own = roles.get(message.src());
+    TracedMessage receivers = roles.get(message.dest());
+    if (own != null && isSameBurst(own, message)) {
+      add(message, own);
+    } else if (!message.hasArrived()) {
+      return;
+    } else if (isCarrier
+        && own != null
+        && type(own).equals(type(message))
+        && covered.add(List.of(own, message.dest()))) {
+      add(message, List.of(own, "carrier"));
+    } else if (receivers != null
+        && message.sentNanos() - receivers.sentNanos() < paceNanos / 4
+        && covered.add(List.of(message.src(), receivers))) {
+      add(message, List.of(receivers, "reply"));
+    }
+  }
+
+  /** Tests for a broadcast, other than an isolated candidate's next futile attempt. */
+  private boolean takesRole(List<TracedMessage> rest) {
+    TracedMessage first = rest.getFirst();
+    List<TracedMessage> burst =
+        rest.stream()
+            .takeWhile(one -> one.sentNanos() - first.sentNanos() < BURST_NANOS)
+            .filter(one -> isSameBurst(first, one))
+            .toList();
+    TracedMessage previous = roles.get(first.src());
+    boolean isRepeated = previous != null && type(previous).equals(type(first));
+    return burst.stream().map(TracedMessage::dest).distinct().count() > 1
+        && (!isRepeated || burst.stream().anyMatch(TracedMessage::hasArrived));
+  }
+
+  private static boolean isSameBurst(TracedMessage first, TracedMessage other) {
+    return other.src().equals(first.src())
+        && other.sentNanos() - first.sentNanos() < BURST_NANOS
+        && type(other).equals(type(first));
+  }
+
+  private static String type(TracedMessage message) {
+    return JsonWords.type(JsonWords.body(message.json()));
+  }
+
+  private void add(TracedMessage message, Object occasion) {
+    boolean isShown = lines.values().stream().anyMatch(line -> line.contains(message));
+    if (!isShown) {
+      lines
+          .computeIfAbsent(
+              List.of(occasion, JsonWords.body(message.json()), message.fate()),
+              _ -> new ArrayList<>())
+          .add(message);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package glomers.bench.run;
+
+import glomers.bench.engine.Chance;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/** The ways in which the adaptive nemesis stops messages, relative to the node that it aims at. */
+enum Cut {
+  /** Heals the network. */
+  NONE,
+  /** Isolates the node. */
+  NODE,
+  /** Isolates the node together with others, who form the largest possible minority. */
+  MINORITY,
+  /** Lets the node reach too few peers for a majority. The others all reach each other. */
+  FEW_PEERS,
+  /** Keeps the node in the smallest possible majority, and isolates the rest. */
+  MAJORITY,
+  /** Separates the node from a few others, while the rest reach both sides. */
+  BRIDGE,
+  /** Stops what the node sends. */
+  FROM_NODE,
+  /** Stops what is sent to the node. */
+  TO_NODE,
+  /** Stops random links, each in one direction. */
+  LINKS,
+  /** Stops random types of message on all links. */
+  TYPES,
+  /** Stops different random types on each link. */
+  TYPES_PER_LINK;
+
+  /** Decides which messages a cut stops. */
+  @FunctionalInterface
+  interface Filter {
+    Filter NOTHING = (_, _, _) -> false;
+
+    boolean stops(String src, String dest, String type);
+  }
+
+  /** Samples a cut of this kind. */
+  Filter around(String node, List<String> nodes, RandomGenerator random) {
+    List<String> order = PartitionKind.shuffled(nodes, random);
+    order.remove(node);
+    order.addFirst(node);
+    int majority = nodes.size() / 2 + 1;
+    var dice = new Chance.Series(random.nextLong());
+    Predicate<String> isChosen = name -> dice.at(name.hashCode()).nextInt(3) == 0;
+    return switch (this) {
+      case NONE -> Filter.NOTHING;
+      case NODE -> split(List.of(node));
+      case MINORITY -> split(order.subList(0, Math.max(1, nodes.size() - majority)));
+      case FEW_PEERS -> {
+        List<String> far = order.subList(Math.max(1, nodes.size() - majority), nodes.size());
+        yield (src, dest, _) ->
+            src.equals(node) && far.contains(dest) || dest.equals(node) && far.contains(src);
+      }
+      case MAJORITY -> split(order.subList(0, majority));
+      case BRIDGE -> {
+        List<String> near = order.subList(0, majority - 1);
+        List<String> far = order.subList(majority, nodes.size());
+        yield (src, dest, _) ->
+            near.contains(src) && far.contains(dest) || far.contains(src) && near.contains(dest);
+      }
+      case FROM_NODE -> (src, _, _) -> src.equals(node);
+      case TO_NODE -> (_, dest, _) -> dest.equals(node);
+      case LINKS -> (src, dest, _) -> isChosen.test(src + dest);
+      case TYPES -> (_, _, type) -> isChosen.test(type);
+      case TYPES_PER_LINK -> (src, dest, type) -> isChosen.test(src + dest + type);
+    };
+  }
+
+  private static Filter split(List<String> side) {
+    return (src, dest, _) -> side.contains(src) != side.contains(dest);
+  }
+}

@@ -1,0 +1,182 @@
+package glomers.bench.run;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the adaptive nemesis does in one run. A deep bug needs the same kind of misfortune several
+ * times in a row, so a run that follows one strategy finds far more than a mixture of all of them.
+ * A strategy samples its rule for each message type once per run.
+ */
+enum Strategy {
+
+  /** Cuts off each new leader before, or just after, it has replicated anything. */
+  UNSTABLE_LEADERS(6, 1) {
+    @Override
+    Rule rule(Trigger trigger, RandomGenerator random) {
+      return trigger != Trigger.LEADERSHIP
+          ? Rule.IGNORE
+          : Rule.cutting(
+                  oneOf(
+                      random,
+                      Cut.MINORITY,
+                      Cut.MINORITY,
+                      Cut.FEW_PEERS,
+                      Cut.FEW_PEERS,
+                      Cut.FROM_NODE))
+              .after(oneOf(random, 0, 0, 2));
+    }
+  },
+
+  /** Lets each leader work for a while, isolates it, and crashes it when it rejoins. */
+  LONG_TERMS(1, 5) {
+    @Override
+    Rule rule(Trigger trigger, RandomGenerator random) {
+      return trigger != Trigger.LEADERSHIP
+          ? Rule.IGNORE
+          : Rule.cutting(oneOf(random, Cut.NODE, Cut.MINORITY, Cut.FEW_PEERS))
+              .after(30)
+              .crashing(Crash.PREVIOUS_NODE);
+    }
+  },
+
+  /** Holds each election in a bare majority, and crashes the voters on which the next relies. */
+  BARE_MAJORITIES(1, 2) {
+    @Override
+    Rule rule(Trigger trigger, RandomGenerator random) {
+      return switch (trigger) {
+        case CANDIDACY -> Rule.cutting(oneOf(random, Cut.MAJORITY, Cut.BRIDGE)).withoutReplay();
+        case LEADERSHIP ->
+            Rule.cutting(oneOf(random, Cut.NODE, Cut.MINORITY, Cut.FEW_PEERS))
+                .after(oneOf(random, 0.5, 2.0, 6.0));
+        case PEER_MESSAGE ->
+            random.nextInt(3) == 0 ? Rule.IGNORE : Rule.REPLAY.crashing(Crash.NODE).withoutReplay();
+        default -> Rule.IGNORE;
+      };
+    }
+  },
+
+  /** Gives each candidate the replies of earlier elections. */
+  STALE_REPLIES(1, 0) {
+    @Override
+    Rule rule(Trigger trigger, RandomGenerator random) {
+      return switch (trigger) {
+        case CANDIDACY -> Rule.cutting(oneOf(random, Cut.NONE, Cut.NODE, Cut.LINKS));
+        case LEADERSHIP ->
+            Rule.cutting(oneOf(random, Cut.NODE, Cut.MINORITY)).after(10).withoutReplay();
+        default -> Rule.IGNORE;
+      };
+    }
+  },
+
+  /** Strikes just after a client has been told that its request succeeded. */
+  AFTER_REPLIES(1, 1) {
+    @Override
+    Rule rule(Trigger trigger, RandomGenerator random) {
+      return trigger != Trigger.CLIENT_REPLY
+          ? Rule.IGNORE
+          : Rule.cutting(oneOf(random, Cut.NODE, Cut.MINORITY, Cut.FROM_NODE))
+              .crashing(oneOf(random, Crash.NODE, Crash.ALL, Crash.ALL))
+              .withProbability(oneOf(random, 0.3, 1.0));
+    }
+  },
+
+  /** Has an arbitrary rule for each message type, for the protocols that the others do not fit. */
+  ARBITRARY(3, 2) {
+    @Override
+    Rule rule(Trigger trigger, RandomGenerator random) {
+      Rule rule = random.nextInt(6) == 0 ? Rule.REPLAY : Rule.cutting(oneOf(random, Cut.values()));
+      return rule.after(oneOf(random, 0.0, 0.5, 2.0))
+          .crashing(oneOf(random, Crash.NOBODY, Crash.NOBODY, Crash.NODE, Crash.ALL))
+          .withProbability(oneOf(random, 0.0, 0.0, 0.0, 0.3, 1.0));
+    }
+  };
+
+  /** Whom a rule crashes, if the run has kills. */
+  enum Crash {
+    NOBODY,
+    /** The node at which the rule is aimed. */
+    NODE,
+    /** The node at which the previous fault was aimed. */
+    PREVIOUS_NODE,
+    /** As many nodes as may be down, like a power failure. */
+    ALL
+  }
+
+  /**
+   * The reaction to an event, aimed at the node that caused it.
+   *
+   * @param probability how likely the event causes the reaction
+   * @param lag the mean number of messages per node that are sent before the reaction
+   * @param cut the new state of the network; empty to leave it as it is
+   * @param replays whether held messages are released, and old ones delivered to the node again
+   */
+  record Rule(double probability, double lag, Optional<Cut> cut, Crash crash, boolean replays) {
+
+    static final Rule REPLAY = new Rule(1, 0, Optional.empty(), Crash.NOBODY, true);
+    static final Rule IGNORE = REPLAY.withProbability(0);
+
+    static Rule cutting(Cut cut) {
+      return new Rule(1, 0, Optional.of(cut), Crash.NOBODY, true);
+    }
+
+    Rule withProbability(double other) {
+      return new Rule(other, lag, cut, crash, replays);
+    }
+
+    Rule after(double messagesPerNode) {
+      return new Rule(probability, messagesPerNode, cut, crash, replays);
+    }
+
+    Rule crashing(Crash whom) {
+      return new Rule(probability, lag, cut, whom, replays);
+    }
+
+    Rule withoutReplay() {
+      return new Rule(probability, lag, cut, crash, false);
+    }
+  }
+
+  private final int weight;
+  private final int weightWithKills;
+
+  Strategy(int weight, int weightWithKills) {
+    this.weight = weight;
+    this.weightWithKills = weightWithKills;
+  }
+
+  /** Samples a strategy. Runs that may kill nodes prefer the strategies that depend on crashes. */
+  static Strategy sample(boolean hasKills, RandomGenerator random) {
+    List<Strategy> tickets = new ArrayList<>();
+    for (Strategy strategy : values()) {
+      tickets.addAll(
+          Collections.nCopies(hasKills ? strategy.weightWithKills : strategy.weight, strategy));
+    }
+    return tickets.get(random.nextInt(tickets.size()));
+  }
+
+  /** Samples the rule for one type of message. */
+  abstract Rule rule(Trigger trigger, RandomGenerator random);
+
+  /** Samples the rule that keeps a run going when the strategy's own rules no longer apply. */
+  static Rule timeoutRule(RandomGenerator random) {
+    Cut cut =
+        oneOf(
+            random,
+            Cut.NONE,
+            Cut.MINORITY,
+            Cut.MAJORITY,
+            Cut.FEW_PEERS,
+            Cut.LINKS,
+            Cut.TYPES_PER_LINK);
+    return Rule.cutting(cut).crashing(oneOf(random, Crash.NOBODY, Crash.NOBODY, Crash.NODE));
+  }
+
+  @SafeVarargs
+  private static <T> T oneOf(RandomGenerator random, T... values) {
+    return values[random.nextInt(values.length)];
+  }
+}

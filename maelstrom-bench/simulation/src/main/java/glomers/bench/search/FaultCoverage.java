@@ -1,0 +1,129 @@
+package glomers.bench.search;
+
+import glomers.bench.engine.Decisions;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.run.FaultEvent;
+import glomers.bench.run.RunObserver;
+import glomers.bench.text.PlainText;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * How hard one or more runs tested the nodes.
+ *
+ * @param faults how often each kind of fault occurred, by its name in the singular
+ * @param types the types of the messages between nodes
+ * @param disturbedTypes those of which a message was dropped, or overtaken by a later one
+ */
+public record FaultCoverage(
+    Map<String, Long> faults, Set<String> types, Set<String> disturbedTypes) {
+
+  public static final FaultCoverage NONE = new FaultCoverage(Map.of(), Set.of(), Set.of());
+
+  /** Bounds the sets for a program that puts data into its message types. */
+  private static final int MAX_TYPES = 100;
+
+  /** Returns the coverage of these runs together with others. */
+  public FaultCoverage plus(FaultCoverage other) {
+    Map<String, Long> sums = new TreeMap<>(faults);
+    other.faults.forEach((name, count) -> sums.merge(name, count, Long::sum));
+    return new FaultCoverage(
+        sums, union(types, other.types), union(disturbedTypes, other.disturbedTypes));
+  }
+
+  private static Set<String> union(Set<String> some, Set<String> others) {
+    if (some.size() >= MAX_TYPES || some.containsAll(others)) {
+      return some;
+    }
+    Set<String> all = new TreeSet<>(some);
+    all.addAll(others);
+    return all;
+  }
+
+  /** Describes the coverage in lines to print below a verdict. */
+  public List<String> describe() {
+    String counts =
+        faults.entrySet().stream()
+            .map(each ->
+                PlainText.format(
+                    "%,d %s%s", each.getValue(), each.getKey(), each.getValue() == 1 ? "" : "s"))
+            .collect(Collectors.joining(", "));
+    List<String> spared =
+        types.stream().filter(type -> !disturbedTypes.contains(type)).sorted().toList();
+    String messages =
+        types.isEmpty()
+            ? "none between nodes"
+            : spared.isEmpty()
+                ? "each was dropped or delayed: " + String.join(", ", new TreeSet<>(types))
+                : "never dropped or delayed: " + String.join(", ", spared);
+    return List.of(
+        "  faults         " + (counts.isEmpty() ? "none" : counts),
+        "  message types  " + PlainText.line(messages));
+  }
+
+  /** Measures the coverage of one run. */
+  public static final class Recorder implements RunObserver {
+    private final Set<String> nodes;
+    private final Map<String, Long> faults = new TreeMap<>();
+    private final Set<String> types = new HashSet<>();
+    private final Set<String> disturbedTypes = new HashSet<>();
+
+    /** The highest number that has arrived on each link. */
+    private final Map<Decisions.Subject, Long> newestByLink = new IdentityHashMap<>();
+
+    public Recorder(List<String> nodes) {
+      this.nodes = Set.copyOf(nodes);
+    }
+
+    @Override
+    public void saw(Packet packet, Fate fate, long nowNanos) {
+      if (fate == Fate.PENDING || !nodes.contains(packet.src()) || !nodes.contains(packet.dest())) {
+        return;
+      }
+      String type = packet.type();
+      if (types.size() < MAX_TYPES) {
+        types.add(type);
+      }
+      if (packet.copy() > 0) {
+        count("duplicate message");
+      } else if (fate != Fate.DELIVERED) {
+        disturb(type, "dropped message");
+      } else if (newestByLink.merge(packet.link(), packet.number(), Math::max) > packet.number()) {
+        disturb(type, "delayed message");
+      }
+    }
+
+    private void disturb(String type, String fault) {
+      count(fault);
+      if (types.contains(type)) {
+        disturbedTypes.add(type);
+      }
+    }
+
+    @Override
+    public void fault(FaultEvent event) {
+      if (event.isStart() && (event.fault().equals("partition") || !event.nodes().isEmpty())) {
+        count(
+            Set.of("disk", "clock").contains(event.fault())
+                ? event.fault() + " fault"
+                : event.fault());
+      }
+    }
+
+    private void count(String fault) {
+      faults.merge(fault, 1L, Long::sum);
+    }
+
+    /** Returns what the run has covered. Call it when the run has ended. */
+    public FaultCoverage coverage() {
+      return new FaultCoverage(faults, types, disturbedTypes);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package glomers.bench.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class InvariantsTest {
+
+  private static final TestOptions OPTIONS = TestOptions.defaults("echo", 2).with("--time-limit 3");
+
+  /** Runs correct echo nodes that each log one line: n0 after one second, and n1 after two. */
+  private static Judgement logging(String first, String second) {
+    ProgramSource program =
+        SmallNode.program(node -> {
+          node.on("echo", request -> request.reply("echo", request.get("echo")));
+          node.on(
+              "init",
+              request -> {
+                request.reply();
+                boolean isFirst = node.name.equals("n0");
+                node.after(isFirst ? 1_000 : 2_000, () -> node.log(isFirst ? first : second));
+              });
+        });
+    return Judge.judge(OPTIONS, new SeedTest(OPTIONS, program, List.of()).run(RunObserver.NONE));
+  }
+
+  @Test
+  void two_values_for_one_key_fail_a_run_that_no_client_could_fault() {
+    Judgement judgement =
+        logging(
+            "@invariant leader of term 3 = n0",
+            "2026/01/01 00:00:02 @invariant leader of term 3 = n1");
+    assertThat(judgement.validity(RuleSet.ALL)).isEqualTo(Validity.INVALID);
+    assertThat(judgement.validity(RuleSet.MAELSTROM)).isEqualTo(Validity.VALID);
+    assertThat(judgement.reasons().getFirst())
+        .matches(
+            "invariant .*: \"leader of term 3\" is n0 according to n0 at .* s, but n1 according to n1 at .* s");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      ignoreLeadingAndTrailingWhitespace = false,
+      value = {
+        "@invariant index 7 = a = b|@invariant index 7 = a = b \t",
+        "@invariant index 7 = x|@invariant index 8 = y",
+        "invariant index 7 = x|invariant index 7 = y",
+        "@invariant without a value|a = b, @invariant "
+      })
+  void equal_reports_different_keys_and_other_lines_pass(String first, String second) {
+    assertThat(logging(first, second).validity()).isEqualTo(Validity.VALID);
+  }
+}

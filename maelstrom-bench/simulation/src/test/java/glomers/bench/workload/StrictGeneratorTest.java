@@ -1,0 +1,100 @@
+package glomers.bench.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.client.Invocation;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.json.Json;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.Judge;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunResult;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class StrictGeneratorTest {
+
+  private static TestOptions options(String workload, String generator) {
+    return TestOptions.defaults(workload, 1)
+        .with("--time-limit 5 --rate 50 --generator " + generator);
+  }
+
+  private static List<Invocation> invocations(String workload) {
+    Workload generator = Workloads.create(options(workload, "strict"));
+    RandomGenerator random = new SplittableRandom(1);
+    return Stream.generate(() -> generator.next(0, 0, random)).limit(400).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"maelstrom, VALID", "strict, INVALID"})
+  void a_node_that_returns_positions_instead_of_values_passes_only_with_maelstroms_values(
+      String generator, Validity expected) {
+    ProgramSource program =
+        SmallNode.program(node -> {
+          List<Integer> positions = new ArrayList<>();
+          node.on(
+              "broadcast",
+              request -> {
+                positions.add(positions.size());
+                request.reply();
+              });
+          node.on("read", request -> request.reply("messages", Json.tree(positions)));
+        });
+    TestOptions options = options("broadcast", generator);
+    RunResult run = new SeedTest(options, program, List.of()).run(RunObserver.NONE);
+    assertThat(Judge.judge(options, run).validity()).isEqualTo(expected);
+  }
+
+  @Test
+  void values_stay_distinct_beyond_their_first_range() {
+    StrictValues values = new StrictValues();
+    BitSet seen = new BitSet();
+    for (int i = 0; i < 2_500_000; i++) {
+      seen.set((int) values.next());
+    }
+    assertThat(seen.cardinality()).isEqualTo(2_500_000);
+    assertThat(seen.get(0)).isFalse();
+  }
+
+  @Test
+  void no_key_of_a_store_is_written_twice_even_if_no_write_is_ever_acknowledged() {
+    assertThat(invocations("lin-kv"))
+        .allMatch(one -> one.function().equals("write"))
+        .extracting(one -> one.input().get(0))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void no_addition_to_a_counter_is_zero() {
+    assertThat(invocations("g-counter"))
+        .filteredOn(one -> one.function().equals("add"))
+        .isNotEmpty()
+        .allMatch(one -> one.input().asInt() > 0);
+  }
+
+  @Test
+  void transactions_never_write_one_value_to_two_keys_and_mostly_read_before_they_write() {
+    List<Invocation> transactions = invocations("txn-rw-register");
+    assertThat(
+            transactions.stream()
+                .flatMap(one -> one.input().valueStream())
+                .map(access -> access.get(2))
+                .filter(value -> !value.isNull()))
+        .doesNotHaveDuplicates();
+    long blind =
+        transactions.stream()
+            .filter(one -> one.input().get(0).get(0).asString().equals("w"))
+            .count();
+    assertThat(blind).isBetween(1L, transactions.size() / 4L);
+  }
+}
