@@ -69,7 +69,7 @@ final class Sweep {
   Sweep(Terminal terminal, Options options, boolean isSeedGiven) {
     require(
         isSeedGiven || options.shard == null,
-        "--shard needs --seed, so that all parts share one sweep.");
+        "--shard needs --seed, so that all shards use the same range of seeds.");
     this.terminal = terminal;
     Path path = options.results;
     writesResults = path != null;
@@ -81,7 +81,7 @@ final class Sweep {
       file = path == null ? Writer.nullWriter() : Files.newBufferedWriter(path);
     } catch (IllegalArgumentException e) {
       throw new UsageException(
-          "--shard must be K/N, for example 3/20 for the third of twenty parts; %s.",
+          "--shard must be K/N, for example 3/20 for the third of twenty shards; %s.",
           e.getMessage());
     } catch (IOException e) {
       throw new UsageException("Cannot write " + path + " (" + e + ").");

@@ -201,9 +201,9 @@ final class TestFlags {
     for (String argument : arguments) {
       require(
           !argument.matches("(?s)[–—−‐‑].*"),
-          "'" + argument + "' begins with a typographic dash. Write two hyphens.");
+          "'" + argument + "' begins with a typographic dash. Replace it with two hyphens.");
     }
-    require(bin != null, "--bin is missing: the node's program.");
+    require(bin != null, "--bin is missing. Set it to the node's program.");
     if (simulate) {
       Programs.requireExists(bin);
     } else {
@@ -222,7 +222,7 @@ final class TestFlags {
     TestOptions options = read(given, seed);
     require(
         simulate || !options.adversity().nemeses().contains(NemesisKind.DISK),
-        "--nemesis disk needs --simulate: the disks of processes are the system's.");
+        "--nemesis disk needs --simulate, because the bench cannot inject faults into a real disk.");
     require(
         simulate || !options.adversity().nemeses().contains(NemesisKind.CLOCK),
         "--nemesis clock needs --simulate, because processes use the system's clock.");
@@ -278,11 +278,13 @@ final class TestFlags {
       require(!name.isBlank(), "A node's name is empty. Is there an extra comma?");
       require(
           name.matches("[A-Za-z0-9_:-][A-Za-z0-9_.:-]*"),
-          "'%s' is not a node's name. Use letters, digits and _ . : - with no dot in front."
+          "'%s' is not a valid node name. Use letters, digits and _ . : - and do not begin with a dot."
               .formatted(name));
-      require(!name.startsWith("c"), "A node's name must not begin with c, like a client's.");
+      require(
+          !name.startsWith("c"),
+          "A node's name must not begin with c, which is reserved for clients.");
       boolean isService = Services.NAMES.contains(name);
-      require(!isService, "A node must not be called %s, like the service.", name);
+      require(!isService, "A node must not be called %s, because a service has that name.", name);
     }
     int nodes = options.nodes().size();
     require(Set.copyOf(options.nodes()).size() == nodes, "Two nodes have the same name.");
@@ -290,7 +292,7 @@ final class TestFlags {
     require(
         options.data().generator() == TestOptions.Generator.STRICT
             || options.load().concurrency() % unit == 0,
-        "--concurrency must be a multiple of 2n for %s, here of %d.",
+        "--concurrency must be a multiple of 2n for %s, where 2n is %d in this test.",
         options.workload(),
         unit);
     int valueBytes = options.data().valueBytes();

@@ -224,7 +224,7 @@ final class CheckTest {
         """;
     assertThat(check("txn-rw-register", history).out())
         .startsWith("UNKNOWN")
-        .contains("cannot judge this", "must be unique")
+        .contains("cannot check this history", "must be unique")
         .doesNotContain("Exception");
   }
 }

@@ -159,7 +159,7 @@ final class ProcessesTest {
         .contains(
             "BROKEN OFF",
             "n0 did not answer init within 10 s.",
-            "on a flushed line of STDOUT.",
+            "flushed to STDOUT as one line.",
             "It wrote nothing to STDOUT.",
             "Its last lines on STDERR:\n    waiting for a quorum that never comes");
   }

@@ -110,7 +110,7 @@ final class ShardTest {
     BenchCli merged = BenchCli.run("merge " + file("2.jsonl") + " " + file("2.jsonl"));
     assertThat(merged.status()).as(merged.toString()).isEqualTo(2);
     assertThat(merged.out())
-        .contains("broadcast: 3 of 4 seeds are missing, first number 1")
+        .contains("broadcast: 3 of 4 seeds are missing; the first is at position 1")
         .contains("1 duplicate seeds were counted only once")
         .contains("UNKNOWN  1 of 1 seeds valid, 3 missing, in 2 files");
   }
@@ -181,7 +181,7 @@ final class ShardTest {
     BenchCli.run("test " + test + " --simulate --seed 1 --runs 2 --results " + file("good.jsonl"));
     String good = Files.readString(file("good.jsonl"));
     assertThat(merged(good.replaceFirst("\"place\":0", "\"place\":-1"), StandardCharsets.UTF_8))
-        .contains("line 1 is not a valid result: place must not be -1");
+        .contains("line 1 is not a valid result: place must be at least 0, not -1");
     assertThat(merged(good.replaceFirst("\"verdict\":[^,]*,", ""), StandardCharsets.UTF_8))
         .contains("line 1 is not a valid result: verdict is missing");
     assertThat(merged("[".repeat(200_000) + "\n" + good, StandardCharsets.UTF_8))

@@ -92,7 +92,7 @@ public record SeedLine(
           json, Test.class); // parsing the whole line does not detect missing fields in its parts
       Json.convert(json, SeedOutcome.class);
       SeedLine seed = Json.convert(json, SeedLine.class);
-      require(seed.place() >= 0, "place must not be %d", seed.place());
+      require(seed.place() >= 0, "place must be at least 0, not %d", seed.place());
       return seed;
     } catch (JacksonException e) {
       throw new IllegalArgumentException(Json.flaw(e, json), e);

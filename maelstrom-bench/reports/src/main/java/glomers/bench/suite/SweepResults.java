@@ -238,7 +238,7 @@ public final class SweepResults {
 
   private String gap(SeedLine.Test test) {
     int present = tests.get(test).places.nextClearBit(0);
-    return "%s: %,d of %,d seeds are missing, first number %,d"
+    return "%s: %,d of %,d seeds are missing; the first is at position %,d"
         .formatted(test.name(), missing(test), test.seeds(), present + 1);
   }
 }

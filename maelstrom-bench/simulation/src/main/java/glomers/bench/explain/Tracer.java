@@ -261,7 +261,7 @@ public final class Tracer {
   private void add(Operation operation) {
     String flaw = "";
     if (anomaly.noOrder().filter(order -> order.unplaced() == operation.index()).isPresent()) {
-      flaw = "fits no order";
+      flaw = "cannot be linearized";
     } else if (trail.isMissingFrom(operation)) {
       flaw = (operation.isFinal() ? "still lacks " : "lacks ") + trail.names();
     }

@@ -131,7 +131,7 @@ public final class Judge {
       // With the former a checker says which history it cannot take.
       String flaw =
           e instanceof IllegalArgumentException
-              ? "cannot judge this: " + e.getMessage()
+              ? "cannot check this history: " + e.getMessage()
               : "crashed: " + e;
       var undecided =
           new Undecided("the " + name + " checker " + PlainText.line(flaw), Rule.MAELSTROM);
@@ -203,17 +203,17 @@ public final class Judge {
 
   private String sentence(ProtocolError.Kind kind, ProtocolError error) {
     String node = error.node();
-    String stops = "Maelstrom stops reading " + node + " then. ";
+    String stops = "Maelstrom would then stop reading the output of " + node + ". ";
     return switch (kind) {
       case EARLY ->
-          "%s sent %s a message before all nodes had answered init. Maelstrom may stop reading %s then. Wait for the first request or message"
+          "%s sent %s a message before all nodes had answered init. Maelstrom may then stop reading the output of %s. Send nothing until the first request or message arrives"
               .formatted(node, error.object(), node);
       case LATE -> {
-        String count = error.count() == 1 ? "" : " (" + error.count() + " late answers)";
+        String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
         String mend =
             options.adversity().nemeses().contains(NemesisKind.PAUSE)
                 ? "Any pause of more than 5 s causes this"
-                : "Answer within 5 s or not at all";
+                : "Reply within 5 s or not at all";
         yield node
             + " answered "
             + error.object()
@@ -224,13 +224,13 @@ public final class Judge {
             + mend;
       }
       case TWICE ->
-          "%s answered init, or topology, more than once. %sSend only one reply; some libraries answer init themselves"
+          "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves"
               .formatted(node, stops);
       case UNREAD ->
-          "%s wrote text after a message on the same line. It is ignored, by Maelstrom too: %s"
+          "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s"
               .formatted(node, error.object());
       case SHARED_FILE ->
-          "%s both wrote %s. Simulated nodes have files of their own, but processes share them and may get another verdict. Put the node's name into the file's name"
+          "%s both wrote %s. Each simulated node has its own files, but real processes share them and may get a different verdict. Include the node ID in the file name"
               .formatted(node, error.object());
     };
   }

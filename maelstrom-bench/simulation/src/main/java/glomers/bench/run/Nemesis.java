@@ -193,7 +193,7 @@ public final class Nemesis {
 
   private String cut(FaultSpan span) {
     if (!span.partition().cutsAnything()) {
-      return "no nodes to cut off";
+      return "no nodes to partition";
     }
     network.setPartition(span.partition());
     if (options.adversity().isAdaptive() && !span.partition().isSplit(options.nodes())) {
@@ -205,7 +205,9 @@ public final class Nemesis {
   private String harm(FaultSpan span, List<String> nodes) {
     String how = span.label().isEmpty() ? "" : " " + span.label() + ":";
     String whom =
-        nodes.isEmpty() ? "nobody: enough nodes are down or recovering" : String.join(" ", nodes);
+        nodes.isEmpty()
+            ? "no node, because too many are down or recovering"
+            : String.join(" ", nodes);
     StringBuilder words =
         new StringBuilder(
             span.kind() == NemesisKind.CLOCK
@@ -236,11 +238,11 @@ public final class Nemesis {
         switch (kind) {
           case KILL -> "restarted ";
           case PAUSE -> "resumed ";
-          case DISK -> "disk well again: ";
+          case DISK -> "disk recovered: ";
           case CLOCK -> "clock corrected: ";
-          default -> PlainText.label(kind) + " over: ";
+          default -> PlainText.label(kind) + " ended: ";
         };
-    note(kind, false, what + (nodes.isEmpty() ? "nobody" : String.join(" ", nodes)), nodes);
+    note(kind, false, what + (nodes.isEmpty() ? "no node" : String.join(" ", nodes)), nodes);
   }
 
   /** Writes down what has happened; what comes of a fault later counts as a start, too. */

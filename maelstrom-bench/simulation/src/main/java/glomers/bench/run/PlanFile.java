@@ -234,16 +234,17 @@ public final class PlanFile {
       return plan(MAPPER.treeToValue(json, Content.class));
     } catch (UnrecognizedPropertyException e) {
       throw new PlanFormatException(
-          Json.flaw(e, json) + "; known are " + new TreeSet<>(e.getKnownPropertyIds()));
+          Json.flaw(e, json) + "; known keys: " + new TreeSet<>(e.getKnownPropertyIds()));
     } catch (JacksonException e) {
       throw new PlanFormatException(Json.flaw(e, json));
     } catch (ArithmeticException e) {
-      throw new PlanFormatException("decisions: a time or count is impossible: " + e.getMessage());
+      throw new PlanFormatException(
+          "decisions: a time or count is out of range: " + e.getMessage());
     }
   }
 
   private static Plan plan(Content content) {
-    require(content.version() == VERSION, "version: only %s is known", VERSION);
+    require(content.version() == VERSION, "version: only version %s is supported", VERSION);
     TestOptions options = options(content.options());
     requireNodes("nodesByClient", options, content.nodesByClient().values());
     List<PlannedOperation> operations = new ArrayList<>();
@@ -294,7 +295,7 @@ public final class PlanFile {
     } catch (JacksonException e) {
       throw new PlanFormatException("options: " + Json.flaw(e, json));
     } catch (RuntimeException e) {
-      throw new PlanFormatException("options: they are not valid: " + e.getMessage());
+      throw new PlanFormatException("options: invalid value: " + e.getMessage());
     }
   }
 
@@ -310,7 +311,7 @@ public final class PlanFile {
     for (String node : nodes) {
       require(
           !Packet.isClient(node) && !Services.NAMES.contains(node),
-          "a node must not be called '%s', like a client or a service",
+          "the node name '%s' is reserved for a client or a service",
           node);
     }
   }
@@ -329,17 +330,17 @@ public final class PlanFile {
       long stop = fault.untilSeconds().nanos();
       require(
           options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind),
-          "%s.fault: the options' adversity.nemeses have no %s",
+          "%s.fault: options.adversity.nemeses does not include %s",
           place,
           kind);
-      require(start <= stop, "%s.untilSeconds: it ends before it begins", place);
+      require(start <= stop, "%s.untilSeconds: the fault ends before it begins", place);
       List<String> victims = fault.nodes().orElse(List.of());
       // Several nodes may be down, each for a time of its own; but there is one network.
       for (String victim : victims.isEmpty() ? List.of("") : victims) {
         Long latestStop = latestStops.put(List.of(kind, victim), stop);
         require(
             latestStop == null || start > latestStop,
-            "%s.fromSeconds: it overlaps the previous fault of its kind",
+            "%s.fromSeconds: the fault overlaps the previous fault of its kind",
             place);
       }
       Map<String, Set<String>> unheard = new LinkedHashMap<>();

@@ -237,7 +237,7 @@ public final class Shrinker {
     @Override
     public void checks(String checker, int operations) {
       if (hasExpired()) {
-        throw new CancellationException("the time for shrinking is up");
+        throw new CancellationException("the time limit for shrinking was reached");
       }
     }
   }

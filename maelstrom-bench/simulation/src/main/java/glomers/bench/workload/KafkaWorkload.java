@@ -150,7 +150,7 @@ final class KafkaWorkload implements Workload {
       case "poll" -> poll(attempt);
       case "assign" -> assign(invocation.input(), attempt);
       case "crash" -> attempt.unknown(ErrorKind.CLIENT_CRASHED, "this client crashed on purpose");
-      default -> throw new IllegalArgumentException("no function " + invocation.function());
+      default -> throw new IllegalArgumentException("unknown function " + invocation.function());
     }
   }
 

@@ -107,7 +107,7 @@ final class TxnWorkload implements Workload {
                 ErrorKind.MALFORMED_REPLY,
                 executed.isNull()
                     ? "\"txn\" is null instead of a list. In Go, write txn := [][]any{}, not a nil slice"
-                    : "asked for " + invocation.input() + ", but was answered " + executed);
+                    : "the request was " + invocation.input() + ", but the reply was " + executed);
           }
         });
   }

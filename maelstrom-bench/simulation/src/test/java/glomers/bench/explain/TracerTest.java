@@ -280,7 +280,7 @@ final class TracerTest {
             "  0.370 s  c1 → n1  write key 5=37, acknowledged",
             "  0.380 s  c1 → n1  write key 5=38, acknowledged",
             "  0.390 s  c1 → n1  write key 5=39, acknowledged",
-            "  0.400 s  c2 → n2  read key 5 → 3    fits no order");
+            "  0.400 s  c2 → n2  read key 5 → 3    cannot be linearized");
   }
 
   @Test

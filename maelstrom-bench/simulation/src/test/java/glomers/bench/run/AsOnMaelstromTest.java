@@ -51,7 +51,7 @@ final class AsOnMaelstromTest {
     assertThat(JudgedRun.of(options("echo"), late).reasons())
         .anyMatch(reason ->
             reason.startsWith(
-                "n0 answered c0 after its timeout. Maelstrom stops reading n0 then."));
+                "n0 answered c0 after its timeout. Maelstrom would then stop reading the output of n0."));
   }
 
   @Test

@@ -58,28 +58,27 @@ final class PlanFileTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"version\": 1         | \"version\": 2       | version: only 1 is known",
+        "\"version\": 1         | \"version\": 2       | version: only version 1 is supported",
         "\"endSeconds\": 5       | \"endSeconds\": -1   | endSeconds must not be -1",
-        "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known are"
+        "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known keys:"
             + " [ask, atSeconds, client, with]",
         "\"client\":0            | \"client\":3         | operations[0].client: there is no client"
             + " 3",
         "{\"0\":\"n0\"}          | {\"0\":\"n7\"}       | nodesByClient: unknown node 'n7'",
         "[\"n1\"]}               | [\"n9\"]}           | faults[0]: unknown node 'n9'",
-        "\"untilSeconds\":2      | \"untilSeconds\":0   | faults[0].untilSeconds: it ends before",
-        "\"fromSeconds\":3       | \"fromSeconds\":2    | faults[1].fromSeconds: it overlaps",
-        "\"fault\":\"kill\"       | \"fault\":\"pause\"   | faults[0].fault: the options'"
-            + " adversity",
+        "\"untilSeconds\":2      | \"untilSeconds\":0   | faults[0].untilSeconds: the fault ends before",
+        "\"fromSeconds\":3       | \"fromSeconds\":2    | faults[1].fromSeconds: the fault overlaps",
+        "\"fault\":\"kill\"       | \"fault\":\"pause\"   | faults[0].fault: options.adversity.nemeses does not include",
         "\"hasFinalPhase\": true | \"hasFinalPhase\": 1 | hasFinalPhase must not be 1",
-        "\"broadcast\"           | \"telepathy\"        | options: they are not valid: unknown"
+        "\"broadcast\"           | \"telepathy\"        | options: invalid value: unknown"
             + " workload 'telepathy'",
-        "[\"n0\",\"n1\"]        | [\"n0\",\"n0\"]      | options: they are not valid: two nodes have"
+        "[\"n0\",\"n1\"]        | [\"n0\",\"n0\"]      | options: invalid value: two nodes have"
             + " the same name",
-        "[\"n0\",\"n1\"]        | [\"n0\",\"c1\"]      | a node must not be called 'c1'",
-        "[\"n0\",\"n1\"]        | [\"n0\",\"seq-kv\"]  | a node must not be called 'seq-kv'",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"c1\"]      | the node name 'c1' is reserved",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"seq-kv\"]  | the node name 'seq-kv' is reserved",
         "\"concurrency\":2       | \"concurrency\":\"2n\" | options: load.concurrency must not be"
             + " \"2n\"",
-        "\"valueBytes\":0        | \"valueBytes\":-1      | options: they are not valid:"
+        "\"valueBytes\":0        | \"valueBytes\":-1      | options: invalid value:"
             + " data.valueBytes must not be -1.0",
       })
   void a_wrong_place_is_named(String right, String wrong, String complaint) {
