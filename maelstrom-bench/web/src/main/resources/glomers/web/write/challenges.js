@@ -53,7 +53,10 @@ require('readline').createInterface({ input: process.stdin }).on('line', line =>
   } else if (handlers[body.type]) {
     handlers[body.type](message);
   } else {
-    console.error('No handler for', body.type);
+    const text = 'handlers has no function named ' + body.type;
+    console.error(text);
+    // Code 10 means "not supported".
+    if (body.msg_id !== undefined) reply(message, { type: 'error', code: 10, text });
   }
 });
 // --- End of helpers.

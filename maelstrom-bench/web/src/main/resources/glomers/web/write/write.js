@@ -36,6 +36,7 @@ let isTabFree = false;
 const editor = CodeMirror.fromTextArea(byId("text"), {
   mode: "javascript",
   lineNumbers: true,
+  lineWrapping: true,
   matchBrackets: true,
   tabSize: 2,
   extraKeys: {
@@ -105,6 +106,8 @@ const startBench = (script, one) => new Bench(script, (isBusy) => workspace.setR
 let ending = "js";
 /** The one that plays. */
 let bench;
+/** The program that `bench` runs. The editor's text may be newer, and its lines may have moved. */
+let playedText;
 
 /** A program without its types. What knows types is loaded with the first text that is no JavaScript. */
 async function withoutAnyTypes(text) {
@@ -156,6 +159,9 @@ async function answer(question) {
   const { problem, advice, line, isCrash } = found;
   const end = problem ?? Object.values(found.ends)[0];
   isCrash && suspend(number);
+  if (playedText !== editor.getValue()) {
+    return found;
+  }
   if (advice && !problem && (end || BROKEN.includes(found.verdict.kind))) {
     complain(advice.text, lineOf(advice, editor.getValue()));
   } else if (end && line) {
@@ -185,6 +191,8 @@ async function playIt(isNew = false) {
   const { choices, nodes } = isNew ? { choices: [] } : (run.view ?? { choices: story });
   bench?.end();
   bench = startBench(script, number);
+  playedText = editor.getValue();
+  figure.setAttribute("aria-busy", "true");
   bench.begin(challenge(), nodes);
   run.isBusy = false;
   await run.go(choices, isNew ? [] : run.future, { program: challenge().lesson });
@@ -317,12 +325,13 @@ async function showFailure(one, text, outcome, title) {
     ...opening(smallest[1].trim()),
     remark(`${smallest[0]}.${isShown ? " Select Next in the cluster below to replay it." : ""}`),
     report(smallest.slice(1).join("\n")),
-    controls(hintButton),
+    controls(isShown ? button("Go to the cluster", () => figure.scrollIntoView({ block: "nearest" })) : null, hintButton),
   );
   if (isShown) {
     clearTimeout(typing);
     bench?.end();
     bench = worker;
+    playedText = text;
     run.isBusy = false;
     await run.go([], choices, { program: challenge().lesson });
   }
@@ -389,7 +398,7 @@ function choose(one) {
     element("h1", {}, `${one}. ${title}`),
     paragraph(task),
     remark("Message bodies that your node receives (→) and sends (←):"),
-    element("pre", {}, talk.map((line) => line.replace(/^>/, "→").replace(/^</, "←").replaceAll(',"', ', "')).join("\n")),
+    element("pre", { class: "messages" }, talk.map((line) => line.replace(/^>/, "→").replace(/^</, "←").replaceAll(',"', ', "')).join("\n")),
     remark(describeTest(challenge())),
     element(
       "details",
