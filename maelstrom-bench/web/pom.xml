@@ -131,11 +131,16 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <!-- Compiles the worker, and all that it needs, to JavaScript. -->
+      <!-- Compiles everything to JavaScript, and the editor's part also to WebAssembly, which is faster. -->
       <plugin>
         <groupId>org.teavm</groupId>
         <artifactId>teavm-maven-plugin</artifactId>
         <version>${teavm.version}</version>
+        <configuration>
+          <assertionsRemoved>true</assertionsRemoved>
+          <!-- In megabytes. -->
+          <processMemory>1500</processMemory>
+        </configuration>
         <executions>
           <execution>
             <id>java-to-javascript</id>
@@ -145,11 +150,21 @@
             </goals>
             <configuration>
               <mainClass>glomers.web.Worker</mainClass>
-              <assertionsRemoved>true</assertionsRemoved>
-              <!-- In megabytes. -->
-              <processMemory>1500</processMemory>
               <jsModuleType>NONE</jsModuleType>
               <targetFileName>worker.js</targetFileName>
+            </configuration>
+          </execution>
+          <execution>
+            <id>java-to-webassembly</id>
+            <phase>${site.phase}</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <mainClass>glomers.web.EditorWorker</mainClass>
+              <targetType>WEBASSEMBLY_GC</targetType>
+              <targetDirectory>${project.build.directory}/webassembly</targetDirectory>
+              <targetFileName>editor.wasm</targetFileName>
             </configuration>
           </execution>
         </executions>
@@ -171,6 +186,7 @@
                 <classpath/>
                 <argument>glomers.web.Answers</argument>
                 <argument>${project.build.directory}/javascript/worker.js</argument>
+                <argument>${project.build.directory}/webassembly/editor.wasm</argument>
                 <argument>${site}</argument>
               </arguments>
             </configuration>

@@ -2,8 +2,11 @@ package glomers.web;
 
 import glomers.bench.json.Json;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,17 +22,40 @@ public final class Answers {
       }
       """;
 
+  /** The module is part of a script, because a page that was opened from disk cannot fetch it. */
+  private static final String JAVA_WASM =
+      """
+      function wasmBytes() {
+      const text = atob("%s");
+      const bytes = new Uint8Array(text.length);
+      for (let i = 0; i < bytes.length; i++) bytes[i] = text.charCodeAt(i);
+      return bytes;
+      }
+      async function javaWasm(bytes) {
+      %s
+      return (await TeaVM.wasmGC.load(bytes)).exports;
+      }
+      """;
+
+  private static final String WASM_RUNTIME = "/org/teavm/backend/wasm/wasm-gc-runtime.min.js";
+
   private Answers() {}
 
   /**
-   * Writes {@code java.js} and {@code reports.json}: {@code WORKER FOLDER}.
+   * Writes {@code java.js}, {@code java-wasm.js} and {@code reports.json}.
    *
-   * @param arguments the compiled {@link Worker}, and the site's folder
+   * @param arguments {@link Worker} as JavaScript, {@link EditorWorker} as WebAssembly, and the
+   *     site's folder
    */
   public static void main(String[] arguments) throws IOException {
-    Path site = Files.createDirectories(Path.of(arguments[1]));
+    Path site = Files.createDirectories(Path.of(arguments[2]));
     Files.writeString(
         site.resolve("java.js"), JAVA.formatted(Files.readString(Path.of(arguments[0]))));
+    String module = Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(arguments[1])));
+    try (InputStream in = Answers.class.getResourceAsStream(WASM_RUNTIME)) {
+      String runtime = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      Files.writeString(site.resolve("java-wasm.js"), JAVA_WASM.formatted(module, runtime));
+    }
     Files.write(site.resolve("reports.json"), Json.bytes(reports()));
   }
 

@@ -1,6 +1,5 @@
 package glomers.web;
 
-import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.play.PlayApp;
@@ -51,30 +50,25 @@ public final class Worker {
         APP.answer(question.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
   }
 
-  /** The reader's own program, which runs beside this; null until a page has one. */
-  private static OwnProgram own;
+  // A browser without WebAssembly GC runs the editor with this JavaScript build.
 
-  /** Begins with the reader's own program, for a challenge in JSON; see {@link OwnProgram}. */
   @JSExport
   public static void begin(String challenge) {
-    own = new OwnProgram(Json.parse(challenge));
+    EditorWorker.begin(challenge);
   }
 
-  /** Answers a question of the page about the reader's own program; both are JSON. */
   @JSExport
-  public static String play(String question) {
-    return own.play(question);
+  public static String play(String request) {
+    return EditorWorker.play(request);
   }
 
-  /** Judges the reader's own program with a seed. */
   @JSExport
   public static String judge(int seed) {
-    return own.judge(seed);
+    return EditorWorker.judge(seed);
   }
 
-  /** Makes the run of a seed that fails as small as it gets. */
   @JSExport
   public static String shrink(int seed) {
-    return own.shrink(seed);
+    return EditorWorker.shrink(seed);
   }
 }

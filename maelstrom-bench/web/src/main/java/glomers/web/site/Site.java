@@ -87,12 +87,15 @@ public final class Site {
           + " style-src 'self' file: 'unsafe-inline'; script-src 'self' file:; worker-src blob:;"
           + " frame-src 'self' file:";
 
-  /** The frame that runs the reader's program. Its policy allows its own script and no request. */
+  /**
+   * The frame that runs the reader's program. Its policy allows no request. It allows {@code eval},
+   * which TeaVM's WebAssembly runtime needs, and which gives the program no access that it lacks.
+   */
   private static final String SANDBOX =
       """
       <!doctype html>
       <meta charset="utf-8">
-      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src %s; worker-src blob:">
+      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src %s 'unsafe-eval'; worker-src blob:">
       <title>Sandbox</title>
       <script>%s</script>
       """;

@@ -256,16 +256,19 @@ function compile(text) {
   return code;
 }
 
-/** What a worker runs: the program comes first, so that its lines keep their numbers, then Node.js, then compiled Java. */
-function workerText(text) {
+/**
+ * What a worker runs: the program comes first, so that its lines keep their numbers, then Node.js, then compiled Java.
+ * @param bench an expression that yields the methods of `EditorWorker`, or a promise of them
+ */
+function workerText(text, bench = `(${java})()`) {
   const own = Object.entries(PRELUDE).map(([name, file]) => `${name}:${compile(file)}`);
   const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin].map((part) => `${part.name}:${part}`);
   return `const $program=${compile(text)};
-    const $java=(${java})();
+    const $java=${bench};
     const $heard=(${nodejs})($program,${text.split("\n").length},{names:"${OWN},${SHARED}",${own}},{${parts}});
-    onmessage=({data:[way,...words]})=>{
+    onmessage=async({data:[way,...words]})=>{
       let answer;
-      try{answer=$java[way](...words)??"{}"}catch(error){answer=JSON.stringify({problem:"The test bench crashed: "+error})}
+      try{answer=(await $java)[way](...words)??"{}"}catch(error){answer=JSON.stringify({problem:"The test bench crashed: "+error})}
       postMessage($heard(answer));
     };`;
 }

@@ -37,12 +37,12 @@ function nodejs(program, lineCount, prelude, parts) {
   /** A mistake that the program made, for the reader: `text` says how to fix it, and `lines` is the call stack, innermost first. */
   let advice;
 
+  const framesIn = ({ stack }) => [...String(stack).matchAll(/([^\s(@]+):(\d+):\d+\)?$/gm)].map(([, script, line]) => ({ script, line: Number(line) }));
+  /** TeaVM's WebAssembly runtime generates functions, whose frames have small line numbers too. */
+  const ownScript = framesIn(new Error())[0]?.script;
+
   /** Returns the program's lines in an error's stack trace, innermost first. */
-  const linesIn = ({ stack }) =>
-    String(stack)
-      .split("\n")
-      .map((line) => Number(/:(\d+):\d+\)?$/.exec(line)?.[1]))
-      .filter((line) => line <= lineCount);
+  const linesIn = (error) => framesIn(error).flatMap(({ script, line }) => (script === ownScript && line <= lineCount ? [line] : []));
   const lineIn = (error) => linesIn(error)[0];
 
   const refuse = (what, remedy = "If Node.js has it, download your program and test it on the bench.", line = lineIn(new Error())) => {
@@ -305,7 +305,7 @@ function nodejs(program, lineCount, prelude, parts) {
       go("next");
     });
 
-  /** The page's policy lets no text become code. */
+  /** Code that is made at run time would bypass compile.js. */
   const noCode = () => refuse("way to turn a string into a function");
   const FunctionOfIts = new Proxy(Function, { apply: noCode, construct: noCode });
 

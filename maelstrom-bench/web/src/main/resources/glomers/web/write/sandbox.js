@@ -73,7 +73,7 @@ class Bench {
   }
 
   /**
-   * Calls a method of the Java class `Worker`. The promise never settles if the worker is ended first.
+   * Calls a method of the Java class `EditorWorker`. The promise never settles if the worker is ended first.
    * @param {"begin" | "play" | "judge" | "shrink"} method
    * @param {string | number} argument
    * @returns {Promise<Reply>}

@@ -102,6 +102,17 @@ const suspended = new Set();
 
 const startBench = (script, one) => new Bench(script, (isBusy) => workspace.setRunning(one, isBusy));
 
+/** Loads the compiled bench for `workerText`: as WebAssembly if the browser can run it, and otherwise as the slower JavaScript. */
+async function loadCompiledBench() {
+  await load("java-wasm.js");
+  if (globalThis.WebAssembly?.validate(wasmBytes())) {
+    return `(${javaWasm})((${wasmBytes})())`;
+  }
+  await load("java.js");
+  return `(${java})()`;
+}
+let compiledBench;
+
 /** How its file has to end, by which Node.js knows modules and types. */
 let ending = "js";
 /** The one that plays. */
@@ -129,9 +140,8 @@ async function compileIt() {
   const [text, one] = [editor.getValue(), number];
   const isCurrent = () => text === editor.getValue() && one === number;
   try {
-    await load("java.js");
     const plain = await withoutAnyTypes(text);
-    const script = workerText(plain);
+    const script = workerText(plain, await (compiledBench ??= loadCompiledBench()));
     ending = (isModule(plain) ? "m" : "") + (plain === text ? "js" : "ts");
     isCurrent() && complain();
     return isCurrent() ? script : undefined;
@@ -156,6 +166,7 @@ async function answer(question) {
   byId("lines").textContent = found.kept?.transcript ?? "";
   byId("lines").scrollTop = byId("lines").scrollHeight;
   figure.removeAttribute("aria-busy");
+  figure.classList.remove("stale");
   const { problem, advice, line, isCrash } = found;
   const end = problem ?? Object.values(found.ends)[0];
   isCrash && suspend(number);
@@ -419,6 +430,7 @@ function choose(one) {
   run.view = undefined;
   run.future = [];
   figure.setAttribute("aria-busy", "true");
+  figure.classList.add("stale");
   loadProgram();
   editor.clearHistory();
   editor.setCursor(0, 0, { scroll: false });

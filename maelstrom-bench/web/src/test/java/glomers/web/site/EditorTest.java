@@ -70,6 +70,45 @@ final class EditorTest {
     assertThat(site.text(".complaint")).contains(fix);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, echo", "3a, topology"})
+  void the_unchanged_starter_is_told_which_handler_it_lacks(String challenge, String type)
+      throws Exception {
+    site.open("write.html#" + challenge);
+    site.click("Check my node");
+    assertThat(site.await("#judged", "Failed")).contains("handlers has no function named " + type);
+  }
+
+  @Test
+  void a_browser_without_webassembly_passes_a_challenge_too() throws Exception {
+    site.open("write.html#1");
+    site.run("delete globalThis.WebAssembly, void (compiledBench = undefined)");
+    site.run("editor.setValue(%s + HELPERS)", Programs.read("programs.txt").get("1"));
+    site.click("Check my node");
+    assertThat(site.await("#judged", FINISHED)).contains("passed");
+    assertThat(site.run("compiledBench.then((text) => text.includes('wasmBytes'))"))
+        .isEqualTo("false");
+  }
+
+  @Test
+  void a_stack_trace_lists_only_the_lines_of_the_program() throws Exception {
+    site.open("write.html#1");
+    site.run("editor.setValue(%s)", "\n".repeat(20) + "missing();");
+    site.click("Check my node");
+    site.await("#judged", FINISHED);
+    assertThat(site.run("[...new Set(byId('judged').textContent.match(/node.js:\\d+/g))].join()"))
+        .isEqualTo("node.js:21");
+  }
+
+  @Test
+  void a_phone_shows_whole_lines_without_horizontal_scrolling() throws Exception {
+    site.browser.emulate(390, 844, true, false);
+    site.open("write.html#1");
+    assertThat(
+            site.run("editor.getScrollInfo().width <= editor.getWrapperElement().offsetWidth + 50"))
+        .isEqualTo("true");
+  }
+
   @Test
   void the_full_test_continues_while_the_reader_starts_the_next_challenge() throws Exception {
     startCheck("2", "2");

@@ -1,0 +1,40 @@
+package glomers.web;
+
+import glomers.bench.json.Json;
+import org.teavm.jso.JSExport;
+
+/**
+ * Serves the editor's requests about the reader's program. This class is the entry point of the
+ * WebAssembly module, which therefore contains none of our solutions.
+ */
+public final class EditorWorker {
+
+  /** Null until the first call of {@link #begin}. */
+  private static OwnProgram program;
+
+  private EditorWorker() {}
+
+  /** Selects the challenge, given as JSON, that later requests refer to; see {@link OwnProgram}. */
+  @JSExport
+  public static void begin(String challenge) {
+    program = new OwnProgram(Json.parse(challenge));
+  }
+
+  /** Answers a request of the live cluster. Both are JSON. */
+  @JSExport
+  public static String play(String request) {
+    return program.play(request);
+  }
+
+  /** Simulates and checks one seed. */
+  @JSExport
+  public static String judge(int seed) {
+    return program.judge(seed);
+  }
+
+  /** Shrinks the run of a failing seed. */
+  @JSExport
+  public static String shrink(int seed) {
+    return program.shrink(seed);
+  }
+}
