@@ -14,6 +14,7 @@ addEventListener("message", ({ source, data: script, ports: [port] }) => {
     event.preventDefault();
     port.postMessage({ error: event.message ?? "the worker could not start" });
   };
+  port.postMessage({ isPong: true });
   port.onmessage = ({ data }) => {
     if (data === "ping") {
       port.postMessage({ isPong: true });

@@ -11,7 +11,9 @@
  */
 class Bench {
   static #PING_MILLIS = 500;
-  static #MAX_MISSED_PINGS = 12;
+  static #MAX_MISSED_PINGS = 30;
+  /** A busy machine can take much longer to start the frame's process and a worker than to answer a ping. */
+  static #MAX_MISSED_PINGS_AT_START = 120;
   /** How long the live cluster's worker may be silent. A check may take longer, and has a button that stops it. */
   static #MAX_SILENCE_MILLIS = 30_000;
 
@@ -32,7 +34,7 @@ class Bench {
   /** @type {((reply: Reply) => void) | undefined} Completes the request in progress. */
   #complete;
   #isEnded = false;
-  #missedPings = 0;
+  #pingsLeft = Bench.#MAX_MISSED_PINGS_AT_START;
   #silentMillis = 0;
 
   /**
@@ -51,7 +53,7 @@ class Bench {
     });
     this.#queue = Bench.#frame.then((frame) => frame.contentWindow?.postMessage(script, "*", [port2]));
     port1.onmessage = ({ data: { isPong, error, seconds, answer, line, advice } }) => {
-      this.#missedPings = 0;
+      this.#pingsLeft = Bench.#MAX_MISSED_PINGS;
       if (error !== undefined) {
         this.#fail({ problem: `The test could not run: ${error}` });
       } else if (answer !== undefined) {
@@ -114,7 +116,7 @@ class Bench {
   #watch(limitsSilence) {
     this.#port.postMessage("ping");
     this.#silentMillis += Bench.#PING_MILLIS;
-    if (++this.#missedPings > Bench.#MAX_MISSED_PINGS) {
+    if (--this.#pingsLeft < 0) {
       Bench.#frame?.then((frame) => frame.remove());
       Bench.#frame = undefined;
       const problem = "The browser ended the test, most likely because a program ran out of memory. Look for an array, string or map that grows without limit.";
