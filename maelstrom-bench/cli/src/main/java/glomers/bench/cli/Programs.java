@@ -77,8 +77,8 @@ final class Programs {
         "--bin takes a file, not a command. Write --bin %s%s.%s",
         words.get(place),
         arguments.isEmpty()
-            ? ". Put the program's arguments at the end, after --"
-            : ", and put the program's arguments at the end, after --: -- " + arguments,
+            ? ". Put the program's arguments at the end, after '--'"
+            : ", and end the command with '-- " + arguments + "'",
         place == 0 ? "" : script.formatted(Path.of(words.getFirst()).getFileName()));
   }
 

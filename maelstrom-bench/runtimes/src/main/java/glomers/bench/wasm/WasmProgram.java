@@ -57,7 +57,7 @@ public final class WasmProgram implements ProgramSource {
   public Optional<String> remark() {
     return leavesHugeMethodsToTheInterpreter()
         ? Optional.of(
-            "For faster simulations, start the bench as ./maelstrom-bench.jar, or the JVM with"
+            "For faster simulations, start the bench as ./maelstrom-bench.jar, or pass the JVM option"
                 + " -XX:-DontCompileHugeMethods.")
         : Optional.empty();
   }

@@ -228,6 +228,7 @@ final class Observations {
     return found.isEmpty()
         ? List.of()
         : List.of(
-            format("%s: %,d. The last: %s.", name, found.size(), describe.apply(found.getLast())));
+            format(
+                "%s: %,d. Most recent: %s.", name, found.size(), describe.apply(found.getLast())));
   }
 }

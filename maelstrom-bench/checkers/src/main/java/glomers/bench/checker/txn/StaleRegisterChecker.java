@@ -244,14 +244,14 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       Witness witness = witnesses.get(edge);
       return witness == null
           ? "a client wrote %s after it had seen %s".formatted(later, edge.earlier().value)
-          : "%s read %s at %s; %s were connected since %s, and %s"
+          : "%s read %s at %s, although %s (%s were connected since %s)"
               .formatted(
                   witness.read.node(),
                   later,
                   witness.read.began(),
+                  acknowledged(edge.earlier()),
                   witness.side.names(),
-                  Seconds.of(witness.side.fromNanos()),
-                  acknowledged(edge.earlier()));
+                  Seconds.of(witness.side.fromNanos()));
     }
   }
 }

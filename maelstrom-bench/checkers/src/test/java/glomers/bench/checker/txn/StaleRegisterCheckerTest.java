@@ -106,9 +106,9 @@ final class StaleRegisterCheckerTest {
         .singleElement()
         .asString()
         .startsWith(
-            "one of these reads of key \"x\" is stale: n1 read 2 at 0 s; n0 n1 n2 were connected"
-                + " since 0 s, and n0 had acknowledged 1 at 0 s; n2 read 1 at 0 s; n0 n1 n2 were"
-                + " connected since 0 s, and n1 had acknowledged 2 at 0 s")
+            "one of these reads of key \"x\" is stale: n1 read 2 at 0 s, although n0 had"
+                + " acknowledged 1 at 0 s (n0 n1 n2 were connected since 0 s); n2 read 1 at 0 s,"
+                + " although n1 had acknowledged 2 at 0 s (n0 n1 n2 were connected since 0 s)")
         .contains("n2 read 1 at", "n1 read 2 at");
   }
 
