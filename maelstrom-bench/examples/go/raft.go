@@ -2,7 +2,7 @@
 // correct unless "--bug NAME" plants one of these bugs:
 //
 //	old-term-commit  commits an entry of an earlier term by counting replicas (Figure 8)
-//	vote-not-stored  forgets its vote when it crashes
+//	ack-before-sync  acknowledges entries before it has stored them
 //	truncate         truncates its log after every AppendEntries, even a late one
 //	lease            serves reads from a leader lease, which is safe only if clocks do not drift
 package main
@@ -149,9 +149,6 @@ func (n *node) isMajority(counts func(peer string) bool) bool {
 
 func (n *node) persist(from int) {
 	state := record{n.term, n.votedFor, from, n.log[from:]}
-	if n.bug == "vote-not-stored" {
-		state.VotedFor = ""
-	}
 	must(json.NewEncoder(n.file).Encode(state))
 	must(n.file.Sync())
 }
@@ -295,6 +292,9 @@ func (n *node) accept(request body) int {
 	}
 	if differs <= last || n.bug == "truncate" && last < n.lastIndex() {
 		n.log = append(n.log[:differs], request.Entries[differs-first:]...)
+		if n.bug == "ack-before-sync" {
+			n.send(n.leader, body{Type: "append_result", Term: n.term, Ok: true, Index: last})
+		}
 		n.persist(differs)
 	}
 	n.commitIndex = max(n.commitIndex, min(request.Commit, last))

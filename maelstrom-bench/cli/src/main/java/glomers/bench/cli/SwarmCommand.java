@@ -77,15 +77,9 @@ final class SwarmCommand extends Subcommand {
         timeSeconds != null ? timeSeconds : isCounted ? Integer.MAX_VALUE : DEFAULT_SECONDS;
     boolean stopsAtFailure = !keepGoing && !isCounted && !sweeping.areGiven();
     long firstSeed = flags.seedOrNew();
-    ConfigurationSource probed = configurations(firstSeed);
-    Probe probe =
-        mode.equals("broad")
-            ? Probe.NONE
-            : Probe.run(probed.workload(), probed.program(), flags.arguments);
-    boolean isDurable = DeepConfigurations.assumesDurability(probed.program(), probe);
-    boolean needsFiles = isDurable && !flags.wasm.keepFiles;
-    flags.wasm.keepFiles |= isDurable;
-    ConfigurationSource broad = needsFiles ? configurations(firstSeed) : probed;
+ConfigurationSource broad = configurations(firstSeed);
+Probe probe = mode.equals("broad") ? Probe.NONE : Probe.run(broad.workload(), broad.program(), flags.arguments);
+boolean isDurable = DeepConfigurations.assumesDurability(broad.program(), probe);
     var deep = new DeepConfigurations(broad, probe);
     String name =
         "swarm -w %s --seed %d%s%s%s%s"
@@ -145,7 +139,12 @@ final class SwarmCommand extends Subcommand {
     flags.read(firstSeed, Map.of("--concurrency", "2n"));
     Map<String, String> given = flags.given();
     String workload = given.remove("--workload");
-    ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.wasm);
+    // Syncs are simulated only if files are kept. The search needs them to decide on kills by itself.
+boolean wasAsked = flags.wasm.keepFiles;
+flags.wasm.keepFiles |= !given.containsKey("--nemesis");
+ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.wasm);
+if (program.program().isPresent()) { flags.wasm.keepFiles = wasAsked; // the option does not concern such a program
+}
     return new ConfigurationSource(workload, program, given, flags.arguments);
   }
 
