@@ -77,9 +77,12 @@ final class SwarmCommand extends Subcommand {
         timeSeconds != null ? timeSeconds : isCounted ? Integer.MAX_VALUE : DEFAULT_SECONDS;
     boolean stopsAtFailure = !keepGoing && !isCounted && !sweeping.areGiven();
     long firstSeed = flags.seedOrNew();
-ConfigurationSource broad = configurations(firstSeed);
-Probe probe = mode.equals("broad") ? Probe.NONE : Probe.run(broad.workload(), broad.program(), flags.arguments);
-boolean isDurable = DeepConfigurations.assumesDurability(broad.program(), probe);
+    ConfigurationSource broad = configurations(firstSeed);
+    Probe probe =
+        mode.equals("broad")
+            ? Probe.NONE
+            : Probe.run(broad.workload(), broad.program(), flags.arguments);
+    boolean isDurable = DeepConfigurations.assumesDurability(broad.program(), probe);
     var deep = new DeepConfigurations(broad, probe);
     String name =
         "swarm -w %s --seed %d%s%s%s%s"
@@ -139,12 +142,17 @@ boolean isDurable = DeepConfigurations.assumesDurability(broad.program(), probe)
     flags.read(firstSeed, Map.of("--concurrency", "2n"));
     Map<String, String> given = flags.given();
     String workload = given.remove("--workload");
-    // Syncs are simulated only if files are kept. The search needs them to decide on kills by itself.
-boolean wasAsked = flags.wasm.keepFiles;
-flags.wasm.keepFiles |= !given.containsKey("--nemesis");
-ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.wasm);
-if (program.program().isPresent()) { flags.wasm.keepFiles = wasAsked; // the option does not concern such a program
-}
+    if (given.get("--nodes") instanceof String names) {
+      given.putIfAbsent("--node-count", "" + names.split(",").length); // seeds name their own nodes
+    }
+    // Syncs are simulated only if files are kept. The search needs them to decide on kills by
+    // itself.
+    boolean wasAsked = flags.wasm.keepFiles;
+    flags.wasm.keepFiles |= !given.containsKey("--nemesis");
+    ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.wasm);
+    if (program.program().isPresent()) {
+      flags.wasm.keepFiles = wasAsked; // the option does not concern such a program
+    }
     return new ConfigurationSource(workload, program, given, flags.arguments);
   }
 

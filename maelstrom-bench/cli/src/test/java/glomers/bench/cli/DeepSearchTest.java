@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches a textbook Raft for its planted bugs, with fixed seeds. */
 final class DeepSearchTest {
@@ -157,6 +158,29 @@ final class DeepSearchTest {
     assertThat(test.out())
         .as(test.toString())
         .containsPattern("swarm -w lin-kv --bin \\S+ -- --election-millis 200");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--max-down all --nemesis partition,kill",
+        "--nemesis-timing adaptive --generator maelstrom",
+        "--node-count 1",
+        "--node-count 2",
+        "--nodes a,b,d,e",
+        "--nemesis partition,clock,disk --nemesis-delay 0.5 --nemesis-end 1.5",
+        "--nemesis-interval 1e10"
+      })
+  void given_options_suit_both_kinds_of_run(String options) throws IOException {
+    BenchCli bench =
+        BenchCli.run(
+            command("swarm")
+                + " --runs 4 --time-limit 2 --rate 20 --seed-time 3600 "
+                + options
+                + " -- --data data");
+    assertThat(bench.out()).as(bench.toString()).contains("of 4 seeds");
+    assertThat(bench.status()).as(bench.toString()).isZero();
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package glomers.bench.play;
 
 import glomers.bench.network.TracedMessage;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.play.Choice.Act;
 import glomers.bench.play.Moment.Sent;
 import glomers.bench.run.FaultSpan;
@@ -104,6 +105,9 @@ final class Walk {
       }
     }
     for (FaultSpan span : plan.faults()) {
+      if (span.kind() == NemesisKind.CLOCK) {
+        continue; // the playground has no move for it
+      }
       for (String node : span.nodes()) {
         Choice kill = Choice.of(Act.KILL, node);
         steps.add(new Step(span.startNanos(), kill, Optional.empty()));

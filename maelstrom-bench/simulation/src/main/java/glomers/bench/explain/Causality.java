@@ -44,7 +44,7 @@ final class Causality {
     run.succeeded("broadcast").forEach(write -> writes.put(write.input(), write));
     // Without faults, messages connect all nodes too quickly for this test to find anything.
     if (writes.isEmpty()
-        || run.result().faults().isEmpty()
+        || !run.result().isDisturbed()
         || !run.isComplete()
         || hasRoamingClient(run)) {
       return Optional.empty();

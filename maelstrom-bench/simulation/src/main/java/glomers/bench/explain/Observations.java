@@ -35,7 +35,7 @@ final class Observations {
   static List<String> lines(RecordedRun run, List<Operation> involved) {
     // Faults cause timeouts in correct programs too, so they matter only if the anomaly has one.
     boolean isTimeoutRelevant =
-        run.result().faults().isEmpty()
+        !run.result().isDisturbed()
             || involved.isEmpty()
             || !involved.stream().allMatch(Operation::isOk);
     Observations all = new Observations(run);

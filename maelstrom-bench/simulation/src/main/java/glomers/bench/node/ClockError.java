@@ -32,7 +32,7 @@ public record ClockError(long offsetMillis, double rate) {
       return new ClockError(sign * Math.round(millis), 1);
     }
     return new ClockError(
-        0, Math.round(100 * StrictMath.pow(MAX_RATE_FACTOR, sign * size)) / 100.0);
+        0, Math.round(100 * StrictMath.pow(MAX_RATE_FACTOR, sign * Math.max(size, 0.01))) / 100.0);
   }
 
   /** Returns whether a clock can show this error without overflowing or standing still. */

@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public final class Invariants {
 
-  /** It may follow any prefix, because logging libraries put a timestamp in front. */
+  /** The marker may follow any prefix, because logging libraries put a timestamp in front. */
   private static final String MARKER = "@invariant ";
 
   private static final String SEPARATOR = " = ";

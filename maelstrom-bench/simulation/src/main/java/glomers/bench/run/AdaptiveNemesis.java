@@ -38,13 +38,19 @@ final class AdaptiveNemesis {
   /** The longest time without a fault. */
   private static final double PATIENCE = 6;
 
-  /** The mean downtimes of a crashed node: before anybody notices, and long enough to be missed. */
+  /** The mean downtime of a node that restarts before its peers notice the crash. */
   private static final double QUICK_RESTART = 0.005;
 
+  /** The mean downtime of a node whose peers have time to notice the crash. */
   private static final double SLOW_RESTART = 1;
 
   /** The mean length of a pause, and of a fault of a clock or disk. */
   private static final double OTHER_FAULT = 3;
+
+  /** Outside these bounds, faults would keep time from advancing, or their times would overflow. */
+  private static final double MIN_PACE_NANOS = 1e6;
+
+  private static final double MAX_PACE_NANOS = 1e15;
 
   private static final double OTHER_FAULT_PROBABILITY = 0.5;
   private static final double RELEASE_PROBABILITY = 0.5;
@@ -104,7 +110,8 @@ final class AdaptiveNemesis {
         Stream.of(NemesisKind.PAUSE, NemesisKind.DISK, NemesisKind.CLOCK)
             .filter(kinds::contains)
             .toList();
-    paceNanos = 1e9 * adversity.nemesisIntervalSeconds();
+    paceNanos =
+        Math.clamp(1e9 * adversity.nemesisIntervalSeconds(), MIN_PACE_NANOS, MAX_PACE_NANOS);
     duplicateProbability = adversity.linkFaults().duplicateProbability();
     phases = new PhaseChanges((long) (QUIET * paceNanos));
     previousTarget = nodes.getFirst();

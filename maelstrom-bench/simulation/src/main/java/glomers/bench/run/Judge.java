@@ -85,10 +85,7 @@ public final class Judge {
     remarkOnProtocolErrors();
     check("performance", new PerformanceChecker());
     // Before those that see what came of it.
-    boolean isQuiet =
-        !options.adversity().isAdaptive()
-            && run.faults().isEmpty()
-            && run.network().missedCount(Fate.LOST) == 0;
+    boolean isQuiet = !options.adversity().isAdaptive() && !run.isDisturbed();
     check("exceptions", new ExceptionChecker(run.exceptions(), isQuiet));
     if (!run.logs().conflicts().isEmpty()) {
       check("invariants", new InvariantChecker(run.logs().conflicts()));

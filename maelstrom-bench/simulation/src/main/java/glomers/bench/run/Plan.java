@@ -135,13 +135,15 @@ public record Plan(
         .withFaults(left);
   }
 
-  /** Where no more than a minority may be down it is a minority of those that are left. */
+  /** Keeps the limit on nodes down at a minority, or below all nodes, if that is what it was. */
   private TestOptions optionsAmong(List<String> some) {
     TestOptions fewer = options.withNodes(some);
-    int minority = (options.nodes().size() - 1) / 2;
-    int minorityOfFewer = (some.size() - 1) / 2;
-    return options.maxDownOrMinority() <= minority && options.maxDownOrMinority() > minorityOfFewer
-        ? fewer.withAdversity(fewer.adversity().withMaxDown(minorityOfFewer))
-        : fewer;
+    int maxDown = options.maxDownOrMinority();
+    int nodes = options.nodes().size();
+    int limit =
+        maxDown <= (nodes - 1) / 2
+            ? (some.size() - 1) / 2
+            : maxDown < nodes ? some.size() - 1 : maxDown;
+    return maxDown > limit ? fewer.withAdversity(fewer.adversity().withMaxDown(limit)) : fewer;
   }
 }

@@ -93,6 +93,11 @@ public record RunResult(
         NodeLogs.NONE);
   }
 
+  /** Returns whether the run had a fault or lost a message, which is how adaptive faults appear. */
+  public boolean isDisturbed() {
+    return !faults.isEmpty() || network.missedCount(TracedMessage.Fate.LOST) > 0;
+  }
+
   /** Returns whether the run was aborted in the middle of a message storm. */
   public boolean isAbortedStorm() {
     long count = messages.size() + omittedMessages;

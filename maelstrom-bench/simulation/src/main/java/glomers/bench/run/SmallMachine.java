@@ -35,7 +35,7 @@ final class SmallMachine {
         run.history().stream().filter(one -> one.errorKind() == ErrorKind.NO_ANSWER).count();
     // Faults keep nodes from answering, too.
     double unansweredPart =
-        run.faults().isEmpty() ? (double) unanswered / Math.max(1, run.history().size()) : 0;
+        run.isDisturbed() ? 0 : (double) unanswered / Math.max(1, run.history().size());
     double meanNanos =
         run.history().stream()
             .filter(Operation::isOk)

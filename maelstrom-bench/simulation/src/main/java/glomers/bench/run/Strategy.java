@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What the adaptive nemesis does in one run. A deep bug needs the same kind of misfortune several
- * times in a row, so a run that follows one strategy finds far more than a mixture of all of them.
- * A strategy samples its rule for each message type once per run.
+ * What the adaptive nemesis does in one run. A deep bug needs the same kind of fault several times
+ * in a row, so a run that follows one strategy finds far more than a mixture of all of them. A
+ * strategy samples its rule for each message type once per run.
  */
 enum Strategy {
 
@@ -31,7 +31,7 @@ enum Strategy {
     }
   },
 
-  /** Lets each leader work for a while, isolates it, and crashes it when it rejoins. */
+  /** Lets each leader work for a while, then isolates it and crashes the previous target. */
   LONG_TERMS(1, 5) {
     @Override
     Rule rule(Trigger trigger, RandomGenerator random) {

@@ -235,7 +235,9 @@ public final class TestRun {
         recoveryNanos,
         () -> {
           phase = "final reads";
-          waiting = cluster.ask(ServerNode::waitsFor);
+          if (workload.expectsRestBeforeFinalPhase()) {
+            waiting = cluster.ask(ServerNode::waitsFor);
+          }
           new FinalPhaseDriver(this, finalPhase.get(), clients.forFinalPhase(), recoveryNanos)
               .start();
         });

@@ -499,7 +499,9 @@ public record ConfigurationSource(
         schedule(seconds);
       }
       if (takesNodesDown()) {
-        set("--max-down", count("nodes down", 1, Math.max(1, mostDown)));
+        set(
+            "--max-down",
+            "" + count("nodes down", 1, Math.max(1, mostDown))); // may be given as "all"
       }
       if (hasKills() && promises.durability() == Durability.SURVIVORS) {
         // Such a node also forgets which requests it has executed, so clients do not retry.
@@ -558,6 +560,9 @@ public record ConfigurationSource(
           hasKills() ? promises.consistencyModelsAfterKills() : promises.consistencyModels();
       if (!models.isEmpty()) {
         set("--consistency-models", String.join(",", models));
+      }
+      if ("adaptive".equals(given.get("--nemesis-timing"))) {
+        return; // such faults leave no stable periods
       }
       promises.stall().ifPresent(stall -> set("--max-stall", spanSeconds(stall)));
       // Under random loss or delay, no bound on staleness can be guaranteed.

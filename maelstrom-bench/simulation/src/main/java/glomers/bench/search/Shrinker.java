@@ -62,7 +62,7 @@ public final class Shrinker {
   private static final int REAL_TRIES = 3;
 
   private static final int SEEDS_PER_SMALLER_TEST = 400;
-private static final int SEEDS_PER_REMOVAL = 100;
+  private static final int SEEDS_PER_REMOVAL = 100;
 
   private final long startNanos = System.nanoTime();
   private final long endNanos;
@@ -172,7 +172,13 @@ private static final int SEEDS_PER_REMOVAL = 100;
         takeFromSingleThings();
         simplify();
         if (plan.equals(before) && plan.operations().size() <= MAX_PAIRED) {
-          if (plan.options().adversity().isAdaptive()) { keepFewerWithOtherSeeds(); } else { keepFewerPairs(); } } }
+          if (plan.options().adversity().isAdaptive()) {
+            keepFewerWithOtherSeeds();
+          } else {
+            keepFewerPairs();
+          }
+        }
+      }
     } while (!plan.equals(before) && !isTimeUp());
     boolean isMinimal = !isTimeUp();
     SeedRun smallest = isSimulated && plan != whole ? run(plan, RunObserver.NONE) : shown;
@@ -359,18 +365,20 @@ private static final int SEEDS_PER_REMOVAL = 100;
   }
 
   /**
- * Removes operations while giving the nodes other random numbers. Removing an operation shifts the
- * nodes' later random timeouts anyway, so each seed is another chance to keep the same elections.
- */
-private void keepFewerWithOtherSeeds() {
- Plan before = plan;
- for (int i = 1; i <= SEEDS_PER_REMOVAL && plan == before && !isTimeUp(); i++) {
-  TestOptions reseeded = before.options().withSeed(before.options().seed() + i);
-  keepFewer(plan.operations(), (whole, kept) -> whole.withOperations(kept).withOptions(reseeded));
- }
-}
+   * Removes operations while giving the nodes other random numbers. Removing an operation shifts
+   * the nodes' later random timeouts anyway, so each seed is another chance to keep the same
+   * elections.
+   */
+  private void keepFewerWithOtherSeeds() {
+    Plan before = plan;
+    for (int i = 1; i <= SEEDS_PER_REMOVAL && plan == before && !isTimeUp(); i++) {
+      TestOptions reseeded = before.options().withSeed(before.options().seed() + i);
+      keepFewer(
+          plan.operations(), (whole, kept) -> whole.withOperations(kept).withOptions(reseeded));
+    }
+  }
 
-// --------------------------------------------------------------------------------- what is tried
+  // --------------------------------------------------------------------------------- what is tried
 
   /**
    * Looks for the same anomaly in other seeds with fewer nodes, less time or fewer operations. In a

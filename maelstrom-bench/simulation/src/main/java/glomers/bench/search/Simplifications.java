@@ -11,6 +11,7 @@ import glomers.bench.run.FaultSpan;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import glomers.bench.workload.Padding;
+import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -120,8 +121,7 @@ final class Simplifications {
 
   /** Returns changes to a plan's options that each give shorter runs, in the order to try them. */
   static List<UnaryOperator<Plan>> smallerOptions() {
-    UnaryOperator<Plan> threeNodes =
-        plan -> plan.withNodes(plan.options().nodes().stream().limit(3).toList());
+    UnaryOperator<Plan> threeNodes = Simplifications::withThreeNodes;
     UnaryOperator<Plan> halfTheTime =
         plan ->
             with(
@@ -133,6 +133,17 @@ final class Simplifications {
     UnaryOperator<Plan> halfTheRate =
         plan -> with(plan, "--rate " + plan.options().load().rate() / 2);
     return List.of(threeNodes, halfTheTime, halfTheRate, halfTheTime, halfTheTime);
+  }
+
+  private static Plan withThreeNodes(Plan plan) {
+    TestOptions options = plan.options();
+    if (options.nodes().size() <= 3) {
+      return plan;
+    }
+    int unit = Workloads.concurrencyUnit(options.workload(), 3);
+    int clients =
+        Math.ceilDiv(3 * options.load().concurrency(), options.nodes().size() * unit) * unit;
+    return with(plan.withNodes(options.nodes().subList(0, 3)), "--concurrency " + clients);
   }
 
   private static Plan with(Plan plan, String options) {

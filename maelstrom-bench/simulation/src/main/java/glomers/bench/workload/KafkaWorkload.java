@@ -51,6 +51,7 @@ final class KafkaWorkload implements Workload {
   private static final long CRASH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final long MAX_LAST_POLLS_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_LAST_POLLS_OF_LARGE_VALUES_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
   private static final ValueShape OFFSETS = mapTo(INTEGER);
@@ -267,7 +268,14 @@ final class KafkaWorkload implements Workload {
             .forEach((key, offset) ->
                 unseen.computeIfPresent(key, (_, end) -> offset >= end ? null : end));
       }
-      if (unseen.isEmpty() || elapsedNanos >= MAX_LAST_POLLS_NANOS) {
+      // Maelstrom's time limit is meant for small values. A log of large ones takes more polls.
+      boolean isStillReading =
+          padding.bytes() > 0
+              && last.equals("poll")
+              && !highest(ended.getLast().output().get("msgs")).isEmpty();
+      long limitNanos =
+          isStillReading ? MAX_LAST_POLLS_OF_LARGE_VALUES_NANOS : MAX_LAST_POLLS_NANOS;
+      if (unseen.isEmpty() || elapsedNanos >= limitNanos) {
         return Optional.empty();
       }
       return Optional.of(

@@ -168,6 +168,12 @@ final class LinKvWorkload implements Workload {
     return chains.isEmpty();
   }
 
+  /** The strict generator's final reads may fail, so they need not wait for a full recovery. */
+  @Override
+  public boolean expectsRestBeforeFinalPhase() {
+    return chains.isEmpty();
+  }
+
   @Override
   public Checker checker(Deaths excuses) {
     return new LinKvChecker();

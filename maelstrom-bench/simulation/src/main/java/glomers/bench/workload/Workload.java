@@ -100,6 +100,11 @@ public interface Workload {
     return true;
   }
 
+  /** Returns whether nodes must have finished all their work when the final phase begins. */
+  default boolean expectsRestBeforeFinalPhase() {
+    return true;
+  }
+
   /**
    * What judges the history.
    *
