@@ -3,14 +3,14 @@ package glomers.bench.network;
 import glomers.bench.flag.Flag;
 
 /**
- * What may happen to any message between two nodes, at any time; and to a client's request, which
- * may come twice. All else between nodes and clients or services is spared, as it is by partitions.
+ * Random faults that may affect any message between two nodes, and duplication of client requests.
+ * Like partitions, they spare all other messages between nodes and clients or services.
  *
- * @param lossProbability how likely it is lost
- * @param duplicateProbability how likely it comes twice; the copy takes its own time
- * @param reorderProbability how likely it is held back for a while, so that later ones overtake it
- * @param retryProbability how likely a client's request comes once more a while later, under the
- *     same {@code msg_id}, as from a client that has not seen the answer
+ * @param lossProbability the probability that a message is lost
+ * @param duplicateProbability the probability of a duplicate, which has its own latency
+ * @param reorderProbability the probability that a message is delayed behind later ones
+ * @param retryProbability the probability that a client's request arrives again later with the same
+ *     {@code msg_id}, as if the client had missed the reply
  */
 public record LinkFaults(
     @Flag(value = "--loss", label = "P", preset = "0", max = 1) double lossProbability,

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
- * Remembers what happened to the messages of a run, from its beginning; when it is full it counts
- * what more there is. A hash over who sent whom what and when, and what became of it, tells whether
- * two runs are the same, however much was kept. Lives on its network's thread.
+ * Records the messages of a run and their fates. Once full, it only counts further messages. A hash
+ * of every message's sender, receiver, content, time and fate shows whether two runs are identical,
+ * however many messages were kept. Confined to its network's thread.
  */
 public final class MessageJournal implements Network.Observer {
 

@@ -22,12 +22,12 @@ import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Carries messages as Maelstrom's network does, faults included, and adds faults that it lacks.
- * Lives on its loop's thread.
+ * Delivers messages like Maelstrom's network, with its faults and additional ones. Confined to its
+ * loop's thread.
  *
- * <p>Each receiver has a queue ordered by the time at which messages are due. It takes the message
- * that is due first and then sleeps until it is due; what arrives in the meantime waits behind it.
- * A partition drops a message when the receiver takes it.
+ * <p>Each receiver has a queue ordered by delivery time. It takes the earliest message and sleeps
+ * until that message is due; messages that arrive in the meantime wait behind it. A partition drops
+ * a message when the receiver takes it.
  */
 public final class Network {
 
@@ -104,12 +104,12 @@ public final class Network {
   }
 
   /**
-   * A network.
+   * Creates a network.
    *
    * @param nodes the names of the nodes, between which link faults happen
    * @param isHandlingSimulated whether receivers are busy with each message for a while, as
    *     processes are
-   * @param decisions decide about each message; what they are about is called {@code n0>n1}
+   * @param decisions the decisions for each message, whose subjects are named like {@code n0>n1}
    */
   public Network(
       EventLoop loop,
@@ -127,7 +127,7 @@ public final class Network {
   }
 
   /**
-   * Joins someone to the network.
+   * Attaches a receiver to the network.
    *
    * @throws IllegalStateException if the name is taken
    */
@@ -138,26 +138,26 @@ public final class Network {
   }
 
   /**
-   * Says that a client is going to set a node up: what it asks does not come twice.
+   * Registers a client that sets up a node. Its requests are never duplicated.
    *
-   * @param decidedAs its name for all that is decided about its messages
+   * @param decidedAs its name in the decisions about its messages
    */
   public void expectSetupClient(String name, String decidedAs) {
     setupClients.put(name, decidedAs);
   }
 
-  /** Takes someone off the network: what is still for it is dropped. */
+  /** Detaches a receiver, and drops the messages that are still addressed to it. */
   public void detach(String name) {
     inboxes.remove(name);
     departed.add(name);
   }
 
-  /** Says that all nodes have been initialized: from now on nobody speaks too early. */
+  /** Notes that all nodes are initialized, so no later message counts as too early. */
   public void allAreThere() {
     areAllThere = true;
   }
 
-  /** Whether someone of this name is or was on the network. */
+  /** Returns whether a receiver with this name is or was attached. */
   public boolean knows(String name) {
     return inboxes.containsKey(name) || departed.contains(name);
   }
@@ -174,7 +174,7 @@ public final class Network {
     this.latency = latency;
   }
 
-  /** Whether no partition keeps what the second sends from the first. */
+  /** Returns whether no partition blocks messages from the sender to the receiver. */
   public boolean hears(String receiver, String sender) {
     return !partition.cuts(sender, receiver);
   }
@@ -318,8 +318,7 @@ public final class Network {
   }
 
   /**
-   * Drops what clients have sent to someone who has not got it yet: it was meant for the
-   * incarnation that has ended.
+   * Drops undelivered client requests to a node, since they were meant for its last incarnation.
    */
   public void dropRequests(String dest) {
     inboxes.get(dest).dropRequests();

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How many messages there were, counted as Maelstrom's net checker counts them, and how long they
- * were; and what Maelstrom would have stumbled on. Not thread-safe.
+ * Counts messages as Maelstrom's net checker does, along with their sizes and the protocol errors
+ * that Maelstrom would reject. Not thread-safe.
  */
 public final class NetworkStatistics {
 

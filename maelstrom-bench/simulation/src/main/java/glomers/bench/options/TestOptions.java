@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What to test and how: Maelstrom's options, and ours. Each {@link Flag} is an option of the
- * command {@code test}, whose help explains it.
+ * The options of a test: Maelstrom's and this bench's own. Each {@link Flag} is an option of the
+ * {@code test} command, whose help explains it.
  */
 public record TestOptions(
     @Flag(
@@ -37,7 +37,7 @@ public record TestOptions(
     Demands demands,
     @Flag(value = "--seed", label = "NUM", preset = "0") long seed) {
 
-  /** How much clients ask; worker i asks node i modulo their number. */
+  /** The client load. Worker i sends its requests to node i modulo the cluster size. */
   public record Load(
       @Flag(value = "--concurrency", label = "NUM", preset = "1n", isPositive = true)
           int concurrency,
@@ -56,10 +56,10 @@ public record TestOptions(
   }
 
   /**
-   * What goes wrong.
+   * The faults to inject.
    *
-   * @param maxDown how many nodes may be killed or paused at the same time; a minority if empty. If
-   *     all may, as many are taken each time as on Maelstrom
+   * @param maxDown how many nodes may be killed or paused at once; a minority if empty. If all
+   *     nodes may, each fault selects as many as on Maelstrom
    */
   public record Adversity(
       Latency latency,
@@ -181,10 +181,7 @@ public record TestOptions(
     }
   }
 
-  /**
-   * What is asked for beyond the workload's own rules. Tests that differ in nothing else run the
-   * same.
-   */
+  /** The checks beyond the workload's own rules. They do not affect how a run executes. */
   public record Demands(
       @Flag(value = "--consistency-models", label = "MODELS", preset = "strict-serializable")
           List<String> consistencyModels,

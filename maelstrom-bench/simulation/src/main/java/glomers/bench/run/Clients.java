@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** The workers of a run, which ask as planned or by chance while it lasts. */
+/** The workers of a run, which invoke planned or randomly generated operations. */
 final class Clients {
 
   /** A loop that woke up a little late makes up for it; one that fell behind longer does not. */

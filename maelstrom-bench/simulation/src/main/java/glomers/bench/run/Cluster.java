@@ -26,8 +26,7 @@ import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The nodes under test, and what they are told before clients come: {@code init}, then what the
- * workload wants them to know.
+ * The nodes under test and their setup: {@code init}, followed by the workload's setup requests.
  */
 final class Cluster {
 
@@ -73,7 +72,7 @@ final class Cluster {
     }
   }
 
-  /** Starts all nodes at once; calls back when each has answered all that it was asked. */
+  /** Starts all nodes at once, and calls back when each has replied to all setup requests. */
   void start(Runnable onReady) {
     Runnable onSetUp =
         atLast(
@@ -122,7 +121,7 @@ final class Cluster {
         new NodeFault(this::breakClock, this::correctClock));
   }
 
-  /** Kills a node, and returns what it loses of its disk, in words. */
+  /** Kills a node, and returns a description of the disk data that it loses. */
   private String kill(String name) {
     memoryLosses.add(new MemoryLoss(name, run.elapsedNanos()));
     incarnationsByNode.merge(name, 1, Integer::sum);
@@ -142,7 +141,7 @@ final class Cluster {
     run.nemesis.note(NemesisKind.DISK, true, what, List.of(name));
   }
 
-  /** Mends a node's disk, and starts the node again if it has ended. */
+  /** Repairs a node's disk, and restarts the node if it has exited. */
   private void mendDisk(String name, Runnable onReady) {
     nodes.get(name).setDisk(State.WELL, reason -> {});
     if (nodes.get(name).isThere()) {
@@ -153,8 +152,8 @@ final class Cluster {
   }
 
   /**
-   * Starts a killed node again. It gets {@code init} and nothing else, as on Maelstrom, unless an
-   * old plan is silent about it.
+   * Restarts a killed node. As on Maelstrom, it receives only {@code init}, unless an old plan
+   * omits this decision.
    */
   private void restart(String name, Runnable onReady) {
     run.network.dropRequests(name); // or it would get them before it knows its name

@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
-/**
- * Keeps account of which groups of nodes were connected, and from when to when. Not thread-safe.
- */
+/** Tracks which groups of nodes were connected during which periods. Not thread-safe. */
 final class ConnectionWatch {
 
   private final LongSupplier elapsedNanos;

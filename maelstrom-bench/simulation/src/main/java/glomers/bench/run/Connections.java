@@ -9,23 +9,22 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Who could work together at this moment.
+ * The current connectivity of the cluster.
  *
  * @param nodes all nodes
  * @param isUp whether a node counts
- * @param hears whether the first node hears the second
+ * @param hears whether the first node can receive messages from the second
  */
 record Connections(List<String> nodes, Predicate<String> isUp, BiPredicate<String, String> hears) {
 
   /**
-   * A majority of the nodes, all of them up and each hearing each other, if there is one. That is
-   * what a protocol needs that decides by majorities; when there is one, there is no excuse for
-   * standing still.
+   * Returns a majority of nodes that are up and fully connected, if one exists. A quorum-based
+   * protocol must make progress while there is such a majority.
    *
-   * <p>Of several such majorities it is the largest that is all neighbours of one node, and stays
-   * the same for as long as it is connected. Where neighbours are not all neighbours of each other,
-   * as in a ring of majorities, a smaller majority that is may be overlooked: whoever relies on
-   * this asks for less then, never for too much.
+   * <p>Among several majorities, it chooses the largest that consists of all neighbours of one
+   * node, and keeps it for as long as it stays connected. If a node's neighbours are not fully
+   * connected, as in a ring of majorities, a smaller connected majority may be missed. That makes
+   * checks more lenient, never too strict.
    */
   Set<Set<String>> majority(Set<Set<String>> before) {
     if (before.stream().anyMatch(this::areConnected)) {
@@ -40,9 +39,9 @@ record Connections(List<String> nodes, Predicate<String> isUp, BiPredicate<Strin
   }
 
   /**
-   * The sides of the partition: groups of nodes that are up, each hearing each other, and none of
-   * whom anybody else who is up hears or is heard by. All nodes are one side while the network is
-   * whole. Nodes that reach each other only by way of others, or only one way, are on no side.
+   * Returns the sides of the partition: fully connected groups of running nodes that have no link
+   * to or from any other running node. Without a partition, all nodes form one side. Nodes that are
+   * connected only indirectly or in one direction belong to no side.
    */
   Set<Set<String>> sides() {
     return nodes.stream()
@@ -54,7 +53,7 @@ record Connections(List<String> nodes, Predicate<String> isUp, BiPredicate<Strin
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** Those that are up and have to do with a node, itself among them. */
+  /** Returns the running nodes that are adjacent to a node, including the node itself. */
   private Set<String> around(String node, BiPredicate<String, String> isNear) {
     return nodes.stream()
         .filter(other -> isUp.test(other) && (other.equals(node) || isNear.test(node, other)))

@@ -4,12 +4,12 @@ import glomers.bench.engine.Decisions.Kind;
 import java.util.Comparator;
 
 /**
- * Which decision of a run is meant.
+ * Identifies one decision in a run.
  *
  * @param kind its kind
  * @param subject what it is about: a link such as {@code n0>n1}, a node, an incarnation of one such
  *     as {@code n0/1}, a service
- * @param number which of its kind it is there, counted from 0
+ * @param number its index among the subject's decisions of this kind, from 0
  * @param copy 1 for what the network adds to a message, else 0
  */
 public record DecisionName(Kind kind, String subject, long number, int copy)

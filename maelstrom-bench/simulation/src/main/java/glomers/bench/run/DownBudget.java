@@ -9,13 +9,13 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Which nodes are down, killed or paused, and how many more may be.
+ * Tracks which nodes are down (killed or paused), and limits how many may be down at once.
  *
- * <p>A node that was killed has lost its memory, and counts as down until it had a chance to learn
- * again what it knew: until all nodes have been up and connected for {@value #RECOVERY_SECONDS} s.
- * Without that a minority at a time could in turn take the memory of all, which no protocol
- * survives that keeps its data in memory (Liskov and Cowling, "Viewstamped Replication Revisited",
- * 2012, section 4.3: a replica that recovers counts as failed).
+ * <p>A killed node has lost its memory, so it counts as down until it could have recovered its
+ * state: until all nodes have been up and connected for {@value #RECOVERY_SECONDS} s. Otherwise,
+ * successive minority crashes could erase the memory of every node, which no in-memory protocol
+ * survives (Liskov and Cowling, "Viewstamped Replication Revisited", 2012, section 4.3: a
+ * recovering replica counts as failed).
  */
 final class DownBudget {
 
@@ -31,9 +31,9 @@ final class DownBudget {
   private long disturbances;
 
   /**
-   * An account of which all are up.
+   * Creates a budget in which all nodes are up.
    *
-   * @param isConnected whether no partition cuts the network
+   * @param isConnected whether the network is free of partitions
    * @param onChange run whenever a node or the network has changed
    */
   DownBudget(
@@ -49,14 +49,14 @@ final class DownBudget {
     this.onChange = onChange;
   }
 
-  /** Takes some nodes that are up, at least one if one may be taken; they are down from now on. */
+  /** Selects random running nodes, at least one if the limit allows, and marks them as down. */
   List<String> take(RandomGenerator random) {
     int wanted = maxDown < nodes.size() ? 1 + random.nextInt(Math.max(1, maxDown)) : any(random);
     List<String> up = nodes.stream().filter(this::isUp).toList();
     return PartitionKind.shuffled(up, random).stream().filter(this::take).limit(wanted).toList();
   }
 
-  /** How many of all nodes Jepsen takes: any number, or one of the proportions that matter. */
+  /** Samples a node count as Jepsen does: any number, or one of the significant proportions. */
   private int any(RandomGenerator random) {
     int count = nodes.size();
     return switch (random.nextInt(6)) {
@@ -69,29 +69,29 @@ final class DownBudget {
     };
   }
 
-  /** Takes those of the given nodes that may be taken; they are down from now on. */
+  /** Marks as many of the given nodes as down as the limit allows, and returns them. */
   List<String> take(List<String> wanted) {
     return wanted.stream().filter(this::take).toList();
   }
 
   private boolean take(String node) {
     long count = nodes.stream().filter(other -> !isSound(other)).count();
-    // One that is recovering counts already: to take it down again costs nothing.
+    // A recovering node already counts as down, so another fault does not use more of the budget.
     boolean isAllowed = recovering.contains(node) || count < maxDown;
     return isAllowed && down.add(node);
   }
 
-  /** Whether a node is neither killed nor paused; it may still have to learn what it knew. */
+  /** Returns whether a node is neither killed nor paused; it may still be recovering. */
   boolean isUp(String node) {
     return !down.contains(node);
   }
 
-  /** Whether a node is up, and has had a chance to learn what it knew if it was killed. */
+  /** Returns whether a node is up and, if it was killed, has had time to recover. */
   boolean isSound(String node) {
     return isUp(node) && !recovering.contains(node);
   }
 
-  /** Says that a node is up again. */
+  /** Marks a node as up again. */
   void giveBack(String node, boolean hasLostItsMemory) {
     down.remove(node);
     if (hasLostItsMemory) {
@@ -100,10 +100,7 @@ final class DownBudget {
     disturbed();
   }
 
-  /**
-   * Says that something about the nodes or the network has changed: the time to recover begins
-   * anew.
-   */
+  /** Restarts the recovery period, because a node or the network has changed. */
   void disturbed() {
     long now = ++disturbances;
     onChange.run();

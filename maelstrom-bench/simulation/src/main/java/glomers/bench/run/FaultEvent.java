@@ -3,13 +3,13 @@ package glomers.bench.run;
 import java.util.List;
 
 /**
- * A fault that began or ended.
+ * The start or end of a fault.
  *
  * @param timeNanos when, since the start of the run
  * @param fault its name
  * @param isStart whether it began
- * @param description what was done, for people
- * @param nodes the nodes that it hit or put right; none for a partition
+ * @param description a human-readable description
+ * @param nodes the affected nodes; none for a partition
  */
 public record FaultEvent(
     long timeNanos, String fault, boolean isStart, String description, List<String> nodes) {

@@ -6,14 +6,14 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.List;
 
 /**
- * A fault as it is planned: what goes wrong, for whom, from when to when.
+ * A planned fault: its kind, its targets and its duration.
  *
- * @param kind what goes wrong
+ * @param kind the kind of fault
  * @param startNanos when, since the start of the run
- * @param stopNanos when it is put right, unless the run ends before
- * @param nodes who is killed or paused; nobody for a partition
- * @param partition who does not hear whom from then on; nothing is cut unless it is a partition
- * @param label how such a partition is called, or whether a disk is full or fails; else empty
+ * @param stopNanos when it is healed, unless the run ends first
+ * @param nodes the killed or paused nodes; empty for a partition
+ * @param partition the blocked links; none unless the fault is a partition
+ * @param label the partition's name, or whether a disk is full or failing; otherwise empty
  * @param clockError what is wrong with the clocks of its nodes, if it is a clock fault
  */
 public record FaultSpan(

@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Has every worker go through the final phase, at its own pace, and once more if that is due. Then
- * the run is over.
+ * Runs every worker through the final phase at its own pace, repeats the phase if necessary, and
+ * then ends the run.
  */
 final class FinalPhaseDriver {
 
@@ -36,10 +36,10 @@ final class FinalPhaseDriver {
   private int atWork;
 
   /**
-   * A driver.
+   * Creates a driver.
    *
-   * @param workers first one for each node
-   * @param pauseNanos how long the nodes are left alone between two rounds
+   * @param workers the workers, starting with one per node
+   * @param pauseNanos the idle time between two rounds
    */
   FinalPhaseDriver(TestRun run, FinalPhase phase, List<Worker> workers, long pauseNanos) {
     this.run = run;
@@ -49,9 +49,9 @@ final class FinalPhaseDriver {
   }
 
   /**
-   * A final phase for a workload that has none: a few more operations for nodes that have answered
-   * nobody since their last restart, because their clients were waiting for the dead node. The
-   * first answers show what a node has forgotten.
+   * Creates a final phase for a workload that has none. It sends a few more operations to nodes
+   * that have not replied since their last restart, because their clients were still waiting for
+   * the crashed node. The first replies show what state a node has lost.
    *
    * @return empty if there is no such node
    */

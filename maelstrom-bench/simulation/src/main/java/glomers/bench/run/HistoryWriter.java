@@ -17,7 +17,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
-/** Writes what happened, one JSON object a line. */
+/** Writes a history as one JSON object per line. */
 public final class HistoryWriter {
 
   private HistoryWriter() {}

@@ -19,10 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/**
- * Injects faults, planned ones or others that it draws, puts right what is wrong, and keeps account
- * of both.
- */
+/** Injects planned or randomly generated faults, heals them, and records both events. */
 public final class Nemesis {
 
   private final TestOptions options;
@@ -37,17 +34,17 @@ public final class Nemesis {
   private final List<FaultSpan> spans = new ArrayList<>();
   private final List<FaultEvent> events = new ArrayList<>();
 
-  /** What is wrong, each with its beginning. */
+  /** The active faults, each with its start event. */
   private final Map<FaultSpan, FaultEvent> present = new LinkedHashMap<>();
 
   private boolean isOver;
 
   /**
-   * A nemesis.
+   * Creates a nemesis.
    *
    * @param elapsedNanos the time since the start of the run
-   * @param nodeFaults the faults of nodes; partitions are the network's
-   * @param observer sees what is done, as it is done
+   * @param nodeFaults the node faults; the network implements partitions
+   * @param observer notified of each fault event
    */
   public Nemesis(
       TestOptions options,
@@ -124,14 +121,14 @@ public final class Nemesis {
         });
   }
 
-  /** Begins to inject faults by chance. */
+  /** Starts injecting random faults. */
   public void start(Chance chance) {
     watch();
     long delayNanos = (long) (1e9 * options.adversity().nemesisDelaySeconds());
     for (NemesisKind kind : NemesisKind.values()) {
       if (options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind)) {
-        // On Maelstrom all begin at once. But a node that is killed before it has answered anybody
-        // has nothing to forget, and shows nothing.
+        // On Maelstrom all faults start at once. But a node that is killed before its first reply
+        // has no state to lose, so the kill reveals nothing.
         int step = kind == NemesisKind.PARTITION ? 0 : 1;
         later(
             delayNanos + (step == 0 ? 0 : gapNanos(kind, chance, 0)),
@@ -141,8 +138,9 @@ public final class Nemesis {
   }
 
   /**
-   * Faults of one kind start and stop in turn, the next step after an even draw from 0 to twice the
-   * interval. A delay moves all of them back, and changes no draw.
+   * Schedules the next step. Faults of one kind alternately start and stop, after a delay sampled
+   * uniformly from 0 to twice the interval. The initial delay shifts all steps without changing any
+   * sample.
    */
   private void next(NemesisKind kind, Chance chance, long step) {
     long now = elapsedNanos.getAsLong();
@@ -182,7 +180,7 @@ public final class Nemesis {
     return new FaultSpan(kind, now, stop, List.copyOf(nodes), Partition.NONE, how, error);
   }
 
-  /** Injects a fault; of the nodes that it is for, those are harmed that may be. */
+  /** Injects a fault into those of its target nodes that the limit allows. */
   private void start(FaultSpan span, List<String> harmed) {
     spans.add(span);
     String what = span.kind() == NemesisKind.PARTITION ? cut(span) : harm(span, harmed);
@@ -245,7 +243,7 @@ public final class Nemesis {
     note(kind, false, what + (nodes.isEmpty() ? "no node" : String.join(" ", nodes)), nodes);
   }
 
-  /** Writes down what has happened; what comes of a fault later counts as a start, too. */
+  /** Records a fault event. A later effect of a fault also counts as a start. */
   public FaultEvent note(NemesisKind kind, boolean isStart, String what, List<String> nodes) {
     var event =
         new FaultEvent(elapsedNanos.getAsLong(), PlainText.label(kind), isStart, what, nodes);
@@ -254,23 +252,23 @@ public final class Nemesis {
     return event;
   }
 
-  /** Injects nothing more, and leaves what is broken as it is. */
+  /** Stops injecting faults, and leaves the active ones in place. */
   public void end() {
     isOver = true;
   }
 
-  /** Injects nothing more, and puts right whatever is wrong. */
+  /** Stops injecting faults, and heals the active ones. */
   public void heal() {
     end();
     List.copyOf(present.keySet()).forEach(this::stop);
   }
 
-  /** What is wrong at present, for people; empty if nothing is. */
+  /** Describes the active faults; empty if there are none. */
   public String present() {
     return present.values().stream().map(FaultEvent::description).collect(Collectors.joining("; "));
   }
 
-  /** All that it has injected, so that it can be planned. */
+  /** Returns all injected faults, for use in a plan. */
   public List<FaultSpan> spans() {
     return List.copyOf(spans);
   }
@@ -279,12 +277,12 @@ public final class Nemesis {
     return List.copyOf(events);
   }
 
-  /** When a majority of the nodes was up, remembered what it had known, and was connected. */
+  /** Returns the periods in which a majority of the nodes was up, recovered and connected. */
   public List<ConnectedPeriod> majorities() {
     return majorities.periods();
   }
 
-  /** When the nodes of one side of a partition, or all nodes, were up and connected. */
+  /** Returns the periods in which one side of a partition, or all nodes, were up and connected. */
   public List<ConnectedPeriod> sides() {
     return sides.periods();
   }

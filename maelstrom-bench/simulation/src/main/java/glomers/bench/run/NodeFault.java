@@ -4,10 +4,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /**
- * What a fault does to a node, and how that is undone.
+ * How a fault is applied to a node and undone.
  *
- * @param harm does it, and says what else comes of it, to stand behind the node's name
- * @param undo begins to bring the node back, and runs the given action when it serves again
+ * @param harm applies the fault, and returns its side effects as text to follow the node's name
+ * @param undo starts the node's recovery, and runs the given action when it serves again
  */
 public record NodeFault(
     BiFunction<String, FaultSpan, String> harm, BiConsumer<String, Runnable> undo) {}

@@ -13,20 +13,20 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The ways in which Jepsen cuts a cluster, and one of our own. */
+/** Jepsen's kinds of network partition, and one that this bench adds. */
 enum PartitionKind {
-  /** One node is alone. */
+  /** Isolates one node. */
   ONE(2),
-  /** The most nodes that are less than a third are on their own. */
+  /** Isolates the largest group that is smaller than a third of the cluster. */
   MINORITY_THIRD(4),
-  /** Two halves; of an odd number one is a majority. */
+  /** Splits the cluster in half; with an odd number of nodes, one half is a majority. */
   MAJORITY(2),
   /**
-   * Every node hears a majority, and, up to five nodes, no two the same. With more it is approached
-   * at random, as Jepsen does.
+   * Lets every node reach a majority. With up to five nodes, all these majorities differ. Larger
+   * clusters approximate that randomly, as in Jepsen.
    */
   MAJORITIES_RING(3),
-  /** Some hear nothing of the others, who hear all. */
+  /** Some nodes receive nothing from the others, which still receive from all. */
   ONE_WAY(2);
 
   private final int minNodes;
@@ -35,7 +35,7 @@ enum PartitionKind {
     this.minNodes = minNodes;
   }
 
-  /** The kinds that are asked for and, unlike some that Maelstrom's nemesis picks, cut anybody. */
+  /** Returns the requested kinds that block a link, which not all of Maelstrom's choices do. */
   static List<PartitionKind> thatCut(List<String> nodes, Set<NemesisKind> asked) {
     return Stream.of(values())
         .filter(
@@ -55,7 +55,7 @@ enum PartitionKind {
       case MINORITY_THIRD -> split(shuffled, (size - 1) / 3);
       case MAJORITY -> split(shuffled, size / 2);
       case MAJORITIES_RING -> {
-        // Each hears those that stand next to it, as many as make a majority with it.
+        // Each node receives from enough of its neighbours in the ring to form a majority.
         int majority = size / 2 + 1;
         yield Partition.of(
             shuffled,
@@ -71,7 +71,7 @@ enum PartitionKind {
     };
   }
 
-  /** The first nodes of the list against the rest, deaf both ways. */
+  /** Separates the first nodes of the list from the rest, in both directions. */
   private static Partition split(List<String> nodes, int count) {
     List<String> first = nodes.subList(0, count);
     return Partition.of(nodes, (one, other) -> first.contains(one) != first.contains(other));
@@ -81,7 +81,7 @@ enum PartitionKind {
     return PlainText.label(this);
   }
 
-  /** What is cut, of a description that begins with a kind's name. */
+  /** Removes the kind's name from the start of a partition's description. */
   static String withoutLabel(String description) {
     String[] words = description.split(" ", 2);
     boolean isNamed = Stream.of(values()).anyMatch(kind -> kind.label().equals(words[0]));
@@ -94,7 +94,7 @@ enum PartitionKind {
     return shuffled;
   }
 
-  /** Links are laid between the nodes that have the fewest, until each hears a majority. */
+  /** Links the nodes that have the fewest links, until each node reaches a majority. */
   private static Partition web(List<String> nodes, RandomGenerator random) {
     Map<String, Set<String>> unheard = new LinkedHashMap<>();
     for (String node : nodes) {
@@ -112,7 +112,7 @@ enum PartitionKind {
     return new Partition(unheard);
   }
 
-  /** Of some nodes one of those that hear the fewest. */
+  /** Returns one of the given nodes that has the fewest links. */
   private static String loneliest(
       Map<String, Set<String>> unheard, Set<String> some, RandomGenerator random) {
     int most = some.stream().mapToInt(node -> unheard.get(node).size()).max().orElseThrow();

@@ -16,19 +16,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * All that is decided in a run. What it does not say is as usual: nothing is lost, late or broken.
- * On virtual time nodes draw their own random numbers from the options' seed, and a plan says all
- * that a run is; on real time processes have a say, too.
+ * All decisions of a run. Anything unspecified takes its default: no loss, delay or fault. On
+ * virtual time, nodes derive their random numbers from the options' seed, so a plan fully
+ * determines a run; on real time, the processes add nondeterminism.
  *
- * @param clock what time the run goes by
- * @param options what is tested, and how it is judged
+ * @param clock whether the run uses real or virtual time
+ * @param options what is tested, and how it is checked
  * @param arguments the nodes' command line
- * @param clients which clients there are, and whom each asks
- * @param operations what they ask, in the order of time
- * @param faults what goes wrong with nodes and the network, in the order of their starts
- * @param decisions whatever else is not as usual; nobody may change it any more
+ * @param clients the clients, and the node that each uses
+ * @param operations the operations, in chronological order
+ * @param faults the node and network faults, ordered by start time
+ * @param decisions all other non-default decisions; must not be modified afterwards
  * @param endNanos when faults end, since the start of the run; later if operations are still open
- * @param hasFinalPhase whether all nodes are asked for what they have in the end
+ * @param hasFinalPhase whether the run ends with final reads from all nodes
  */
 public record Plan(
     Clock clock,
@@ -48,7 +48,7 @@ public record Plan(
     faults = List.copyOf(faults);
   }
 
-  /** Decides as planned; where the plan says nothing, as usual. Chance is never asked. */
+  /** Returns the planned decisions, with defaults for the rest. They use no randomness. */
   public Decisions toDecisions() {
     Map<DecisionName, Long> planned = new HashMap<>(decisions);
     return subject ->
@@ -56,7 +56,7 @@ public record Plan(
             planned.getOrDefault(new DecisionName(kind, subject, number, copy), usual);
   }
 
-  /** Decides as another one does, and writes down what is not as usual. */
+  /** Wraps a source of decisions, and records those that differ from the default. */
   public static Decisions recording(Decisions decider, Map<DecisionName, Long> decisions) {
     return name -> {
       Decisions.Subject subject = decider.about(name);
@@ -95,18 +95,18 @@ public record Plan(
         clock, options, arguments, clients, operations, faults, decisions, nanos, hasFinalPhase);
   }
 
-  /** The same without the questions at the end. */
+  /** Returns a copy without the final phase. */
   public Plan withoutFinalPhase() {
     return new Plan(
         clock, options, arguments, clients, operations, faults, decisions, endNanos, false);
   }
 
-  /** The names of what is not as usual, of some kinds. */
+  /** Returns the names of the non-default decisions of the given kinds. */
   public List<DecisionName> named(Collection<Kind> kinds) {
     return decisions.keySet().stream().filter(name -> kinds.contains(name.kind())).toList();
   }
 
-  /** The same after a change to a copy of its decisions. */
+  /** Returns a copy with the given change applied to its decisions. */
   public Plan deciding(Consumer<SortedMap<DecisionName, Long>> change) {
     var changed = new TreeMap<>(decisions);
     change.accept(changed);
@@ -126,7 +126,7 @@ public record Plan(
         clock, options, arguments, rest, asked, faults, decisions, endNanos, hasFinalPhase);
   }
 
-  /** The same with some of its nodes only, without the others' clients. */
+  /** Returns a copy with only the given nodes and their clients. */
   public Plan withNodes(List<String> some) {
     List<FaultSpan> left =
         faults.stream().map(fault -> fault.among(some)).filter(fault -> !fault.isEmpty()).toList();

@@ -48,14 +48,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Plans as JSON that people can read and edit: one thing that happens a line. Of a wrong one it is
- * said where it is wrong.
+ * Reads and writes plans as editable JSON, with one event per line. Errors report their location.
  */
 public final class PlanFile {
 
   private static final int VERSION = 1;
 
-  /** Strict, since people write plans, too: it takes no text for a number, and no unknown key. */
+  /**
+   * Strict, because plans are also written by hand: rejects strings as numbers, and unknown keys.
+   */
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

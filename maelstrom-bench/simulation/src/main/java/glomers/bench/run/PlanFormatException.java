@@ -1,6 +1,6 @@
 package glomers.bench.run;
 
-/** A text is no plan. Its message says where, and what is wrong there. */
+/** Thrown for an invalid plan. The message gives the location and the problem. */
 public final class PlanFormatException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -4,11 +4,11 @@ import glomers.bench.client.Invocation;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a client asks, and when.
+ * A planned client operation.
  *
  * @param atNanos when, since the start of the run; later if its client is still busy then
  * @param client which client
- * @param invocation what it asks
+ * @param invocation the operation to invoke
  */
 public record PlannedOperation(long atNanos, int client, Invocation invocation) {
 

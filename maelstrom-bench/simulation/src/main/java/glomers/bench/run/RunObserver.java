@@ -4,7 +4,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.network.Network;
 import glomers.bench.node.LogSink;
 
-/** Watches a run: sees what happens, as it happens, on the loop's thread. */
+/** Receives the events of a run as they happen, on the loop's thread. */
 @FunctionalInterface
 public interface RunObserver extends Network.Observer {
 

@@ -15,23 +15,22 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What happened in a run, before anybody has judged it.
+ * The events of a run, before they are checked.
  *
  * @param history all operations that ended, in the order of their invocations
  * @param messages the messages that were kept, in the order of sending
  * @param omittedMessages how many more were sent, and not kept
- * @param majorities when a majority of the nodes was up, remembered what it had known, and was
- *     connected
+ * @param majorities when a majority of the nodes was up, recovered and connected
  * @param sides when the nodes of one side of a partition, or all nodes, were up and connected
- * @param waiting what nodes still waited for when all was healed and they had had their time to
- *     recover, by their names
+ * @param waiting what each node was still waiting for after all faults were healed and the recovery
+ *     time had passed, by node name
  * @param beganNanos when clients began, on the loop's clock: what the history counts from. If they
  *     never did, the end
  * @param elapsedNanos how long it took on the loop's clock, setting up included
- * @param exceptions the first exception that each node told people of, where it did, by its name
- * @param busyPart how busy the machine's processors were while clients asked, from 0 to 1; empty if
- *     that is no matter, as on virtual time
- * @param plan all that was decided in it, if that was planned or written down
+ * @param exceptions the first exception that each node logged, by node name
+ * @param busyPart the processor utilization during the load, from 0 to 1; empty if irrelevant, as
+ *     on virtual time
+ * @param plan the run's decisions, if they were planned or recorded
  * @param logs what the nodes wrote to STDERR
  */
 public record RunResult(
@@ -107,9 +106,9 @@ public record RunResult(
   }
 
   /**
-   * Why a run was broken off.
+   * The reason why a run was aborted.
    *
-   * @param isCrash whether a node is dead or never got up, rather than misbehaved
+   * @param isCrash whether a node died or never started, rather than misbehaved
    * @param ended the node that ended by itself, if that is why; else empty
    */
   public record Failure(boolean isCrash, String sentence, String ended) {

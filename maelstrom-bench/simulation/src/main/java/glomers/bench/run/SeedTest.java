@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All that decides a run. On virtual time the same test gives the same run, every time. Safe to use
- * in several threads at the same time.
+ * The inputs that determine a run. On virtual time, the same test always produces the same run.
+ * Thread-safe.
  *
  * @param options what to test, its seed included
- * @param program whose nodes run
+ * @param program the program under test
  * @param arguments the nodes' command line
- * @param plan how it goes; by chance, from the options' seed, if empty
+ * @param plan the plan to follow; if empty, decisions are sampled from the options' seed
  */
 public record SeedTest(
     TestOptions options, ProgramSource program, List<String> arguments, Optional<Plan> plan) {

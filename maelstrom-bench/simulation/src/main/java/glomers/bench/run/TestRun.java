@@ -29,20 +29,22 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One run of a test, from the nodes' start to their end, on one loop. It does not care which clock
- * the loop follows and what the nodes are made of.
+ * One run of a test on one event loop, from starting the nodes to stopping them. It is independent
+ * of the loop's clock and of how the nodes are implemented.
  */
 public final class TestRun {
 
-  /** So many messages of a simulation are a storm, if they are as many for each operation… */
+  /**
+   * The minimum message count of a storm in a simulation. The rate per operation must also be high…
+   */
   static final long MIN_STORM = 20_000;
 
   static final long MIN_STORM_PER_OPERATION = 1_000;
 
-  /** … and for each node in a second: a quiet cluster has few operations, too. */
+  /** … as must the rate per node and second, because a quiet cluster also has few operations. */
   private static final double MIN_STORM_PER_SECOND = 2_000;
 
-  /** How often it is looked for, in messages: a storm may double within a millisecond. */
+  /** The number of messages between checks for a storm, which may double within a millisecond. */
   private static final int STORM_CHECK_MESSAGES = 1 << 12;
 
   final SeedTest test;
@@ -77,9 +79,9 @@ public final class TestRun {
   private long messages;
 
   /**
-   * A run that waits for {@link #execute}.
+   * Creates a run; {@link #execute} starts it.
    *
-   * @param isRecorded whether all that chance decides is written down
+   * @param isRecorded whether all random decisions are recorded
    */
   TestRun(SeedTest test, boolean isRecorded, RunObserver observer, MessageJournal journal) {
     this.test = test;
@@ -149,8 +151,8 @@ public final class TestRun {
   }
 
   /**
-   * Breaks off a simulation whose nodes pass messages on for ever, since it would take far longer
-   * than its virtual time. Processes need no such check: they slow each other down.
+   * Aborts a simulation whose nodes forward messages forever, since it would take far longer than
+   * its virtual time. Processes need no such check, because they slow each other down.
    */
   private void watchForStorms(Packet packet, Fate fate, long nowNanos) {
     if (fate != Fate.PENDING || ++messages % STORM_CHECK_MESSAGES != 0) {
@@ -170,7 +172,7 @@ public final class TestRun {
     }
   }
 
-  /** Breaks the run off. */
+  /** Aborts the run. */
   void failed(RunResult.Failure first) {
     failure = failure.or(() -> Optional.of(first));
     loop.stop();

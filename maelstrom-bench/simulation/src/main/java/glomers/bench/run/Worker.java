@@ -21,9 +21,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One of the workers that carry out operations, one after the other, always at the same node, or at
- * another as well when they lose patience. After an operation whose outcome it does not know it
- * goes on as another client process: the old one might still be at it.
+ * Executes operations sequentially against one node, or also against a second node after a timeout.
+ * After an operation with an unknown outcome, it continues as a new client process, because the old
+ * process's operation may still be in progress.
  */
 @SuppressWarnings("deprecation") // Client adapts workloads that implement newClient()
 final class Worker {

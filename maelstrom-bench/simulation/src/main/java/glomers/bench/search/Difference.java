@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where two runs of one seed part: the first thing that was not the same.
+ * The first point at which two runs of one seed diverge.
  *
- * @param first what happened in the first run, in words, with its time
+ * @param first a description of the event in the first run, with its time
  * @param second what happened in its repetition instead
  */
 public record Difference(String first, String second) {

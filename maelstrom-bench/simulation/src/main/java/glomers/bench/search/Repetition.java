@@ -6,8 +6,8 @@ import glomers.bench.run.Judgement;
 import glomers.bench.run.Validity;
 
 /**
- * When a run is simulated a second time, to see whether it can be repeated. "Repeat with this seed"
- * is worth nothing if it cannot, and so is a verdict on what is never to be seen again.
+ * When a run is simulated a second time to check that it is reproducible. Otherwise, neither its
+ * seed nor its verdict is useful for debugging.
  */
 public enum Repetition {
   /** Never: its program cannot be loaded anew, or somebody repeats it anyway. */

@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 
 /**
- * What a seed came to: what is worth keeping of a {@link SeedRun} among thousands.
+ * The compact result of a {@link SeedRun}, small enough to keep for thousands of seeds.
  *
- * @param validity by the rules that it is judged by
- * @param isValidByOtherRules whether it is valid by the others
- * @param findings what is wrong by the rules that it is judged by, by type; nothing if nothing is
- * @param reason what is to be said against it first, and that it cannot be repeated; empty if
- *     nothing is
+ * @param validity the verdict under the deciding rule set
+ * @param isValidByOtherRules whether the run is valid under the other rule set
+ * @param findings the violations of the deciding rule set, by type
+ * @param reason the first reason for failure, and whether the run is not reproducible; empty if
+ *     there is none
  */
 public record SeedOutcome(
     long seed,
@@ -35,7 +35,7 @@ public record SeedOutcome(
     String reason,
     RunFigures figures) {
 
-  /** Runs a test, without figures that take long; if that goes wrong, so does the seed. */
+  /** Runs a test without the expensive metrics. An exception fails the seed. */
   public static SeedOutcome of(SeedTest test, Repetition repetition) {
     return of(test, repetition, RunObserver.NONE);
   }
@@ -84,7 +84,7 @@ public record SeedOutcome(
   }
 
   /**
-   * A seed on which there is no verdict.
+   * Creates the outcome of a seed that has no verdict.
    *
    * @param finding why, as a type
    * @param reason why, in a sentence
@@ -94,24 +94,24 @@ public record SeedOutcome(
         seed, Validity.UNKNOWN, false, Set.of(finding), PlainText.line(reason), RunFigures.NONE);
   }
 
-  /** Whether it keeps the rules that it is judged by. */
+  /** Returns whether the run is valid under the deciding rule set. */
   @JsonIgnore
   public boolean isValid() {
     return validity == Validity.VALID;
   }
 
-  /** Whether it can be repeated, as far as that was tried. */
+  /** Returns whether the run is reproducible, as far as that was checked. */
   public boolean isRepeatable() {
     return !findings.contains(Difference.NOT_REPEATABLE);
   }
 
-  /** Whether nothing is wrong with it but that it cannot be repeated. */
+  /** Returns whether the run's only problem is that it is not reproducible. */
   @JsonIgnore
   public boolean isOnlyNotRepeatable() {
     return findings.equals(Set.of(Difference.NOT_REPEATABLE));
   }
 
-  /** Whether nothing can be said, because nothing much happened. */
+  /** Returns whether too little happened in the run for a verdict. */
   public boolean isUndecided() {
     return validity == Validity.UNKNOWN && (findings.isEmpty() || isOnlyNotRepeatable());
   }

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Simulates seeds on all cores, and hands out what they came to in the order in which they were
- * given, whichever core was faster. What breaks a seed breaks the stream when it is its turn.
+ * Simulates seeds on all cores, and returns the results in input order. An exception in a seed is
+ * thrown when the stream reaches that seed.
  */
 public final class SeedPool<T> {
 

@@ -14,11 +14,10 @@ import glomers.bench.run.SeedTest;
 import java.util.Optional;
 
 /**
- * What came of a test, on either clock. It holds all that happened: a sweep keeps the {@link
- * SeedOutcome} alone.
+ * The complete result of a test, on either clock. A sweep keeps only the {@link SeedOutcome}.
  *
- * @param checked what the checkers say
- * @param difference where its repetition went another way, if it was repeated and did
+ * @param checked the checkers' verdict
+ * @param difference where a second run diverged, if there was one and it did
  */
 public record SeedRun(
     TestOptions options, RunResult result, Judgement checked, Optional<Difference> difference) {

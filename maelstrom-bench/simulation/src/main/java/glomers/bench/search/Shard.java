@@ -4,8 +4,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * One of several equal parts of a sweep, for machines that know nothing of each other: of the
- * sweep's runs every {@code count}-th, beginning with the {@code number}-th.
+ * One of several equal parts of a sweep, for independent machines. It contains every {@code
+ * count}-th run, starting with the {@code number}-th.
  *
  * @param number which part, from 1 on
  * @param count how many parts there are

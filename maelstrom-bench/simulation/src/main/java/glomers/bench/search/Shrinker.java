@@ -43,15 +43,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for the smallest run that still shows what a run has shown: the present plan is replaced by
- * smaller ones for as long as they show the same (delta debugging: Zeller and Hildebrandt,
- * "Simplifying and Isolating Failure-Inducing Input", 2002). External events go first, then what
- * happens to single messages (Scott et al., "Minimizing Faulty Executions of Distributed Systems",
- * NSDI 2016); what is left is made simpler.
+ * Searches for the smallest run that reproduces a failure, by replacing the current plan with
+ * smaller ones that fail in the same way (delta debugging: Zeller and Hildebrandt, "Simplifying and
+ * Isolating Failure-Inducing Input", 2002). It removes external events first, then decisions about
+ * single messages (Scott et al., "Minimizing Faulty Executions of Distributed Systems", NSDI 2016),
+ * and then simplifies the rest.
  *
- * <p>Of simulated runs all cores try some at the same time, yet the result is the same as if one
- * did. On real time the same plan may go either way: each is tried three times, one after the
- * other, before it is said not to show it, and single messages are not looked at.
+ * <p>Simulated candidates run on all cores, with the same result as a sequential search. On real
+ * time a plan is not deterministic, so each candidate is tried three times in sequence before it is
+ * rejected, and single messages are not considered.
  */
 public final class Shrinker {
 

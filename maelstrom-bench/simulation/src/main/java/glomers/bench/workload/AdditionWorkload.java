@@ -25,8 +25,8 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What all nodes add to, and answer with all that was added: a set that only grows, under either of
- * its names, or a counter.
+ * A workload in which clients add at any node and read the accumulated state: a grow-only set,
+ * under either of its names, or a counter.
  */
 final class AdditionWorkload implements Workload {
 

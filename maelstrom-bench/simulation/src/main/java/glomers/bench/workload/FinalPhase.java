@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * What clients ask at the end, when all faults are healed and the nodes had time to recover.
+ * The final operations of a run, after all faults are healed and the nodes have had time to
+ * recover.
  *
- * @param questions what a worker asks, by its place. The first ones, as many as there are nodes,
- *     stand each at another node
- * @param isRepeatedIfNodesDiffer whether there is a second round if a question had several answers:
- *     nodes may have been about to agree, and an operation of unknown outcome may have taken effect
- *     between two answers
+ * @param questions each worker's operations, by worker index. The first workers are assigned one to
+ *     each node
+ * @param isRepeatedIfNodesDiffer whether a second round follows if replies differ: nodes may have
+ *     been about to converge, and an operation with an unknown outcome may have taken effect
+ *     between two replies
  */
 public record FinalPhase(IntFunction<Questions> questions, boolean isRepeatedIfNodesDiffer) {
 

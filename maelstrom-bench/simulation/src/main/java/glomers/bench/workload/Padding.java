@@ -7,12 +7,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes values long on their way to the nodes, and short again on their way back. So nodes store
- * and send values of any size, while histories and checkers have the short ones, no two of which
- * become one. What does not come back as it went is left as it came, and is none of the values that
- * anybody sent.
+ * Pads values in requests and strips the padding from replies. Nodes thus store and send values of
+ * any size, while histories and checkers see the short values, which remain distinct. A value that
+ * returns altered is left as it is, and matches no value that was sent.
  *
- * @param bytes how long values are made; 0 to leave all as they are
+ * @param bytes the size of a padded value; 0 to disable padding
  */
 public record Padding(int bytes) {
 

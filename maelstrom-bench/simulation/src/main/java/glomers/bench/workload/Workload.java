@@ -15,31 +15,34 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A kind of test: what clients ask, how they ask it, and what makes the answers right. One object
- * serves one run.
+ * A kind of test: the operations that clients invoke, the requests that implement them, and the
+ * checks of the replies. Each instance serves one run.
  */
 public interface Workload {
 
-  /** What each node has to acknowledge after {@code init}, in this order, before clients come. */
+  /**
+   * Returns the requests that each node must acknowledge, in order, between {@code init} and the
+   * load.
+   */
   default List<ObjectNode> setupCalls() {
     return List.of();
   }
 
   /**
-   * What a client asks next while the run lasts.
+   * Generates the next operation of the main phase.
    *
    * @param elapsedNanos the time since the run began
-   * @param worker which worker is to ask it, counted from 0
-   * @param random this operation's own source of chance
+   * @param worker the index of the worker that invokes it, from 0
+   * @param random this operation's own random generator
    */
   Invocation next(long elapsedNanos, int worker, RandomGenerator random);
 
-  /** Tells how an operation ended, for those that build on what they learn. */
+  /** Receives a completed operation, for generators that depend on earlier results. */
   default void completed(Operation operation) {}
 
   /**
-   * Carries out an operation, by one call or several. Has to end it, by {@link Attempt#ok} or its
-   * like, sooner or later.
+   * Executes an operation with one or more requests. It must eventually complete the operation, for
+   * example with {@link Attempt#ok}.
    */
   default void invoke(Invocation invocation, Attempt attempt) {
     throw new UnsupportedOperationException(getClass().getName() + " must implement invoke()");
@@ -55,47 +58,47 @@ public interface Workload {
     return this::invoke;
   }
 
-  /** How long a client waits for an answer. */
+  /** Returns how long a client waits for a reply. */
   default Duration callTimeout() {
     return Duration.ofSeconds(5);
   }
 
   /**
-   * Whether Maelstrom's client goes on after an operation of unknown outcome, and still takes the
-   * answer. Others are closed.
+   * Returns whether Maelstrom's client stays open after an operation with an unknown outcome, and
+   * still accepts the reply. Other clients are closed.
    */
   default boolean keepsClients() {
     return false;
   }
 
-  /** Whether it does no harm to say that an operation failed when its outcome is not known. */
+  /** Returns whether an operation with an unknown outcome can safely be recorded as failed. */
   default boolean isIdempotent(String function) {
     return false;
   }
 
   /**
-   * Whether an error can say that an operation did not happen. Where Maelstrom's own client lets no
-   * error say so, any leaves the outcome unknown.
+   * Returns whether an error can prove that an operation did not happen. If Maelstrom's client
+   * accepts no error as definite, every error leaves the outcome unknown.
    */
   default boolean trustsDefiniteErrors() {
     return true;
   }
 
-  /** Functions of which not one need succeed. */
+  /** Returns the functions that are not required to succeed even once. */
   default Set<String> functionsThatMayAlwaysFail() {
     return Set.of();
   }
 
   /**
-   * What clients ask after the run, if this workload has such a phase.
+   * Returns the final phase, if this workload has one.
    *
-   * @param decisions decide how long they wait in between
+   * @param decisions the source of the delays between its operations
    */
   default Optional<FinalPhase> finalPhase(Decisions decisions) {
     return Optional.empty();
   }
 
-  /** Whether Maelstrom has the final phase, too, or at least its first round. */
+  /** Returns whether Maelstrom also has this final phase, or at least its first round. */
   default boolean isFinalPhaseMaelstroms() {
     return true;
   }
@@ -106,25 +109,25 @@ public interface Workload {
   }
 
   /**
-   * What judges the history.
+   * Returns the checker for the history.
    *
-   * @param excuses the deaths of nodes that may have taken along what they alone had
+   * @param excuses the crashes that may have lost data held only by the crashed node
    */
   Checker checker(Deaths excuses);
 
   /**
-   * The same for who looks for one anomaly again and again: it finds all that {@link #checker}
-   * finds, but may leave out figures that take long.
+   * Returns a checker for repeated searches. It finds the same anomalies as {@link #checker}, but
+   * may omit expensive metrics.
    */
   default Checker briefChecker(Deaths excuses) {
     return checker(excuses);
   }
 
   /**
-   * What judges whether nodes that are connected catch up with each other while the run goes on;
-   * empty if nothing is copied from node to node.
+   * Returns the checker that verifies that connected nodes converge during the run; empty if the
+   * workload replicates nothing.
    *
-   * @param freshness what reads have to know of
+   * @param freshness the updates that reads must reflect
    */
   default Optional<Checker> staleChecker(Freshness freshness) {
     return Optional.empty();
