@@ -94,7 +94,7 @@ public final class MessageCodec {
       Class<? extends Body> other = bodyByVerb.put(verb, family);
       if (other != null) {
         throw new IllegalArgumentException(
-            "`%s` and `%s` are both named \"%s\"; rename yours"
+            "`%s` and `%s` are both named \"%s\"; rename your message type"
                 .formatted(family.getSimpleName(), other.getSimpleName(), verb));
       }
       BodyCodecs.of(family).ifPresent(bodyCodecs::add);

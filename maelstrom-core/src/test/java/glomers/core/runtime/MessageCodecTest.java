@@ -442,6 +442,6 @@ class MessageCodecTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> new MessageCodec(KeyValueVerbs.Request.class, BroadcastVerbs.Request.class))
-        .withMessage("`Read` and `Read` are both named \"read\"; rename yours");
+        .withMessage("`Read` and `Read` are both named \"read\"; rename your message type");
   }
 }

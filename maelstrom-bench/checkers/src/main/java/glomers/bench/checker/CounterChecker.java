@@ -142,7 +142,8 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
       return;
     }
     Operation first = differing.getLast().getFirst();
-    String words = "%s ended with %s, %s with %s; they also differed in an earlier final read";
+    String words =
+        "%s ended with %s, but %s ended with %s; they also differed in an earlier final read";
     for (Operation read : differing.getLast()) {
       if (!first.output().equals(read.output())) {
         anomalies
@@ -183,7 +184,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
           .about(Subject.ofNode(read.node()))
           .shownBy(read);
     } else if (!mayDecrease && sum.orElse(most) > most) {
-      String words = "%s read %s at %s, when at most %d had been added";
+      String words = "%s read %s at %s, but the additions until then total at most %d";
       anomalies
           .add(OVERCOUNT, words, read.node(), read.output(), read.ended(), most)
           .about(Subject.ofNode(read.node()))

@@ -286,7 +286,7 @@ public record SetChecker(
     private void addLacking(
         AnomalyType type, String verb, Element element, Operation before, Operation read) {
       JsonNode value = element.addition.input();
-      String words = "%s %s %s at %s, but lacks it at %s";
+      String words = "%s %s %s at %s, but its read at %s did not return that value";
       anomalies
           .add(type, words, read.node(), verb, value, before.ended(), read.began())
           .about(Subject.ofValue(value).at(read.node()))

@@ -36,7 +36,7 @@ public record StatisticsChecker(Set<String> mayAlwaysFail, Predicate<Operation> 
           List<Operation> judged = maelstroms.isEmpty() ? all : maelstroms;
           if (!mayAlwaysFail.contains(function) && judged.stream().noneMatch(Operation::isOk)) {
             AnomalyType type = maelstroms.isEmpty() ? OURS_NEVER_OK : NEVER_OK;
-            String words = "none of %d %s operations succeeded; first failure: %s";
+            String words = "no %2$s operation succeeded (%1$d attempted); first failure: %3$s";
             anomalies
                 .add(type, words, judged.size(), function, all.getFirst().failure())
                 .shownBy(all.getFirst());

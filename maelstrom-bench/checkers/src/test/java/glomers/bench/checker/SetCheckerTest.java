@@ -247,7 +247,7 @@ final class SetCheckerTest {
 
     assertThat(types(verdict)).containsExactly("vanished");
     assertThat(verdict.anomalies().getFirst().description())
-        .isEqualTo("n1 had 7 at 0.03 s, but lacks it at 0.04 s");
+        .isEqualTo("n1 had 7 at 0.03 s, but its read at 0.04 s did not return that value");
   }
 
   @Test

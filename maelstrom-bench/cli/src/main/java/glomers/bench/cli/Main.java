@@ -78,7 +78,7 @@ public final class Main implements Runnable {
       return STATUS_BROKEN;
     }
     ShutdownHook.blockIfTerminating();
-    err.println("maelstrom-bench crashed. This is a bug, please report it:");
+    err.println("maelstrom-bench crashed. This is a bug. Please report it:");
     e.printStackTrace(err);
     return STATUS_BROKEN;
   }

@@ -247,7 +247,7 @@ final class TestFlags {
 
   static void requireWorkload(String name) {
     String known = String.join(", ", Workloads.names());
-    require(name != null, "--workload is missing. Known: " + known + ".");
+    require(name != null, "--workload is missing. Choose one of: " + known + ".");
     boolean isKnown = Workloads.names().contains(name);
     require(isKnown, "--workload must be one of %s, not '%s'.", known, name);
   }

@@ -147,7 +147,7 @@ final class CheckTest {
     assertThat(check("lin-kv", history).out()).startsWith("VALID");
     assertThat(check("lin-kv --node-count 3", history).out())
         .startsWith("INVALID")
-        .contains("none of 1 cas operations succeeded", "refused")
+        .contains("no cas operation succeeded (1 attempted)", "refused")
         .doesNotContain("no answer");
   }
 
@@ -196,7 +196,8 @@ final class CheckTest {
   @Test
   void what_is_left_out_is_told() throws IOException {
     String history = "0 :invoke :read nil\n0 :ok :read nil\n0 :invoke :drop nil\n0 :ok :drop nil\n";
-    assertThat(check("lin-kv", history).out()).contains("1 × drop ignored, not part of lin-kv");
+    assertThat(check("lin-kv", history).out())
+        .contains("1 × drop ignored, because such operations are not part of lin-kv");
   }
 
   @Test

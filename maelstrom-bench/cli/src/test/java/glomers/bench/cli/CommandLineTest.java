@@ -34,7 +34,7 @@ final class CommandLineTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--rate 5 | --workload is missing. Known: echo,",
+        "--rate 5 | --workload is missing. Choose one of: echo,",
         "-w lin-kv --node-count 3 | --concurrency must be a multiple of 2n for lin-kv",
         "-w ecco | --workload must be one of echo,",
         "-w echo --rate -1 | --rate must not be negative",

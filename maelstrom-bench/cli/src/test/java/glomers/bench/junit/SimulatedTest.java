@@ -159,7 +159,7 @@ final class SimulatedTest {
   void an_option_that_is_not_there_is_told() {
     TestOptions calm = TestOptions.defaults("unique-ids", 3);
     assertThatThrownBy(() -> Seeds.of(calm, 1).with("--los 0.2"))
-        .hasMessageContaining("--los is unknown. Known: ")
+        .hasMessageContaining("--los is unknown. The known options are: ")
         .hasMessageContaining(" --loss,");
   }
 

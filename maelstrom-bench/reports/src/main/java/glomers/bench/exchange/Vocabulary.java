@@ -59,7 +59,7 @@ public final class Vocabulary {
     Set<String> known = Workloads.functions(workload);
     counts.keySet().removeAll(known);
     if (!counts.isEmpty()) {
-      notes.accept(words(counts) + " ignored, not part of " + workload);
+      notes.accept(words(counts) + " ignored, because such operations are not part of " + workload);
     }
     List<Operation> selected =
         history.stream().filter(operation -> known.contains(operation.function())).toList();

@@ -145,7 +145,7 @@ final class MaelstromRun {
     // Broadcast: a list of values.
     for (JsonNode value : workload.path("lost")) {
       String sentence =
-          "value " + value + " is lost: it was acknowledged, but no later read has it";
+          "value " + value + " is lost: it was acknowledged, but no later read returned it";
       List<Operation> broadcasts =
           history.operations().stream()
               .filter(one -> one.function().equals("broadcast") && one.input().equals(value))

@@ -260,7 +260,7 @@ final class Tracer {
     throw new Guest.Unsupported(
         ("%s computed%s for %d s without a system call. Either the loop never ends, or it waits for another"
                 + " thread while it changes its own variables, which the bench cannot interrupt repeatably."
-                + " Let the loop block or sleep, or leave out --simulate.")
+                + " Make the loop block or sleep, or leave out --simulate.")
             .formatted(node.name(), where, MAX_COMPUTE_MILLIS / 1_000));
   }
 }

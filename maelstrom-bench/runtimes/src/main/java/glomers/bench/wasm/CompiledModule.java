@@ -109,7 +109,7 @@ record CompiledModule(
     int maxPages = memoryMegabytes * PAGES_PER_MEGABYTE;
     if (wanted.initialPages() > maxPages) {
       throw new IllegalArgumentException(
-          "%d MB of memory needed, but --node-memory is %d"
+          "the module needs %d MB of memory, but --node-memory is %d"
               .formatted(Math.ceilDiv(wanted.initialPages(), PAGES_PER_MEGABYTE), memoryMegabytes));
     }
     int pages = Math.min(wanted.maximumPages(), maxPages);

@@ -255,7 +255,7 @@ final class HostileProgramsTest {
         "wasi_snapshot_preview1.fd_read");
     assertRefused(
         () -> Assembled.text(folder, "(module (memory 65536) (func (export \"_start\")))"),
-        "4096 MB of memory needed, but --node-memory is 64");
+        "the module needs 4096 MB of memory, but --node-memory is 64");
     assertRefused(
         () -> Assembled.program(folder, "no module at all".getBytes(StandardCharsets.UTF_8)),
         "not a WebAssembly module");

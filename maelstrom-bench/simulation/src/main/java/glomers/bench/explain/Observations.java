@@ -45,11 +45,11 @@ final class Observations {
             all.reusedId(),
             all.kvAccesses(
                 KvAccess::isLostUpdate,
-                "Writes over another node's unread value",
+                "A node overwrote another node's value without reading it",
                 KvAccess::describeLostUpdate),
             all.kvAccesses(
                 KvAccess::isStaleRead,
-                "Stale reads, which this service allows",
+                "A read returned stale data, which this service allows",
                 KvAccess::describeStaleRead))
         .flatMap(List::stream)
         .toList();
@@ -79,7 +79,8 @@ final class Observations {
     List<String> lines = new ArrayList<>();
     lines.add(
         format(
-            "Delivered to %s after the last request that it answered (one of each type):", node));
+            "%s received these messages after the last request that it answered (one of each type):",
+            node));
     byType.values().stream()
         .sorted(Comparator.comparing(message -> !isLong(message)))
         .limit(MAX_LAST_MESSAGES)
@@ -229,6 +230,7 @@ final class Observations {
         ? List.of()
         : List.of(
             format(
-                "%s: %,d. Most recent: %s.", name, found.size(), describe.apply(found.getLast())));
+                "%s (%,d in total). In the most recent case, %s.",
+                name, found.size(), describe.apply(found.getLast())));
   }
 }

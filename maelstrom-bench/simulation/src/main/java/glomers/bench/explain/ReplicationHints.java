@@ -114,7 +114,7 @@ final class ReplicationHints {
                   one -> one.sentNanos() >= write.invokedNanos() && one.sentNanos() <= killed)) {
         return Optional.of(
             format(
-                "%s acknowledged %s %s at %s and was killed at %s, before any message with it was delivered. Hint: acknowledge only what another node or a disk has stored.",
+                "%s acknowledged %s %s at %s and was killed at %s, before any message containing it was delivered. Hint: acknowledge only what another node or a disk has stored.",
                 write.node(),
                 write.function(),
                 JsonWords.brief(write.input()),

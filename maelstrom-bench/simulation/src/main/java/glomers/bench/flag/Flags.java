@@ -126,7 +126,11 @@ public final class Flags {
   private static void requireKnown(Class<?> type, Map<String, String> values) {
     List<String> known = of(type).stream().flatMap(flag -> Stream.of(flag.value())).toList();
     for (String name : values.keySet()) {
-      require(known.contains(name), "%s is unknown. Known: %s", name, String.join(", ", known));
+      require(
+          known.contains(name),
+          "%s is unknown. The known options are: %s",
+          name,
+          String.join(", ", known));
     }
   }
 

@@ -209,7 +209,7 @@ public final class Judge {
         String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
         String mend =
             options.adversity().nemeses().contains(NemesisKind.PAUSE)
-                ? "Any pause of more than 5 s causes this"
+                ? "This happens whenever a node is paused for more than 5 s"
                 : "Reply within 5 s or not at all";
         yield node
             + " answered "

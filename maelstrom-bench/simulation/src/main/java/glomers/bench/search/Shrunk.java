@@ -153,7 +153,7 @@ public record Shrunk(
 
   private String effort() {
     if (attempts == 0 && !isMinimal) {
-      return "Not shrunk: time ran out before the first attempt, so this is the whole run.";
+      return "Not shrunk: the time limit expired before the first attempt, so this is the original run.";
     }
     return format(
         "Shrunk in %.1f s (%,d attempt%s); %s.",

@@ -305,7 +305,7 @@ final class HintsTest {
             .fault(10, "kill", true, "kill n1", "n1")
             .askedInTheEnd(100, 0, "n0", "read", "null", "0");
     assertHint(
-        "n1 acknowledged add 7 at 0.003 s and was killed at 0.01 s, before any message with it "
+        "n1 acknowledged add 7 at 0.003 s and was killed at 0.01 s, before any message containing it "
             + "was delivered. Hint: acknowledge only what another node or a disk has stored.",
         scenes,
         wrongSum(scenes));
@@ -497,7 +497,7 @@ final class HintsTest {
             .askedInTheEnd(100, 1, "n1", "read", "null", "[]");
     sent(scenes, 50, "n0", "n1", "{\"type\":\"gossip\",\"messages\":[],\"round\":7}");
     assertHint(
-        "n0 acknowledged broadcast 7 at 0.002 s and was killed at 0.01 s, before any message with"
+        "n0 acknowledged broadcast 7 at 0.002 s and was killed at 0.01 s, before any message containing"
             + " it was delivered. Hint: acknowledge only what another node or a disk has stored.",
         scenes,
         lost(scenes, 0, 1));

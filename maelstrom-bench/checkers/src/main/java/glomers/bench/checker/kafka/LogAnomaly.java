@@ -11,7 +11,7 @@ enum LogAnomaly {
   LOST_WRITE(
       "lost-write", "message %s was acknowledged at offset %d, but polls up to offset %d lack it"),
   /** Not even the final phase polled it, which reads every log to its end. */
-  UNSEEN("unseen", "message %s was acknowledged at offset %d, but no poll got that far"),
+  UNSEEN("unseen", "message %s was acknowledged at offset %d, but no poll reached that offset"),
   INCONSISTENT_OFFSETS("inconsistent-offsets", "offset %d holds different messages: %s"),
   DUPLICATE("duplicate", "message %s has different offsets: %s"),
   INT_NONMONOTONIC_POLL("int-nonmonotonic-poll", "one poll returned offset %d and then offset %d"),

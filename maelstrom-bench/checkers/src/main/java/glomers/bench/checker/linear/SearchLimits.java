@@ -18,7 +18,7 @@ public record SearchLimits(int configurations, Optional<Duration> time) {
 
   public SearchLimits {
     if (configurations < 1) {
-      throw new IllegalArgumentException("A search needs at least one configuration");
+      throw new IllegalArgumentException("The search limit must allow at least one configuration");
     }
   }
 }

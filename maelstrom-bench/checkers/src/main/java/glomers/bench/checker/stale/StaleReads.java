@@ -68,7 +68,7 @@ public final class StaleReads {
             .formatted(read.node(), read.function(), read.began(), first.lack(), state, since);
     if (reads.size() > 1) {
       words +=
-          "; %d more stale reads until %s"
+          "; stale reads continued until %2$s (%1$d more)"
               .formatted(reads.size() - 1, reads.getLast().read().ended());
     }
     List<Operation> story = Stream.concat(first.lacked().stream(), Stream.of(read)).toList();

@@ -74,7 +74,7 @@ record Explainer(TxnHistory history, Graph graph) {
     List<Item> items = Stream.concat(missed.subject().items().stream(), items(reasons)).toList();
     return anomaly
         .describedAs(
-            "%s missed a write of %s that it had to see: %s"
+            "%s missed a write of %s that must be visible to it: %s"
                 .formatted(reader, missed.author, Dependency.words(anomaly.dependencies())))
         .about(new Subject(items, Optional.of(reader.operation.node())));
   }

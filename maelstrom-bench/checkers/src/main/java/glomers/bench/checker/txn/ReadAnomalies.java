@@ -205,7 +205,7 @@ final class ReadAnomalies {
     } else if (author == read.reader) {
       if (before.stream().noneMatch(step -> step.isWrite && step.version == version)) {
         // T0 reads x = 7 and then writes x = 7.
-        add("future-read", read, version, "its own write, which came only later", author);
+        add("future-read", read, version, "a value that it wrote only after this read", author);
       }
     } else if (version.isAborted()) {
       // T0 writes x = 1 and aborts. T1 reads x = 1.

@@ -66,7 +66,7 @@ class KafkaCheckerTest {
         3-4  p2 final poll k@0 -> k:0=a
         """,
         "unseen",
-        "key k: message \"b\" was acknowledged at offset 1, but no poll got that far",
+        "key k: message \"b\" was acknowledged at offset 1, but no poll reached that offset",
         1);
   }
 

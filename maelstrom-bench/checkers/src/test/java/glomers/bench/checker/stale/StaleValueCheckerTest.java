@@ -48,7 +48,7 @@ final class StaleValueCheckerTest {
           assertThat(anomaly.description())
               .isEqualTo(
                   "n1's read at 5.002 s lacks 1 acknowledged value: 7 (n0, 2 s); n0 n1 were connected"
-                      + " since 0 s; 1 more stale reads until 7.001 s");
+                      + " since 0 s; stale reads continued until 7.001 s (1 more)");
           assertThat(anomaly.operations()).extracting(op -> op.index()).containsExactly(0, 3);
         });
   }

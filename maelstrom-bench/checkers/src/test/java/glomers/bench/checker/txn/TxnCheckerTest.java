@@ -129,7 +129,7 @@ class TxnCheckerTest {
     assertThat(anomaly.type()).isEqualTo("fractured-read");
     assertThat(anomaly.description())
         .startsWith(
-            "T1 missed a write of T0 that it had to see: T0 wrote key \"y\" = 1, which T1 read; T1"
+            "T1 missed a write of T0 that must be visible to it: T0 wrote key \"y\" = 1, which T1 read; T1"
                 + " read key \"x\" as null, before T0 wrote it as 1");
     assertThat(anomaly.dependencies()).extracting(Dependency::relation).containsExactly("wr", "rw");
   }
