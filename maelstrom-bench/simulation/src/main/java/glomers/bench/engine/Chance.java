@@ -4,17 +4,17 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Where a run's random numbers come from: one seed, and an independent source for each purpose that
- * has a name. So what one part of the bench draws never shifts what another one gets.
+ * The randomness of a run: one seed, and an independent generator for each named purpose. Sampling
+ * in one part of the bench therefore never affects another part.
  */
 public record Chance(long seed) {
 
-  /** The source for the given purpose: always the same for the same seed and name. */
+  /** Returns the generator for a purpose, which depends only on the seed and the name. */
   public RandomGenerator source(String purpose) {
     return new SplittableRandom(state(purpose));
   }
 
-  /** Sources for a purpose that comes up again and again, one for each time. */
+  /** Returns a series of generators for a recurring purpose, one per occurrence. */
   public Series series(String purpose) {
     return new Series(state(purpose));
   }
@@ -28,8 +28,8 @@ public record Chance(long seed) {
   }
 
   /**
-   * The finalizer of SplitMix64 (Steele, Lea and Flood, "Fast Splittable PRNGs", 2014), after a
-   * step.
+   * Applies one step and the finalizer of SplitMix64 (Steele, Lea and Flood, "Fast Splittable
+   * PRNGs", 2014).
    */
   private static long mix(long value) {
     return finalized(value + Series.GOLDEN_GAMMA);
@@ -42,20 +42,17 @@ public record Chance(long seed) {
     return z ^ (z >>> 31);
   }
 
-  /**
-   * A source of its own for each number: what was drawn for one of them, and how much, never shifts
-   * what another one gets.
-   */
+  /** An independent generator for each index. Sampling from one never affects another. */
   public record Series(long base) {
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
-    /** The source for a number. */
+    /** Returns the generator for an index. */
     public RandomGenerator at(long number) {
       return new SplitMix(mix(base ^ mix(number)));
     }
   }
 
-  /** A source that costs next to nothing to make. */
+  /** A generator that is very cheap to create. */
   private static final class SplitMix implements RandomGenerator {
     private long state;
 

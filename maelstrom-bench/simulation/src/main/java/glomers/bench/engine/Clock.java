@@ -1,10 +1,10 @@
 package glomers.bench.engine;
 
-/** What a run's time is. */
+/** The clock that a run follows. */
 public enum Clock {
-  /** Time passes when nothing is left to be done; the same plan gives the same run. */
+  /** Time advances only when there is no work left. The same plan produces the same run. */
   VIRTUAL,
 
-  /** The machine's time. Nodes are processes, and no two runs are the same. */
+  /** Wall-clock time. Nodes are processes, and no two runs are identical. */
   REAL
 }

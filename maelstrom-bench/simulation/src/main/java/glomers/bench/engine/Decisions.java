@@ -3,9 +3,9 @@ package glomers.bench.engine;
 import java.util.random.RandomGenerator;
 
 /**
- * What decides wherever a run could go either way. Each decision has a name: its kind, what it is
- * about, such as a link or a node, and its number there. It depends on that name alone, never on
- * which others were made before, so that taking one away leaves all others as they were.
+ * The source of every nondeterministic choice in a run. A decision is named by its kind, its
+ * subject (such as a link or a node) and its index for that subject. It depends only on that name,
+ * never on earlier decisions, so removing one decision leaves all others unchanged.
  */
 @FunctionalInterface
 public interface Decisions {
@@ -13,36 +13,36 @@ public interface Decisions {
   enum Kind {
     /** Whether a message between nodes is lost: 1 or 0. */
     LOSS("isLost"),
-    /** Whether a message comes twice: 1 or 0. */
+    /** Whether a message is duplicated: 1 or 0. */
     COPY("comesTwice"),
-    /** For how many nanoseconds a message, or a copy of it, is held back before it travels. */
+    /** How long a message or its duplicate is held back before it travels, in nanoseconds. */
     HOLD("heldBackMillis"),
-    /** For how many nanoseconds a message travels. */
+    /** A message's latency, in nanoseconds. */
     LATENCY("travelMillis"),
-    /** For how many nanoseconds its receiver's queue is busy with it. */
+    /** How long a message occupies its receiver's queue, in nanoseconds. */
     HANDLING("handlingMillis"),
-    /** After how many nanoseconds a node does something about a message. */
+    /** How long a node takes to react to a message, in nanoseconds. */
     REACTION("reactionMillis"),
-    /** By how many nanoseconds a node's timer is late. */
+    /** How late a node's timer fires, in nanoseconds. */
     LATENESS("lateMillis"),
-    /** After how many nanoseconds a node is sent its {@code init}. */
+    /** The delay before a node is sent {@code init}, in nanoseconds. */
     START("startMillis"),
-    /** How many states a service's answer lags behind. */
+    /** How many states a service's reply lags behind. */
     LAG("lagStates"),
-    /** Which of its replicas a service merges and asks, as one number. */
+    /** Which replicas a service merges and queries, encoded as one number. */
     REPLICAS("replicas"),
-    /** For how many nanoseconds a client waits between two of its last polls. */
+    /** How long a client waits between two final polls, in nanoseconds. */
     PAUSE("pauseMillis"),
     /**
-     * Whether a node that starts again is told all that it was told the first time, or, as on
-     * Maelstrom, {@code init} alone: 1 or 0.
+     * Whether a restarted node receives all setup requests again (1) or, as on Maelstrom, only
+     * {@code init} (0).
      */
     SETUP("isSetUpAgain"),
     /** How many nanoseconds a sync of a node's disk takes. */
     SYNC("syncMillis"),
-    /** How many of the last records that were not synced are lost with a killed node. */
+    /** How many of the latest unsynced records a killed node loses. */
     UNSYNCED("lostRecords"),
-    /** How many bytes are left of each of them. */
+    /** How many bytes of each lost record remain. */
     TORN("tornBytes"),
     /** The seed for the order in which a traced node's threads run; 0 for a fixed rotation. */
     THREAD_ORDER("threadOrder"),
@@ -51,7 +51,7 @@ public interface Decisions {
     /** How many instructions after that point the pause begins. */
     PREEMPTION_STEPS("afterInstructions");
 
-    /** What a plan's file calls it. Times are milliseconds there. */
+    /** The key in a plan file, where times are in milliseconds. */
     public final String key;
 
     Kind(String key) {
@@ -59,30 +59,30 @@ public interface Decisions {
     }
   }
 
-  /** How a decision is left to chance. */
+  /** Samples a decision randomly. */
   @FunctionalInterface
   interface Draw {
-    /** Draws it. The source is good for this call only. */
+    /** Samples the value. The generator is valid only during this call. */
     long from(RandomGenerator random);
   }
 
-  /** Decides on one thing: a link, a node, a service. */
+  /** Makes the decisions for one subject: a link, a node or a service. */
   @FunctionalInterface
   interface Subject {
 
     /**
-     * Decides.
+     * Makes a decision.
      *
      * @param copy 1 for what the network adds to a message, else 0
-     * @param usual how it is if nothing out of the ordinary happens
+     * @param usual the default value, which applies when nothing unusual happens
      */
     long decide(Kind kind, long number, int copy, long usual, Draw draw);
   }
 
-  /** What decides on a thing of the given name; to be asked for once, and kept. */
+  /** Returns the subject with the given name. Call it once per name, and keep the result. */
   Subject about(String name);
 
-  /** Leaves everything to chance: each decision has a source of its own, which its name tells. */
+  /** Returns random decisions. Each has its own generator, derived from its name. */
   static Decisions drawnFrom(Chance chance) {
     return name -> {
       var seriesByKind = new Chance.Series[Kind.values().length];

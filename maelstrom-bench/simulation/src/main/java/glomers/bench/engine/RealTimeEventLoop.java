@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/** A loop that follows the machine's clock, and takes what other threads {@link #post}. */
+/** A loop that follows the wall clock, and accepts actions that other threads {@link #post}. */
 public final class RealTimeEventLoop extends EventLoop {
 
   private final long originNanos = System.nanoTime();
@@ -39,7 +39,7 @@ public final class RealTimeEventLoop extends EventLoop {
     isStopped = false;
     while (!isStopped) {
       Runnable action = posted.poll();
-      // What was due before this came in goes first, or a flood of posts would starve the agenda.
+      // Actions that were due earlier run first, or a flood of posts would starve the timer queue.
       long nowNanos = nowNanos();
       while (!isStopped && agenda.nextTimeNanos() <= nowNanos) {
         agenda.take().run();

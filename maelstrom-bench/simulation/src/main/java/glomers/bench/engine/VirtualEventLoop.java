@@ -6,8 +6,8 @@ import glomers.core.node.Context;
 import java.util.concurrent.CancellationException;
 
 /**
- * A loop whose clock jumps to the next scheduled action: as fast as it computes, and the same every
- * time. Not thread-safe; {@link #post} is for its own thread too.
+ * A deterministic loop whose clock jumps to the next scheduled action, so it never waits. Not
+ * thread-safe; even {@link #post} must be called on its own thread.
  */
 public final class VirtualEventLoop extends EventLoop {
 
@@ -51,8 +51,8 @@ public final class VirtualEventLoop extends EventLoop {
   }
 
   /**
-   * Runs what is due first, if it is due by the given time. For scripts, which let time pass bit by
-   * bit.
+   * Runs the earliest action if it is due by the given time. Scripts use this to advance time in
+   * steps.
    */
   public boolean step(long latestNanos) {
     if (agenda.nextTimeNanos() > latestNanos) {
@@ -63,7 +63,7 @@ public final class VirtualEventLoop extends EventLoop {
     return true;
   }
 
-  /** Lets time pass until it is the given one, and runs what is due by then. */
+  /** Advances the clock to the given time, and runs all actions that are due by then. */
   public void runUntil(long timeNanos) {
     while (step(timeNanos)) {
       // on to the next

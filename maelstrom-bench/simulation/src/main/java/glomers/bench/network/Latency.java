@@ -14,9 +14,9 @@ public record Latency(
 
   public enum Distribution {
     CONSTANT,
-    /** Whole milliseconds, evenly from 0 to twice the mean, both included. */
+    /** Whole milliseconds, uniform from 0 to twice the mean, inclusive. */
     UNIFORM,
-    /** Exponential, cut off to whole milliseconds. */
+    /** Exponential, truncated to whole milliseconds. */
     EXPONENTIAL
   }
 

@@ -18,7 +18,7 @@ public record LinkFaults(
     @Flag(value = "--reorder", label = "P", preset = "0", max = 1) double reorderProbability,
     @Flag(value = "--retry", label = "P", preset = "0", max = 1) double retryProbability) {
 
-  /** Faults between nodes only. */
+  /** Creates faults that affect only messages between nodes. */
   public LinkFaults(
       double lossProbability, double duplicateProbability, double reorderProbability) {
     this(lossProbability, duplicateProbability, reorderProbability, 0);
@@ -26,7 +26,7 @@ public record LinkFaults(
 
   public static final LinkFaults NONE = new LinkFaults(0, 0, 0);
 
-  /** Whatever a plan says; chance is not asked. */
+  /** Enables every fault, so that the plan alone decides. */
   public static final LinkFaults AS_PLANNED = new LinkFaults(1, 1, 1, 1);
 
   /** The longest time for which a message is held back. */

@@ -13,7 +13,7 @@ import java.util.zip.CRC32;
  */
 public final class MessageJournal implements Network.Observer {
 
-  /** More than any of the fifteen scenarios sends. */
+  /** More messages than any of the fifteen scenarios sends. */
   private static final int MAX_MESSAGES = 400_000;
 
   private static final long MAX_BYTES = 160_000_000;
@@ -27,19 +27,19 @@ public final class MessageJournal implements Network.Observer {
   private long eventCount;
   private long hash;
 
-  /** A message was sent, which makes it pending, or met its fate, at a time on the loop's clock. */
+  /** The sending of a message (fate pending) or its final fate, timed on the loop's clock. */
   private record Event(Fate kind, Packet packet, long timeNanos) {
     TracedMessage traced(boolean isCopy, long originNanos) {
       return TracedMessage.of(packet, isCopy, kind, timeNanos, originNanos);
     }
   }
 
-  /** A journal with room for all that a run of the usual length sends. */
+  /** Creates a journal that can hold all messages of a run of typical length. */
   public MessageJournal() {
     this(MAX_MESSAGES);
   }
 
-  /** A journal with room for so many messages; without any it has but the hash. */
+  /** Creates a journal with the given capacity. With a capacity of 0, it keeps only the hash. */
   public MessageJournal(int maxMessages) {
     this.maxMessages = maxMessages;
   }
@@ -66,23 +66,23 @@ public final class MessageJournal implements Network.Observer {
     }
   }
 
-  /** The order counts: what was mixed in before is moved about by each step. */
+  /** Mixes a word into the hash. Each step scrambles the earlier input, so order matters. */
   private void mix(long word) {
     hash = (hash ^ word) * 0x9e3779b97f4a7c15L;
     hash ^= hash >>> 32;
   }
 
-  /** Whether the same happened at the same times, as far as a hash of 64 bits can tell. */
+  /** Returns whether both journals saw the same events at the same times, by a 64-bit hash. */
   public boolean isSame(MessageJournal other) {
     return eventCount == other.eventCount && hash == other.hash;
   }
 
-  /** How much happened, whether it was kept or not. */
+  /** Returns the number of events, including those that were not kept. */
   public long eventCount() {
     return eventCount;
   }
 
-  /** One of the events that it has kept, on the loop's clock; empty if it has not so many. */
+  /** Returns the kept event at an index, timed on the loop's clock; empty if there is none. */
   public Optional<TracedMessage> event(int place) {
     return place < events.size()
         ? Optional.of(events.get(place).traced(false, 0))
@@ -94,13 +94,13 @@ public final class MessageJournal implements Network.Observer {
     return maxMessages > 0;
   }
 
-  /** How many messages there were for which there was no room. */
+  /** Returns the number of messages that did not fit. */
   public long omittedCount() {
     return omitted;
   }
 
   /**
-   * All messages that it has kept, in the order of sending, each followed by its copies.
+   * Returns all kept messages in the order of sending, each followed by its duplicates.
    *
    * @param originNanos the loop's time from which to count
    */
@@ -114,7 +114,7 @@ public final class MessageJournal implements Network.Observer {
     }
     List<TracedMessage> messages = new ArrayList<>();
     for (List<Event> message : byMessage) {
-      int first = message.size() == 1 ? 0 : 1; // the only one if it is still under way
+      int first = message.size() == 1 ? 0 : 1; // the only event if the message is still in transit
       for (int i = first; i < message.size(); i++) {
         messages.add(message.get(i).traced(i > first, originNanos));
       }

@@ -32,8 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Network {
 
   /**
-   * A pipe and a process cost so many microseconds, which a simulated node lacks. Without them
-   * nothing would ever overlap on a network without latency.
+   * Models the microseconds that a pipe and a process cost, which a simulated node lacks. Without
+   * this delay, nothing would ever overlap on a network without latency.
    */
   private static final long MIN_HANDLING_NANOS = 10_000;
 
@@ -47,7 +47,7 @@ public final class Network {
   private final Map<String, Inbox> inboxes = new HashMap<>();
   private final Set<String> departed = new LinkedHashSet<>();
 
-  /** Who sets nodes up, and how each is called where it is decided about messages. */
+  /** The setup clients, each with its name in decisions about messages. */
   private final Map<String, String> setupClients = new HashMap<>();
 
   private final NetworkStatistics statistics = new NetworkStatistics();
@@ -64,26 +64,27 @@ public final class Network {
   public interface Observer {
 
     /**
-     * A message has been sent, which makes it pending; or it, or a copy of it, has met its fate.
+     * Signals that a message was sent (fate pending), or that it or a duplicate reached its final
+     * fate.
      *
      * @param nowNanos the loop's time
      */
     void saw(Packet packet, Fate fate, long nowNanos);
   }
 
-  /** One end of the network: a node, a client or a service. */
+  /** An endpoint of the network: a node, a client or a service. */
   @FunctionalInterface
   public interface Receiver {
 
     void receive(Packet packet);
 
-    /** Whether it is there to take one: a node that is dead is not. */
+    /** Returns whether it can receive a message, which a dead node cannot. */
     default boolean isThere() {
       return true;
     }
   }
 
-  /** The way from one to another, and what is the same for all that is sent on it. */
+  /** A directed link, with the state that all its messages share. */
   private final class Link {
     private final Decisions.Subject subject;
     private final boolean isBetweenNodes;
@@ -223,8 +224,8 @@ public final class Network {
   }
 
   /**
-   * Sends what a program said of its own accord, as {@link #send} does, and remembers whether it
-   * spoke too early for Maelstrom.
+   * Sends a program's own message like {@link #send}, and records whether it was too early for
+   * Maelstrom.
    */
   public void sendFromProgram(String src, String dest, byte[] json) {
     if (!areAllThere && !Packet.isClient(dest)) {
@@ -233,7 +234,7 @@ public final class Network {
     send(src, dest, json);
   }
 
-  /** Sends what a client or a service says. */
+  /** Sends a message from a client or a service. */
   public void send(String src, String dest, ObjectNode body) {
     ObjectNode message = Json.object().put("src", src).put("dest", dest);
     send(src, dest, Json.bytes(message.set("body", body)));
@@ -247,7 +248,7 @@ public final class Network {
     Packet packet =
         new Packet(nextId++, src, dest, loop.nowNanos(), json, link.subject, link.sent++, 0);
     tell(packet, Fate.PENDING);
-    // Chance spares services. Whoever plans a run may hold their messages back, and lose them, too.
+    // Random faults spare services, but a plan may delay or lose their messages too.
     boolean isPlanned = linkFaults == LinkFaults.AS_PLANNED && !packet.involvesClient();
     if (link.isBetweenNodes || isPlanned) {
       if (packet.happens(Kind.LOSS, linkFaults.lossProbability())) {
@@ -294,7 +295,7 @@ public final class Network {
         random -> random.nextDouble() < probability ? 1 + random.nextLong(MAX_HOLD_NANOS) : 0;
     long holdNanos = probability == 0 ? 0 : packet.decide(Kind.HOLD, 0, hold);
     if (holdNanos > 0) {
-      // Held back before it reaches the receiver's queue, where it would hold up everything else.
+      // Delay the message before it enters the receiver's queue, where it would block all others.
       loop.after(holdNanos, () -> enqueue(packet, latencyNanos));
     } else {
       enqueue(packet, latencyNanos);
@@ -305,7 +306,7 @@ public final class Network {
     Inbox inbox = inboxes.get(packet.dest());
     if (inbox == null) {
       if (nodes.contains(packet.src()) && Packet.isClient(packet.dest())) {
-        // Who sets nodes up leaves with the answer.
+        // A setup client disconnects after its first reply.
         boolean isSecond = setupClients.containsKey(packet.dest());
         var kind = isSecond ? ProtocolError.Kind.TWICE : ProtocolError.Kind.LATE;
         statistics.countError(kind, packet.src(), packet.dest());
@@ -324,7 +325,7 @@ public final class Network {
     inboxes.get(dest).dropRequests();
   }
 
-  /** A message in a queue; of those due at one time the first to arrive comes first. */
+  /** A queued message. Messages that are due at the same time are ordered by arrival. */
   private record Due(long nanos, long sequence, Packet packet) {
     private static final Comparator<Due> ORDER =
         Comparator.comparingLong(Due::nanos).thenComparingLong(Due::sequence);

@@ -21,12 +21,12 @@ public final class NetworkStatistics {
   private boolean isCounting = true;
 
   /**
-   * Counts of one group of messages.
+   * The counts for one group of messages.
    *
-   * @param sendCount how many were sent, whether they arrived or not: a copy made by the network is
-   *     the same message, so these are distinct
-   * @param receiveCount how many arrived; copies count
-   * @param byteCount how long those sent were together, as JSON without the ends of lines
+   * @param sendCount the distinct messages sent, whether or not they arrived; network duplicates do
+   *     not count
+   * @param receiveCount the messages delivered, including duplicates
+   * @param byteCount the total size of the sent messages, as JSON without line terminators
    */
   public record Counts(long sendCount, long receiveCount, long byteCount) {
     private static final Counts NONE = new Counts(0, 0, 0);
@@ -38,29 +38,29 @@ public final class NetworkStatistics {
   }
 
   /**
-   * A breach of Maelstrom's protocol that this bench lets pass.
+   * A violation of Maelstrom's protocol that this bench tolerates.
    *
-   * @param node who did it first
-   * @param object whom that node spoke to, or what it wrote
+   * @param node the first node that committed it
+   * @param object the recipient of that node's message, or what it wrote
    * @param count how often it happened in all
    */
   public record ProtocolError(String node, String object, long count) {
 
     public enum Kind {
-      /** A message to another node before all had answered {@code init}. */
+      /** A message to another node before all nodes had replied to {@code init}. */
       EARLY,
-      /** An answer to a client that had gone. */
+      /** A reply to a client that had disconnected. */
       LATE,
-      /** A second answer to {@code init}, or to what else a node is told before clients come. */
+      /** A second reply to {@code init} or another setup request. */
       TWICE,
-      /** Text behind a message on the same line. */
+      /** Text after a message on the same line. */
       UNREAD,
-      /** Two simulated nodes wrote a file of one name, which processes would share. */
+      /** Two simulated nodes wrote files with the same name, which processes would share. */
       SHARED_FILE
     }
   }
 
-  /** Counts no more messages: those that follow would not be sent on Maelstrom. */
+  /** Stops counting, because Maelstrom would not send the messages that follow. */
   public void endCounting() {
     isCounting = false;
   }
@@ -100,12 +100,12 @@ public final class NetworkStatistics {
     return Optional.ofNullable(errors.get(kind));
   }
 
-  /** Messages with a client at one end. */
+  /** Returns the counts of messages to or from clients. */
   public Counts clients() {
     return clients;
   }
 
-  /** Messages among nodes and services. */
+  /** Returns the counts of messages among nodes and services. */
   public Counts servers() {
     return servers;
   }
@@ -114,7 +114,7 @@ public final class NetworkStatistics {
     return clients.and(servers);
   }
 
-  /** How many messages, copies included, met a fate other than to arrive. */
+  /** Returns how many messages, including duplicates, had the given fate instead of arriving. */
   public long missedCount(Fate fate) {
     return missed.getOrDefault(fate, 0L);
   }

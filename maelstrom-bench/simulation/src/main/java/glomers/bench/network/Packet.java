@@ -8,14 +8,14 @@ import java.util.Arrays;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A message on the network. The network reads no more of it than who sent it and whom it is for.
+ * A message on the network, which routes it by sender and receiver alone.
  *
  * @param id its number in this run, the same for all its copies
  * @param sentNanos when it was sent, on the loop's clock
- * @param json the whole message as a JSON object, without a line's end. Nobody may change it
- * @param link what decides on messages from the one to the other
- * @param number which of them it is, counted from 0 and the same for all its copies
- * @param copy 1 for one that the network added, else 0
+ * @param json the whole message as a JSON object, without a line terminator; must not be modified
+ * @param link the source of decisions for messages from its sender to its receiver
+ * @param number its index on that link, from 0, shared by all its copies
+ * @param copy 1 for a duplicate that the network added, otherwise 0
  */
 @SuppressWarnings("ArrayRecordComponent") // identity is fine: packets are never compared
 public record Packet(
@@ -30,17 +30,17 @@ public record Packet(
 
   private static final byte[] TYPE_KEY = {'t', 'y', 'p', 'e'};
 
-  /** One on whose way nothing out of the ordinary happens. */
+  /** Creates a packet whose decisions all take their defaults. */
   public Packet(long id, String src, String dest, byte[] json) {
     this(id, src, dest, 0, json, (kind, number, copy, usual, draw) -> usual, id, 0);
   }
 
-  /** One more of it, added by the network. */
+  /** Returns the duplicate that the network adds. */
   Packet copied() {
     return new Packet(id, src, dest, sentNanos, json, link, number, 1);
   }
 
-  /** What it says; empty if it has no body that is an object. */
+  /** Returns the body; empty if the body is missing or is not an object. */
   public ObjectNode body() {
     return Json.parse(json).path("body") instanceof ObjectNode body ? body : Json.object();
   }
@@ -81,15 +81,15 @@ public record Packet(
     return link.decide(kind, number, copy, usual, draw);
   }
 
-  /** Decides whether something happens to it; usually it does not. */
+  /** Decides whether a fault affects this packet. The default is no. */
   boolean happens(Decisions.Kind kind, double probability) {
     return probability > 0
         && decide(kind, 0, random -> random.nextDouble() < probability ? 1 : 0) != 0;
   }
 
   /**
-   * The line that Maelstrom would write to a node's STDIN, with its end: the message with the
-   * network's own number for it, which nodes ignore.
+   * Returns the line that Maelstrom would write to a node's STDIN, including its terminator and the
+   * network's message ID, which nodes ignore.
    */
   public byte[] toLine() {
     byte[] prefix = ("{\"id\":" + id + ",").getBytes(StandardCharsets.US_ASCII);
@@ -105,8 +105,8 @@ public record Packet(
   }
 
   /**
-   * Whether a client stands at one of its ends. Maelstrom tells clients by their names' first
-   * letter.
+   * Returns whether the sender or receiver is a client. Maelstrom recognizes clients by the first
+   * letter of their names.
    */
   public boolean involvesClient() {
     return isClient(src) || isClient(dest);

@@ -10,15 +10,15 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Who does not hear whom.
+ * A network partition, as a set of blocked directed links.
  *
- * @param unheard for each receiver the senders whose messages it drops
+ * @param unheard for each receiver, the senders whose messages it drops
  */
 public record Partition(Map<String, Set<String>> unheard) {
 
   public static final Partition NONE = new Partition(Map.of());
 
-  /** The partition in which each node drops the messages of those others that it is deaf to. */
+  /** Creates a partition that blocks the links that match a predicate. */
   public static Partition of(List<String> nodes, BiPredicate<String, String> isDeafTo) {
     Map<String, Set<String>> unheard = new LinkedHashMap<>();
     for (String receiver : nodes) {
@@ -78,8 +78,8 @@ public record Partition(Map<String, Set<String>> unheard) {
   }
 
   /**
-   * Puts it into words for people. Nodes that hear the same others make a group: {@code n0 | n1
-   * n2}. If only one group does not hear all: {@code n0 cannot receive from n1 n2}.
+   * Describes the partition. Nodes that receive from the same senders form a group: {@code n0 | n1
+   * n2}. If only one group misses messages, the form is {@code n0 cannot receive from n1 n2}.
    *
    * @param nodes all nodes, in the order in which to name them
    */

@@ -25,11 +25,11 @@ public final class Services {
   interface Service {
 
     /**
-     * Carries out a request.
+     * Handles a request.
      *
-     * @param client who asks
+     * @param client the requesting client
      * @param request the request's body
-     * @return the answer's body, without {@code in_reply_to}
+     * @return the reply's body, without {@code in_reply_to}
      */
     ObjectNode handle(String client, JsonNode request);
   }
@@ -47,7 +47,7 @@ public final class Services {
         packet -> {
           ObjectNode request = packet.body();
           if (request.path("type").asString("").equals("error")) {
-            return; // two that answer each other's errors would never stop
+            return; // two services that reply to each other's errors would never stop
           }
           ObjectNode reply = service.handle(packet.src(), request);
           if (request.has("msg_id")) {
@@ -67,7 +67,7 @@ public final class Services {
         "this service does not support the message type " + request.path("type"));
   }
 
-  /** {@code lin-tso}: gives out the whole numbers from 0, each once. */
+  /** {@code lin-tso}: issues each integer once, starting at 0. */
   static final class TimestampOracle implements Service {
     private long next;
 
@@ -80,11 +80,11 @@ public final class Services {
   }
 
   /**
-   * Answers a key-value request.
+   * Replies to a key-value request.
    *
-   * @param current the present value of its key, if there is one
+   * @param current the key's current value, if any
    * @param maySetMissing whether {@code create_if_not_exists} is understood
-   * @param write gets the value that the key has from now on, if that is a new one
+   * @param write receives the key's new value, if it changes
    */
   private static ObjectNode answer(
       JsonNode request,
@@ -117,7 +117,7 @@ public final class Services {
     return Json.body("cas_ok");
   }
 
-  /** {@code lin-kv}: every request takes effect on the one newest state. */
+  /** {@code lin-kv}: applies every request to the latest state. */
   static final class LinearizableKv implements Service {
     private final Map<JsonNode, JsonNode> values = new HashMap<>();
 
@@ -130,20 +130,20 @@ public final class Services {
   }
 
   /**
-   * {@code seq-kv}: sequentially consistent, nearly. All clients see one order of states, but each
-   * may lag behind: a request that changes nothing runs on any state not older than the newest its
-   * client has seen; one that changes something runs on the newest.
+   * {@code seq-kv}: almost sequentially consistent. All clients see the same order of states, but
+   * each may lag behind. A request that changes nothing runs on any state at least as new as the
+   * last one its client saw; an update runs on the latest state.
    *
-   * <p>Of states only the last {@value #MAX_STATES} are kept, in a ring. As on Maelstrom a client
-   * that lags further behind gets what stands in its state's place now, and may get an older one
-   * the next time: who has not written for so long can read backwards.
+   * <p>Only the last {@value #MAX_STATES} states are kept, in a ring buffer. As on Maelstrom, a
+   * client that lags further behind reads whichever state now occupies its slot, and may read an
+   * older one next. So a client that has not written for that long can see non-monotonic reads.
    */
   static final class SequentialKv implements Service {
     private static final int MAX_STATES = 32;
 
     private final Decisions.Subject lags;
 
-    /** For each key its values, by the number of the state that they first appear in. */
+    /** The values of each key, by the number of the first state that contains them. */
     private final Map<JsonNode, TreeMap<Long, JsonNode>> versionsByKey = new HashMap<>();
 
     private final Map<String, Long> seenByClient = new HashMap<>();
@@ -176,10 +176,10 @@ public final class Services {
       newest++;
       seenByClient.put(client, newest);
       reply = answer(request, now, true, value -> versions.put(newest, value));
-      // Of the versions that all reachable states have behind them only the last can still be read.
+      // Among the versions that precede all reachable states, only the latest can still be read.
       Long oldest = versions.floorKey(newest - MAX_STATES + 1);
       while (oldest != null && versions.firstKey() < oldest) {
-        versions.pollFirstEntry(); // TeaVM's maps, cleared up to a key, lose all
+        versions.pollFirstEntry(); // in TeaVM, clearing a map up to a key removes all entries
       }
       return reply;
     }
@@ -190,9 +190,9 @@ public final class Services {
   }
 
   /**
-   * {@code lww-kv}: two replicas. Before each request one replica, picked at random, is merged into
-   * one picked at random; the request then runs on a third pick. Of two values for a key the one
-   * with the higher Lamport timestamp stays.
+   * {@code lww-kv}: a last-write-wins store with two replicas. Before each request, a random
+   * replica is merged into a random replica; the request then runs on a third random choice. A
+   * merge keeps the value with the higher Lamport timestamp.
    */
   static final class LastWriteWinsKv implements Service {
     private final Decisions.Subject picks;
@@ -208,7 +208,7 @@ public final class Services {
 
     @Override
     public ObjectNode handle(String client, JsonNode request) {
-      // One bit for each of the three.
+      // One bit for each of the three choices.
       int pick =
           (int)
               picks.decide(Decisions.Kind.REPLICAS, requests++, 0, 0, random -> random.nextInt(8));

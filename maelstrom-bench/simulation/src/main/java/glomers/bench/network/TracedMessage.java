@@ -3,12 +3,12 @@ package glomers.bench.network;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What became of a message, or of one copy of it.
+ * The fate of a message, or of one copy of it.
  *
  * @param id its number in its run, the same for all its copies
  * @param sentNanos when it was sent, since clients began; negative while nodes were set up
- * @param endNanos when that was so; when it was sent, if it was still under way at the end
- * @param isCopy whether the network made it: a duplicate, or a client's request that comes again
+ * @param endNanos when it reached its fate; its send time if it was still in transit at the end
+ * @param isCopy whether the network created it, as a duplicate or a retried client request
  * @param json the whole message as a JSON object on one line; empty if it was not kept
  */
 public record TracedMessage(
@@ -23,23 +23,23 @@ public record TracedMessage(
 
   public enum Fate {
     DELIVERED,
-    /** Chance lost it. */
+    /** Dropped by random message loss. */
     LOST,
     /** A partition dropped it. */
     CUT,
-    /** The one whom it was for had gone, or was dead. */
+    /** Its receiver had disconnected or was dead. */
     GONE,
-    /** The run was over before anything became of it. */
+    /** Still in transit when the run ended. */
     PENDING;
 
-    /** Whether it never arrives although it should. */
+    /** Returns whether the message should have arrived but never did. */
     public boolean isMissed() {
       return this == LOST || this == CUT;
     }
   }
 
   /**
-   * What became of a packet.
+   * Creates the record of a packet's fate.
    *
    * @param originNanos the loop's time from which to count
    */

@@ -49,7 +49,7 @@ public record TestOptions(
       @Flag(value = "--patience", label = "SECONDS", isPositive = true)
           OptionalDouble patienceSeconds) {
 
-    /** Clients that never rest, and ask one node alone. */
+    /** Creates a load without idle periods, in which each client uses one node. */
     public Load(int concurrency, long timeLimitSeconds, double rate, double recoverySeconds) {
       this(concurrency, timeLimitSeconds, rate, recoverySeconds, 0, OptionalDouble.empty());
     }
@@ -73,7 +73,7 @@ public record TestOptions(
       @Flag(value = "--durability", label = "SCOPE", preset = "cluster") Durability durability,
       @Flag(value = "--nemesis-timing", label = "TIMING", preset = "random") NemesisTiming timing) {
 
-    /** A network without latency, on which nothing goes wrong. */
+    /** No latency and no faults. */
     public static final Adversity NONE = Flags.read(Adversity.class, Map.of());
 
     /** Creates faults with random timing. */
@@ -98,7 +98,7 @@ public record TestOptions(
           NemesisTiming.RANDOM);
     }
 
-    /** Faults from the beginning to the end, which take along nothing that was acknowledged. */
+    /** Creates faults that span the whole run and may not lose acknowledged data. */
     public Adversity(
         Latency latency,
         LinkFaults linkFaults,
@@ -116,7 +116,7 @@ public record TestOptions(
           Durability.CLUSTER);
     }
 
-    /** Whether nodes may end, and start again without what they had in memory. */
+    /** Returns whether nodes may crash and restart without their in-memory state. */
     public boolean hasDeaths() {
       return nemeses.stream().anyMatch(NemesisKind::takesMemory);
     }
@@ -127,7 +127,7 @@ public record TestOptions(
       return timing == NemesisTiming.ADAPTIVE;
     }
 
-    /** The same, with the nodes left alone for a while at the start. */
+    /** Returns a copy that delays the first fault by the given time. */
     public Adversity withNemesisDelay(double seconds) {
       return Flags.with(this, Map.of("--nemesis-delay", "" + seconds));
     }
@@ -152,7 +152,7 @@ public record TestOptions(
     }
   }
 
-  /** What clients read and write; each workload looks at what concerns it. */
+  /** The data that clients read and write. Each workload uses only the options that apply to it. */
   public record Data(
       @Flag(value = "--topology", label = "SPEC", preset = "grid") String topology,
       @Flag(value = "--key-count", label = "INT", isPositive = true) OptionalInt keyCount,
@@ -192,16 +192,19 @@ public record TestOptions(
           OptionalDouble maxStaleSeconds,
       @Flag(value = "--rules", label = "RULES", preset = "all") RuleSet rules) {
 
-    /** Maelstrom's defaults: nothing but strict transactions. */
+    /** Maelstrom's defaults, which require only strict transactions. */
     public static final Demands DEFAULTS = Flags.read(Demands.class, Map.of());
 
-    /** Both demands in one, judged by these rules: what keeps it keeps either. */
+    /**
+     * Combines two sets of checks under this object's rules. A run that passes the result passes
+     * both.
+     */
     public Demands and(Demands other) {
       return new Demands(
           Stream.concat(consistencyModels.stream(), other.consistencyModels.stream())
               .distinct()
               .toList(),
-          // 0 demands less than none: all operations of a kind may fail then.
+          // 0 is weaker than no value, because it allows all operations of a kind to fail.
           both(okFraction, other.okFraction).filter(each -> each > 0).max(),
           both(maxStallSeconds, other.maxStallSeconds).min(),
           both(maxStaleSeconds, other.maxStaleSeconds).min(),
@@ -232,56 +235,58 @@ public record TestOptions(
   }
 
   public enum NemesisKind {
-    /** Nodes are cut from nodes. */
+    /** Network partitions. */
     PARTITION,
-    /** Nodes die and start again. */
+    /** Nodes crash and restart. */
     KILL,
-    /** Nodes stop and go on. */
+    /** Nodes pause and resume. */
     PAUSE,
-    /** Nodes are cut from nodes that still hear them. */
+    /** Asymmetric partitions, which block links in one direction. */
     ONE_WAY,
-    /** Nodes' disks are full, or fail. Nodes that have to write end, and start again later. */
+    /** Disks fill up or fail. Nodes that have to write exit, and restart later. */
     DISK,
     /** Nodes' clocks are skewed, jump or drift. */
     CLOCK;
 
-    /** What stands in a schedule: all partitions are of one kind, for there is one at a time. */
+    /**
+     * Returns the kind used in a schedule. All partitions share one, because they cannot overlap.
+     */
     public NemesisKind scheduled() {
       return this == ONE_WAY ? PARTITION : this;
     }
 
-    /** Whether nodes may be down for it, of which there are never more than allowed. */
+    /** Returns whether this fault can take nodes down, and so counts against the limit. */
     public boolean takesNodesDown() {
       return this == KILL || this == PAUSE || this == DISK;
     }
 
-    /** Whether such nodes have lost what was in their memory when they are up again. */
+    /** Returns whether affected nodes lose their in-memory state. */
     public boolean takesMemory() {
       return this == KILL || this == DISK;
     }
   }
 
-  /** How many nodes there are, named n0, n1 and so on: another way to name them. */
+  /** An alternative to listing the nodes: a count, for nodes named n0, n1 and so on. */
   private record NodeCount(
       @Flag(value = "--node-count", label = "NUM", isPositive = true) int nodes) {}
 
-  /** All that {@link #read} knows. */
+  /** Returns all options that {@link #read} accepts. */
   public static List<Flag> flags() {
     return Stream.of(NodeCount.class, TestOptions.class)
         .flatMap(type -> Flags.of(type).stream())
         .toList();
   }
 
-  /** A test of the given workload with Maelstrom's defaults and as many workers as nodes. */
+  /** Returns Maelstrom's default options for a workload, with one worker per node. */
   public static TestOptions defaults(String workload, int nodeCount) {
     return read(Map.of("--workload", workload, "--node-count", "" + nodeCount));
   }
 
   /**
-   * A test as people write it.
+   * Parses options as users write them.
    *
-   * @param options their values by their names; for the others Maelstrom's defaults
-   * @throws IllegalArgumentException if one makes no sense, with a sentence
+   * @param options the values by option name; the rest take Maelstrom's defaults
+   * @throws IllegalArgumentException if an option is invalid
    */
   public static TestOptions read(Map<String, String> options) {
     Map<String, String> all = new HashMap<>(options);
@@ -310,15 +315,15 @@ public record TestOptions(
   }
 
   /**
-   * The same test with other values for some options, for example {@code --max-stale 3}.
+   * Returns a copy with some options changed, for example {@code --max-stale 3}.
    *
-   * @throws IllegalArgumentException if one makes no sense, with a sentence
+   * @throws IllegalArgumentException if an option is invalid
    */
   public TestOptions with(String options) {
     return Flags.with(this, inFull(Flags.split(options), nodes.size()));
   }
 
-  /** Options without words that stand for numbers. */
+  /** Returns the options with symbolic values replaced by numbers. */
   private static Map<String, String> inFull(Map<String, String> options, int formerNodes) {
     Map<String, String> full = new HashMap<>(options);
     if (full.containsKey("--node-count")) {
@@ -335,14 +340,17 @@ public record TestOptions(
     return full;
   }
 
-  /** A number of clients, which may be one for each node such as {@code 2n}. */
+  /** Resolves a client count, which may be a multiple of the node count such as {@code 2n}. */
   private static String number(String clients, int nodes) {
     return clients.matches("\\d{1,6}n")
         ? "" + Long.parseLong(clients.substring(0, clients.length() - 1)) * nodes
         : clients;
   }
 
-  /** How many nodes may be down at once. Where there is no minority it is all, as on Maelstrom. */
+  /**
+   * Returns how many nodes may be down at once. If the cluster has no minority, all may, as on
+   * Maelstrom.
+   */
   public int maxDownOrMinority() {
     return adversity.maxDown.orElse(nodes.size() < 3 ? nodes.size() : (nodes.size() - 1) / 2);
   }
@@ -371,7 +379,7 @@ public record TestOptions(
     return new TestOptions(workload, nodes, load, adversity, data, other, seed);
   }
 
-  /** The same with a limit to how long reads may stay behind. */
+  /** Returns a copy with a bound on the staleness of reads. */
   public TestOptions withMaxStale(double seconds) {
     return with("--max-stale " + seconds);
   }
@@ -380,7 +388,7 @@ public record TestOptions(
     return with("--rules " + label(other));
   }
 
-  /** The same with all operations required to succeed. */
+  /** Returns a copy that requires all operations to succeed. */
   public TestOptions withTotalAvailability() {
     return with("--availability total");
   }

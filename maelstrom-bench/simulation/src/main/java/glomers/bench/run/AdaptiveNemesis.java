@@ -91,7 +91,9 @@ final class AdaptiveNemesis {
   private Context.Timer timeout = () -> {};
   private String previousTarget;
 
-  /** A reaction that waits until so many more messages have been sent; negative if none does. */
+  /**
+   * The number of messages still to be sent before a pending reaction; negative if there is none.
+   */
   private int countdown = -1;
 
   private Runnable pending = () -> {};
@@ -152,7 +154,7 @@ final class AdaptiveNemesis {
     }
   }
 
-  /** Looks at a message between nodes, and returns whether it is dropped or held. */
+  /** Inspects a message between nodes, and returns whether it is dropped or held. */
   private boolean takes(Packet packet) {
     String type = packet.type();
     notice(

@@ -12,19 +12,19 @@ import java.util.concurrent.TimeUnit;
 /** The workers of a run, which invoke planned or randomly generated operations. */
 final class Clients {
 
-  /** A loop that woke up a little late makes up for it; one that fell behind longer does not. */
+  /** A loop that wakes up slightly late catches up; one that is further behind does not. */
   private static final long MAX_CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final TestRun run;
   private final List<Worker> workers = new ArrayList<>();
 
-  /** What was asked that was not planned, so that it can be. */
+  /** The unplanned operations that were invoked, recorded for the plan. */
   final List<PlannedOperation> asked = new ArrayList<>();
 
-  /** Whether it is time to end: nobody begins anything that is not planned. */
+  /** Whether the time limit has passed, after which only planned operations start. */
   private boolean isOver;
 
-  /** How many operations have to end until all are done. */
+  /** How many operations must still complete. */
   private int open;
 
   Clients(TestRun run) {
@@ -55,7 +55,7 @@ final class Clients {
     }
   }
 
-  /** Has clients ask as planned, or as soon after as they are free. */
+  /** Invokes the planned operations on schedule, or as soon as their clients are free. */
   private void askNext(List<PlannedOperation> planned) {
     if (!planned.isEmpty()) {
       PlannedOperation next = planned.getFirst();
@@ -88,7 +88,9 @@ final class Clients {
     }
   }
 
-  /** All workers and, where they would leave a node unread, one more; first one for each node. */
+  /**
+   * Returns all workers, starting with one per node. Adds a worker for a node that would go unread.
+   */
   List<Worker> forFinalPhase() {
     Set<Worker> ordered = new LinkedHashSet<>();
     for (int place = 0; place < run.options.nodes().size(); place++) {
@@ -105,10 +107,10 @@ final class Clients {
   }
 
   /**
-   * Has clients ask by chance, at the wanted rate, as Jepsen's {@code stagger} does: from one
-   * operation to the next passes an even draw from 0 to twice the mean interval, or more if no
-   * worker is free. Where clients rest now and then, nothing begins in an idle stretch; idle
-   * stretches and busy ones take turns, each as long as an even draw from 0 to twice their mean.
+   * Invokes random operations at the requested rate, like Jepsen's {@code stagger}. The delay
+   * between operations is uniform from 0 to twice the mean interval, or longer if no worker is
+   * free. If idle periods are enabled, they alternate with busy periods, and no operation starts in
+   * them. Each period's length is uniform from 0 to twice its mean.
    */
   private final class Stagger {
     private final Chance.Series picks = run.chance.series("who asks");
@@ -137,7 +139,7 @@ final class Clients {
         dueNanos = nowNanos + stretchNanos();
         busyUntilNanos = dueNanos + stretchNanos();
       } else if (free.isEmpty()) {
-        isOverdue = true; // the next worker that is done goes on at once
+        isOverdue = true; // the next worker to finish continues at once
         return;
       } else {
         if (isOverdue || nowNanos - dueNanos > MAX_CATCH_UP_NANOS) {

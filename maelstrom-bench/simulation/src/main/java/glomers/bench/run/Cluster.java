@@ -34,10 +34,10 @@ final class Cluster {
   private static final long SETUP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long MAX_INIT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** No process of a worker gets there. */
+  /** Higher than any worker's process number. */
   private static final int FIRST_CLIENT = 1_000_000_000;
 
-  /** When nodes were killed, or ended because of their disks. */
+  /** The times at which nodes were killed, or exited because of a disk fault. */
   final List<MemoryLoss> memoryLosses = new ArrayList<>();
 
   private final TestRun run;
@@ -89,8 +89,12 @@ final class Cluster {
               nodes.keySet().forEach(name -> tell(name, setupCalls, onSetUp));
             });
     nodes.values().forEach(ServerNode::start);
-    nodes.values().forEach(ServerNode::awaitSystem); // the time to answer init begins later
-    // A little apart, as processes are: so peers' messages now and then come before a node's init.
+    nodes
+        .values()
+        .forEach(
+            ServerNode
+                ::awaitSystem); // Stagger the nodes slightly, as real processes are, so that a
+                                // peer's message sometimes arrives before a node's init.
     Decisions.Draw delay = random -> random.nextLong(MAX_INIT_DELAY_NANOS);
     for (String name : nodes.keySet()) {
       long delayNanos = run.decisions.about(name).decide(Kind.START, 0, 0, 0, delay);
@@ -98,7 +102,7 @@ final class Cluster {
     }
   }
 
-  /** Runs an action at the last of so many calls. */
+  /** Returns a callback that runs the action on the last of the given number of calls. */
   private static Runnable atLast(int calls, Runnable action) {
     int[] left = {calls};
     return () -> {
@@ -108,7 +112,7 @@ final class Cluster {
     };
   }
 
-  /** What each kind of fault does to a node, and how that is undone. */
+  /** Returns how each kind of fault is applied to a node and undone. */
   Map<NemesisKind, NodeFault> faults() {
     return Map.of(
         NemesisKind.KILL,
@@ -128,7 +132,7 @@ final class Cluster {
     return nodes.get(name).kill();
   }
 
-  /** The node runs on until it has to write. */
+  /** Breaks a node's disk. The node keeps running until it has to write. */
   private String breakDisk(String name, FaultSpan fault) {
     State state = fault.label().equals("full") ? State.FULL : State.FAILING;
     nodes.get(name).setDisk(state, reason -> diesOfItsDisk(name, reason));
@@ -187,12 +191,12 @@ final class Cluster {
     onReady.run();
   }
 
-  /** Reports nodes that have ended without being noticed. */
+  /** Reports nodes that have exited unnoticed. */
   void checkAllAreUp() {
     nodes.values().forEach(ServerNode::checkIsUp);
   }
 
-  /** Asks all nodes, and returns the answers of those that have one, by name. */
+  /** Queries all nodes, and returns the non-empty results by node name. */
   <T> Map<String, T> ask(Function<ServerNode, Optional<T>> question) {
     Map<String, T> answers = new LinkedHashMap<>();
     nodes.forEach(
@@ -207,7 +211,7 @@ final class Cluster {
   }
 
   void stop() {
-    nodes.values().forEach(ServerNode::kill); // side by side, where that takes a while
+    nodes.values().forEach(ServerNode::kill); // in parallel, where stopping is slow
     nodes.values().forEach(ServerNode::stop);
   }
 
@@ -218,8 +222,8 @@ final class Cluster {
   }
 
   /**
-   * Makes the calls to a node one after the other, each from a new client. In decisions these
-   * clients are numbered per node, so that removing one node changes nothing for the others.
+   * Sends requests to a node in sequence, each from a new client. Decisions number these clients
+   * per node, so that removing one node does not affect the others.
    */
   private void tell(String name, List<ObjectNode> calls, Runnable onDone) {
     if (calls.isEmpty()) {
@@ -252,7 +256,7 @@ final class Cluster {
         });
   }
 
-  /** What went wrong with a call, to stand behind the node's name; empty if nothing did. */
+  /** Describes why a request failed, as text to follow the node's name; empty if it succeeded. */
   private static String failure(RpcClient.Result result, String verb, long timeoutNanos) {
     return switch (result) {
       case RpcClient.Result.Answered(ObjectNode answer, _) ->

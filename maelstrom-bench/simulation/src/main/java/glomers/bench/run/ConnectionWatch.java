@@ -17,18 +17,21 @@ final class ConnectionWatch {
   private final List<ConnectedPeriod> past = new ArrayList<>();
   private final Map<Set<String>, Long> sinceNanosByGroup = new LinkedHashMap<>();
 
-  /** Groups by one of {@link Connections}' methods, given the groups that there were before. */
+  /**
+   * Creates a watch that groups nodes with a method of {@link Connections}, which receives the
+   * previous groups.
+   */
   ConnectionWatch(LongSupplier elapsedNanos, UnaryOperator<Set<Set<String>>> grouping) {
     this.elapsedNanos = elapsedNanos;
     this.grouping = grouping;
   }
 
-  /** To be called whenever a node or the network has changed. */
+  /** Updates the groups. Call it whenever a node or the network has changed. */
   void update() {
     changeTo(grouping.apply(Set.copyOf(sinceNanosByGroup.keySet())));
   }
 
-  /** All such times, in the order of their ends; those that still last end now. */
+  /** Returns all connected periods, ordered by end time. Ongoing periods end now. */
   List<ConnectedPeriod> periods() {
     changeTo(Set.of());
     return List.copyOf(past);

@@ -14,7 +14,7 @@ import java.util.List;
 public record FaultEvent(
     long timeNanos, String fault, boolean isStart, String description, List<String> nodes) {
 
-  /** What it does to whom, for somebody who has never met it. */
+  /** Describes the fault's effect for a reader who is new to it. */
   public String effect() {
     String who = String.join(" ", nodes);
     if (fault.equals("partition")) {
@@ -30,7 +30,7 @@ public record FaultEvent(
     };
   }
 
-  /** What killed nodes have lost of their disks: it follows who they are. */
+  /** Returns the disk losses of killed nodes, which follow their names in the description. */
   private String losses() {
     int end = description.indexOf(';');
     return end < 0 ? "" : description.substring(end);

@@ -36,12 +36,12 @@ public record FaultSpan(
     this(kind, startNanos, stopNanos, nodes, partition, label, ClockError.NONE);
   }
 
-  /** Nodes that are killed or paused. */
+  /** Creates a fault of nodes, such as a kill or a pause. */
   public FaultSpan(NemesisKind kind, long startNanos, long stopNanos, List<String> nodes) {
     this(kind, startNanos, stopNanos, List.copyOf(nodes), Partition.NONE, "");
   }
 
-  /** Nodes that are cut from nodes. */
+  /** Creates a partition. */
   public FaultSpan(long startNanos, long stopNanos, Partition partition, String label) {
     this(NemesisKind.PARTITION, startNanos, stopNanos, List.of(), partition, label);
   }
@@ -50,7 +50,7 @@ public record FaultSpan(
     return new FaultSpan(kind, start, stop, nodes, partition, label, clockError);
   }
 
-  /** The same among some of the nodes only. */
+  /** Returns a copy restricted to the given nodes. */
   public FaultSpan among(List<String> some) {
     return new FaultSpan(
         kind,
@@ -62,7 +62,7 @@ public record FaultSpan(
         clockError);
   }
 
-  /** Whether it does no harm to anybody. */
+  /** Returns whether the fault affects no node. */
   public boolean isEmpty() {
     return nodes.isEmpty() && !partition.cutsAnything();
   }

@@ -56,7 +56,7 @@ final class FinalPhaseDriver {
    * @return empty if there is no such node
    */
   static Optional<FinalPhase> afterRestarts(TestRun run, List<MemoryLoss> losses) {
-    Map<Integer, Long> unasked = new HashMap<>(); // the last deaths, by the nodes' places
+    Map<Integer, Long> unasked = new HashMap<>(); // the latest crashes, by node index
     losses.forEach(loss -> unasked.put(run.options.nodes().indexOf(loss.node()), loss.nanos()));
     for (Operation operation : run.history()) {
       int place = run.options.nodes().indexOf(operation.node());
@@ -73,7 +73,7 @@ final class FinalPhaseDriver {
               if (!ended.isEmpty()) {
                 run.workload.completed(ended.getLast());
               }
-              // A node that does not answer now is not asked again.
+              // A node that does not reply now gets no further requests.
               int count = unasked.containsKey(place) ? QUESTIONS_AFTER_RESTART : 0;
               if (ended.size() == count || !ended.stream().allMatch(Operation::isOk)) {
                 return Optional.empty();

@@ -109,7 +109,7 @@ public final class HistoryWriter {
       if (message.isCopy()) {
         json.put("copy", true);
       }
-      // As it stood on the network, where it has been read as JSON.
+      // Keep the message as it was sent; the network has already parsed it as JSON.
       json.putRawValue("message", new RawValue(Json.escaped(message.json())));
       writeLine(json, out);
     }

@@ -84,7 +84,7 @@ public final class Judge {
     results.put("net", networkFigures((int) history.stream().filter(isMaelstroms).count()));
     remarkOnProtocolErrors();
     check("performance", new PerformanceChecker());
-    // Before those that see what came of it.
+    // List this check before those that report its consequences.
     boolean isQuiet = !options.adversity().isAdaptive() && !run.isDisturbed();
     check("exceptions", new ExceptionChecker(run.exceptions(), isQuiet));
     if (!run.logs().conflicts().isEmpty()) {
@@ -125,7 +125,7 @@ public final class Judge {
     try {
       verdict = checker.check(run.history());
     } catch (RuntimeException e) {
-      // With the former a checker says which history it cannot take.
+      // A checker throws the first of these exceptions for a history that it cannot handle.
       String flaw =
           e instanceof IllegalArgumentException
               ? "cannot check this history: " + e.getMessage()
@@ -184,7 +184,7 @@ public final class Judge {
 
   /** Adds remarks on protocol errors that fail a run on Maelstrom but not on this bench. */
   private void remarkOnProtocolErrors() {
-    // As on Maelstrom every request comes once, so that each answer is the only one.
+    // As on Maelstrom, each request arrives once, so it has only one reply.
     boolean canBeLate =
         !workload.keepsClients()
             && options.adversity().linkFaults().retryProbability() == 0

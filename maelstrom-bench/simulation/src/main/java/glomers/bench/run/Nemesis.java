@@ -79,7 +79,7 @@ public final class Nemesis {
     }
   }
 
-  /** Begins to inject faults as planned. */
+  /** Starts injecting the planned faults. */
   public void start(List<FaultSpan> plan) {
     watch();
     for (FaultSpan span : plan) {
@@ -99,7 +99,7 @@ public final class Nemesis {
     }
   }
 
-  /** Returns those of the wanted nodes that a fault may hit now. */
+  /** Returns the requested nodes that a fault may affect now. */
   private List<String> take(NemesisKind kind, List<String> wanted) {
     if (kind.takesNodesDown()) {
       return budget.take(wanted);

@@ -83,7 +83,7 @@ public final class PlanFile {
 
   private record Asked(Seconds atSeconds, Integer client, String ask, Optional<JsonNode> with) {}
 
-  /** A partition says who does not hear whom, any other fault whom it hits; some have a name. */
+  /** A partition lists its blocked links; any other fault lists its nodes. Some have a label. */
   private record Fault(
       NemesisKind fault,
       Seconds fromSeconds,
@@ -94,7 +94,7 @@ public final class PlanFile {
       Optional<Long> clockOffsetMillis,
       Optional<Double> clockRate) {}
 
-  /** All that is decided about one message, timer or request. */
+  /** All decisions about one message, timer or request. */
   private record Decided(
       String about,
       Long number,
@@ -113,21 +113,21 @@ public final class PlanFile {
     }
   }
 
-  /** Decisions that are true or false. */
+  /** The kinds of decision that are Boolean. */
   private static final Set<Kind> TRUTHS = EnumSet.of(Kind.LOSS, Kind.COPY, Kind.SETUP);
 
   private PlanFile() {}
 
-  /** Nanoseconds in a larger unit. */
+  /** Converts nanoseconds to a larger unit. */
   private static BigDecimal decimal(long nanos, int digits) {
     BigDecimal exact = BigDecimal.valueOf(nanos, digits).stripTrailingZeros();
     return exact.scale() < 0 ? exact.setScale(0) : exact;
   }
 
   /**
-   * A number in a smaller unit.
+   * Converts a number to a smaller unit.
    *
-   * @throws ArithmeticException if that is no whole number of 64 bits and at least 0
+   * @throws ArithmeticException if the result is not a non-negative 64-bit integer
    */
   private static long exactly(BigDecimal number, int digits) {
     long exact = number.movePointRight(digits).longValueExact();
@@ -159,7 +159,7 @@ public final class PlanFile {
     return members.toString();
   }
 
-  /** Lists of what happens have a line for each thing. */
+  /** Formats a value. Lists of events get one line per element. */
   private static String text(JsonNode value) {
     return value.isArray() && value.path(0).isObject()
         ? value
@@ -210,7 +210,7 @@ public final class PlanFile {
     return lines.values();
   }
 
-  /** How many digits the unit in the file is larger. */
+  /** Returns the power of ten by which the unit in the file is larger. */
   private static int digits(Kind kind) {
     return kind.key.endsWith("Millis") ? 6 : 0;
   }
@@ -220,7 +220,7 @@ public final class PlanFile {
   /**
    * Reads a plan.
    *
-   * @throws PlanFormatException if the text is none
+   * @throws PlanFormatException if the text is not a valid plan
    */
   public static Plan read(String text) {
     require(!text.isBlank(), "it is empty");
@@ -277,7 +277,7 @@ public final class PlanFile {
         content.hasFinalPhase());
   }
 
-  /** Options with which a test can begin. */
+  /** Reads and validates the test options. */
   private static TestOptions options(JsonNode json) {
     try {
       addDefault(json.path("adversity"), "timing", NemesisTiming.RANDOM);
@@ -336,7 +336,7 @@ public final class PlanFile {
           kind);
       require(start <= stop, "%s.untilSeconds: the fault ends before it begins", place);
       List<String> victims = fault.nodes().orElse(List.of());
-      // Several nodes may be down, each for a time of its own; but there is one network.
+      // Several nodes may be down for overlapping periods, but partitions must not overlap.
       for (String victim : victims.isEmpty() ? List.of("") : victims) {
         Long latestStop = latestStops.put(List.of(kind, victim), stop);
         require(

@@ -10,35 +10,35 @@ public interface RunObserver extends Network.Observer {
 
   RunObserver NONE = (packet, fate, nowNanos) -> {};
 
-  /** Opens the log of a node, for what it says to people. */
+  /** Opens the sink for a node's log output. */
   default LogSink openLog(String node) {
     return LogSink.NONE;
   }
 
-  /** The run is about to begin; its loop can call back now and then. */
+  /** Signals that the run is about to start, so the observer can schedule callbacks on its loop. */
   default void starts(TestRun run) {}
 
   /**
-   * All is set up, and clients begin.
+   * Signals that setup is complete and the clients start.
    *
-   * @param loopNanos when that is, on the loop's clock: what times are counted from
+   * @param loopNanos the time on the loop's clock, which is the origin of the run's times
    */
   default void began(long loopNanos) {}
 
   /**
-   * An operation has begun, or has ended.
+   * Signals that an operation has started or completed.
    *
-   * @param operation as far as it is known now: one that has only begun has an unknown outcome, as
-   *     if the run was over
+   * @param operation its current state; an operation that has only started has an unknown outcome,
+   *     as if the run had ended
    */
   default void operation(Operation operation) {}
 
   /** A simulated node has begun to sync its disk. */
   default void syncBegins(String node) {}
 
-  /** The nemesis has begun something, or ended it. */
+  /** Signals that the nemesis has started or ended a fault. */
   default void fault(FaultEvent event) {}
 
-  /** The run is over, and a checker begins to look at all of its operations. */
+  /** Signals that the run has ended and a checker is starting on its operations. */
   default void checks(String checker, int operations) {}
 }

@@ -57,7 +57,7 @@ public record RunResult(
           .map(PlainText::label)
           .toList();
 
-  /** A run that is known from its files alone. */
+  /** Creates the result of a run that is known only from its files. */
   public static RunResult written(
       List<Operation> history,
       List<FaultEvent> faults,
@@ -118,7 +118,7 @@ public record RunResult(
       this(isCrash, sentence, "");
     }
 
-    /** What it is called among findings. */
+    /** Returns the failure's type as a finding. */
     public String type() {
       return isCrash ? "crashed" : "misbehaved";
     }

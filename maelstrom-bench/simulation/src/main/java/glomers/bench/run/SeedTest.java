@@ -22,12 +22,12 @@ import java.util.Optional;
 public record SeedTest(
     TestOptions options, ProgramSource program, List<String> arguments, Optional<Plan> plan) {
 
-  /** A test that is decided by chance. */
+  /** Creates a test whose decisions are random. */
   public SeedTest(TestOptions options, ProgramSource program, List<String> arguments) {
     this(options, program, arguments, Optional.empty());
   }
 
-  /** A test that goes as planned. */
+  /** Creates a test that follows a plan. */
   public static SeedTest of(Plan plan, ProgramSource program) {
     return new SeedTest(plan.options(), program, plan.arguments(), Optional.of(plan));
   }
@@ -36,12 +36,12 @@ public record SeedTest(
     return new SeedTest(options.withSeed(seed), program, arguments);
   }
 
-  /** The same run, judged by other demands. */
+  /** Returns a copy that executes identically but has different checks. */
   public SeedTest demanding(Demands demands) {
     return new SeedTest(options.withDemands(demands), program, arguments, plan);
   }
 
-  /** The same with classes of its own, as a new start of the bench would have them. */
+  /** Returns a copy with freshly loaded classes, as after a restart of the bench. */
   public SeedTest withFreshClasses() {
     return new SeedTest(options, program.withFreshClasses(), arguments, plan);
   }
@@ -50,7 +50,7 @@ public record SeedTest(
     return program.clock() == Clock.VIRTUAL;
   }
 
-  /** Which clients there are, and whom each asks. */
+  /** Returns the node that each client uses. */
   Map<Integer, String> nodesByClient() {
     if (plan.isPresent()) {
       return plan.get().clients();
@@ -62,17 +62,17 @@ public record SeedTest(
     return nodes;
   }
 
-  /** Runs it to its end, and keeps none of its messages. */
+  /** Runs the test to completion without keeping its messages. */
   public RunResult run(RunObserver observer) {
     return run(observer, new MessageJournal(0));
   }
 
-  /** Runs it to its end, and keeps the messages that the journal has room for. */
+  /** Runs the test to completion, and keeps as many messages as fit in the journal. */
   public RunResult run(RunObserver observer, MessageJournal journal) {
     return new TestRun(this, !isSimulated(), observer, journal).execute();
   }
 
-  /** All that is decided in it. It takes a run to find that out, unless it goes as planned. */
+  /** Returns the test's plan. If the test has none, this runs the test to record one. */
   public Plan toPlan() {
     return toPlan(RunObserver.NONE);
   }

@@ -33,7 +33,7 @@ final class SmallMachine {
     boolean hasEnded = run.failure().filter(failure -> !failure.ended().isEmpty()).isPresent();
     long unanswered =
         run.history().stream().filter(one -> one.errorKind() == ErrorKind.NO_ANSWER).count();
-    // Faults keep nodes from answering, too.
+    // Faults also keep nodes from replying.
     double unansweredPart =
         run.isDisturbed() ? 0 : (double) unanswered / Math.max(1, run.history().size());
     double meanNanos =

@@ -62,7 +62,7 @@ public final class TestRun {
   private final Cluster cluster;
   private final Clients clients;
 
-  /** By their places; null for those that have not ended. */
+  /** The operations by history index; null for those that have not completed. */
   private final List<Operation> operations = new ArrayList<>();
 
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
@@ -70,7 +70,7 @@ public final class TestRun {
   private OptionalDouble busyPart = OptionalDouble.empty();
   private Optional<RunResult.Failure> failure = Optional.empty();
 
-  /** The present phase, for people; empty while clients send requests. */
+  /** A description of the current phase; empty while clients send requests. */
   private String phase = "starting the nodes";
 
   private long startNanos = Long.MAX_VALUE;
@@ -113,7 +113,7 @@ public final class TestRun {
         new Nemesis(options, loop, this::elapsedNanos, network, cluster.faults(), observer::fault);
   }
 
-  /** Runs the test to its end. To be called once. */
+  /** Runs the test to completion. Call it only once. */
   public RunResult execute() {
     loop.busyPart(); // counts from here on
     observer.starts(this);
@@ -124,7 +124,7 @@ public final class TestRun {
       adaptive.ifPresent(AdaptiveNemesis::end);
       busyPart = busyPart.isPresent() ? busyPart : loop.busyPart();
       if (failure.isEmpty()) {
-        cluster.checkAllAreUp(); // a node may have answered all and then broken down
+        cluster.checkAllAreUp(); // a node may have crashed after its last reply
       }
       exceptions = cluster.ask(ServerNode::exception);
     } finally {
@@ -213,7 +213,7 @@ public final class TestRun {
     network.setLinkFaults(LinkFaults.NONE);
   }
 
-  /** Clients are done. What follows is the final phase, if there is one. */
+  /** Ends the main phase, and starts the final phase if there is one. */
   void mainPhaseDone() {
     Optional<FinalPhase> finalPhase =
         test.plan().map(Plan::hasFinalPhase).orElse(true)
@@ -245,7 +245,7 @@ public final class TestRun {
         });
   }
 
-  /** All that was decided in it. */
+  /** Returns all decisions of the run as a plan. */
   private Plan plan() {
     return new Plan(
         test.program().clock(),
@@ -261,14 +261,14 @@ public final class TestRun {
 
   // ------------------------------------------------------------------------- what its parts share
 
-  /** The time since clients began; 0 before. */
+  /** Returns the time since the clients started, or 0 before then. */
   long elapsedNanos() {
     return Math.max(0, loop.nowNanos() - startNanos);
   }
 
   /**
-   * The first of some numbers that no client has had yet: a plan that was edited may have given any
-   * to its clients.
+   * Returns the first number in a sequence that no client has used. An edited plan may assign
+   * arbitrary numbers to its clients.
    */
   int unusedProcess(int first, int step) {
     int process = first;
@@ -278,7 +278,7 @@ public final class TestRun {
     return process;
   }
 
-  /** Gives the operation that begins now its place in the history. */
+  /** Reserves a history index for the operation that starts now. */
   int beginOperation() {
     operations.add(null);
     return operations.size() - 1;
@@ -291,7 +291,7 @@ public final class TestRun {
     observer.operation(operation);
   }
 
-  /** All operations that have ended. Only of a run that was broken off some may be missing. */
+  /** Returns all completed operations. Some may be missing only if the run was aborted. */
   List<Operation> history() {
     return operations.stream().filter(Objects::nonNull).toList();
   }
@@ -307,7 +307,7 @@ public final class TestRun {
     return loop;
   }
 
-  /** How far it is, for people. On the loop's thread. */
+  /** Describes the run's progress. Call it on the loop's thread. */
   public String progress() {
     long timeLimit = options.load().timeLimitSeconds();
     String where =

@@ -32,7 +32,7 @@ final class Worker {
   final int id;
   final String node;
 
-  /** Whom it asks, one after the other if the first leaves it open what came of a request. */
+  /** The nodes to try in order, if the first leaves a request's outcome unknown. */
   private final List<String> asked;
 
   private int process;
@@ -62,9 +62,9 @@ final class Worker {
   }
 
   /**
-   * Carries out an operation, when those before it have ended.
+   * Executes an operation after the earlier ones have completed.
    *
-   * @param finalRound of which round of the final phase it is; 0 if of none
+   * @param finalRound its round in the final phase; 0 outside that phase
    */
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
     waiting.add(() -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
@@ -78,7 +78,7 @@ final class Worker {
     }
   }
 
-  /** The operation that is open now. */
+  /** The operation in progress. */
   private final class OpenOperation implements Client.Attempt {
     private final String function;
     private final int finalRound;
@@ -168,7 +168,8 @@ final class Worker {
     }
 
     /**
-     * Ends the operation without success: if that is certain, or does no harm, it did not happen.
+     * Completes the operation without success. It counts as failed if the error is definite or the
+     * operation is idempotent.
      */
     private void fail(boolean isDefinite, ErrorKind kind, String error) {
       boolean isFailure = isDefinite || run.workload.isIdempotent(function);
@@ -199,11 +200,11 @@ final class Worker {
       run.endOperation(operation);
       if (outcome == Outcome.INFO) {
         rpc.close();
-        // A worker's process number grows by as many as there are workers at most.
+        // A worker's process number grows by at most the number of workers.
         int step = Math.max(run.options.load().concurrency(), run.options.nodes().size());
         open(run.unusedProcess(process + step, step));
       }
-      // Who is told may begin the next operation, which must not happen inside of this one's end.
+      // The callback may start the next operation, which must not happen while this one completes.
       run.loop.after(
           0,
           () -> {

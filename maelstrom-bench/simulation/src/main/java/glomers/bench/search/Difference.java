@@ -25,12 +25,12 @@ public record Difference(String first, String second) {
 
   private static final int MAX_TEXT_CHARS = 160;
 
-  /** What two texts have in common and is shown of them, before the place where they part. */
+  /** How many characters of two strings' common prefix are shown before they diverge. */
   private static final int COMMON_CHARS = 60;
 
   private static final String NOTHING = "nothing more happened";
 
-  /** Compares two runs, each with what had been written down of its messages. */
+  /** Compares two runs and their recorded messages. */
   static Optional<Difference> between(
       RunResult first,
       MessageJournal firstMessages,
@@ -75,7 +75,7 @@ public record Difference(String first, String second) {
           case CUT -> text + " was dropped by the partition";
           case GONE -> text + " arrived after " + dest + " had stopped";
         };
-    // To the nanosecond: a node that reads a clock may be off by very little.
+    // Print nanoseconds, because a node that reads a real clock may differ only slightly.
     return format("%s at %.9f s", what, (event.endNanos() - run.beganNanos()) / 1e9);
   }
 
@@ -97,7 +97,7 @@ public record Difference(String first, String second) {
     return run.failure().map(RunResult.Failure::sentence).orElse("the run ended");
   }
 
-  /** The place of the first character that is not the same. */
+  /** Returns the index of the first character that differs. */
   private static int parting(String one, String other) {
     return Arrays.mismatch(one.toCharArray(), other.toCharArray());
   }

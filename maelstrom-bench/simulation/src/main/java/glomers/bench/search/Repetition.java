@@ -10,25 +10,25 @@ import glomers.bench.run.Validity;
  * seed nor its verdict is useful for debugging.
  */
 public enum Repetition {
-  /** Never: its program cannot be loaded anew, or somebody repeats it anyway. */
+  /** Never, because the program cannot be reloaded or the caller repeats the run anyway. */
   NEVER,
 
-  /** If it is not valid, unless it was so long that nobody wants to wait for it twice. */
+  /** If the run is not valid, unless it is too long to simulate twice. */
   OF_FAILURES,
 
-  /** Whatever it came to. */
+  /** Regardless of the verdict. */
   ALWAYS;
 
-  /** One of so many runs is repeated although nothing is wrong with it: the cost stays small. */
+  /** One in this many passing runs is repeated, which keeps the cost low. */
   private static final int SAMPLING_INTERVAL = 50;
 
-  /** More than any of the fifteen scenarios has. */
+  /** More events than any of the fifteen scenarios has. */
   private static final int MAX_EVENTS = 1_000_000;
 
   /**
-   * What holds for a run of a sweep: failures are repeated, and so is a sample of all others.
+   * Returns the policy for a run in a sweep, which repeats failures and a sample of the other runs.
    *
-   * @param place its place among the runs of its sweep, from 0 on
+   * @param place the run's index in its sweep, from 0
    */
   public static Repetition inSweep(int place) {
     return place % SAMPLING_INTERVAL == 0 ? ALWAYS : OF_FAILURES;

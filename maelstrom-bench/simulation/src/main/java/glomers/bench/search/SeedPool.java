@@ -25,7 +25,7 @@ public final class SeedPool<T> {
       Executors.newFixedThreadPool(
           cores(), Thread.ofPlatform().daemon().name("seed ", 0).factory());
 
-  /** What came of seeds, or will, in their order; behind the last one stands nothing. */
+  /** The pending and completed results in seed order. An empty result marks the end. */
   private final BlockingQueue<Future<Optional<T>>> begun = new LinkedBlockingQueue<>();
 
   private Iterator<? extends Supplier<T>> seeds;
@@ -41,8 +41,8 @@ public final class SeedPool<T> {
   /**
    * Simulates seeds.
    *
-   * @param seeds what simulates each; asked for the next one when a core is free
-   * @return what they came to; close it if it is not read to its end
+   * @param seeds the task for each seed; the next one is requested when a core is free
+   * @return the results; close the stream if it is not fully consumed
    */
   public static <T> Stream<T> inOrder(Iterator<? extends Supplier<T>> seeds) {
     SeedPool<T> pool = new SeedPool<>(seeds);
@@ -94,7 +94,7 @@ public final class SeedPool<T> {
     }
   }
 
-  /** Ends what is under way, and begins no more. */
+  /** Cancels the running simulations, and starts no more. */
   private synchronized void stop() {
     seeds = Collections.emptyIterator();
     cores.shutdownNow();

@@ -22,17 +22,17 @@ import java.util.Optional;
 public record SeedRun(
     TestOptions options, RunResult result, Judgement checked, Optional<Difference> difference) {
 
-  /** A run that is not repeated, with the hint that it shows. */
+  /** Creates a run that was not repeated, with its hint. */
   public SeedRun(TestOptions options, RunResult result, Judgement judgement) {
     this(options, result, Hints.explained(judgement, result), Optional.empty());
   }
 
-  /** Runs a test, judges it, and repeats it if that is due. */
+  /** Runs and checks a test, and repeats it if the policy requires. */
   public static SeedRun of(SeedTest test, Repetition repetition) {
     return of(test, repetition, RunObserver.NONE, false, false);
   }
 
-  /** The same without figures that take long. */
+  /** Runs and checks a test without the expensive metrics. */
   public static SeedRun briefly(SeedTest test, Repetition repetition) {
     return of(test, repetition, RunObserver.NONE, false, true);
   }
@@ -47,7 +47,7 @@ public record SeedRun(
     return of(test, Repetition.NEVER, observer, hasMessages, true);
   }
 
-  /** The same with its messages, all figures and its hint. The observer sees no repetition. */
+  /** Runs a test with its messages, all metrics and its hint. The observer sees no repetition. */
   public static SeedRun of(SeedTest test, Repetition repetition, RunObserver observer) {
     return of(test, repetition, observer, true, false);
   }
@@ -72,7 +72,7 @@ public record SeedRun(
         repetition.isDue(judgement, messages) ? repeat(test, result, messages) : Optional.empty());
   }
 
-  /** Simulates it once more, with classes of its own; empty if the runs are the same. */
+  /** Simulates the test again with freshly loaded classes; empty if both runs are identical. */
   private static Optional<Difference> repeat(
       SeedTest test, RunResult first, MessageJournal firstMessages) {
     MessageJournal secondMessages = new MessageJournal();
@@ -93,12 +93,14 @@ public record SeedRun(
     return Difference.between(third, thirdMessages, second, secondMessages).or(() -> difference);
   }
 
-  /** The verdict. A run that cannot be repeated is not valid, whatever the checkers say. */
+  /**
+   * Returns the verdict. A run that is not reproducible is never valid, whatever the checkers say.
+   */
   public Judgement judgement() {
     return difference.map(found -> checked.with(found.toAnomaly())).orElse(checked);
   }
 
-  /** How the anomaly that decides the verdict came about; empty if none does. */
+  /** Returns the trace of the anomaly that decides the verdict, if any. */
   public Optional<Trace> trace() {
     return judgement().decisiveAnomaly().map(anomaly -> Tracer.of(anomaly, result));
   }

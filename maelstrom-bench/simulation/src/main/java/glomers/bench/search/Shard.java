@@ -16,9 +16,9 @@ public record Shard(int number, int count) {
   public static final Shard WHOLE = new Shard(1, 1);
 
   /**
-   * A part.
+   * Validates the shard.
    *
-   * @throws IllegalArgumentException if there is no such part
+   * @throws IllegalArgumentException if the number is out of range
    */
   public Shard {
     if (number < 1 || number > count) {
@@ -27,9 +27,9 @@ public record Shard(int number, int count) {
   }
 
   /**
-   * Reads {@code 3/20}.
+   * Parses a shard such as {@code 3/20}.
    *
-   * @throws IllegalArgumentException if it is no shard, with what is wrong
+   * @throws IllegalArgumentException if the text is not a valid shard
    */
   public static Shard parse(String text) {
     if (!text.matches("\\d{1,9}/\\d{1,9}")) {
@@ -39,13 +39,13 @@ public record Shard(int number, int count) {
     return new Shard(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
   }
 
-  /** The places of its own runs among so many, of which the first is 0. */
+  /** Returns the zero-based indices of this shard's runs among the given total. */
   public IntStream places(int total) {
     return LongStream.iterate(number - 1, place -> place < total, place -> place + count)
         .mapToInt(Math::toIntExact);
   }
 
-  /** Its name, to be appended to a line; empty for a whole sweep. */
+  /** Returns the shard's name as a suffix for a line; empty for a whole sweep. */
   public String remark() {
     return count == 1 ? "" : ", shard " + number + "/" + count;
   }

@@ -55,10 +55,10 @@ import java.util.stream.Stream;
  */
 public final class Shrinker {
 
-  /** Of how many operations all pairs are tried. */
+  /** The largest number of operations for which all pairs are tried. */
   private static final int MAX_PAIRED = 30;
 
-  /** How often a plan is tried on real time before it is given up. */
+  /** How often a plan is tried on real time before it is rejected. */
   private static final int REAL_TRIES = 3;
 
   private static final int SEEDS_PER_SMALLER_TEST = 400;
@@ -79,10 +79,10 @@ public final class Shrinker {
   /** Why the whole run failed, if that is known: a smaller one has to fail for the same reason. */
   private Optional<Hint> cause = Optional.empty();
 
-  /** The smallest plan so far that shows it. */
+  /** The smallest plan so far that reproduces the failure. */
   private Plan plan;
 
-  /** A run of that plan; on virtual time one of the whole plan is as good. */
+  /** A run of that plan. On virtual time, a run of the original plan is equivalent. */
   private SeedRun shown;
 
   private Shrinker(SeedTest test, int maxSeconds, Consumer<Plan> onTry) {
@@ -94,15 +94,15 @@ public final class Shrinker {
   }
 
   /**
-   * Makes a run smaller.
+   * Shrinks a failing run.
    *
-   * @param test one that was not valid
-   * @param maxSeconds for how long to try, in real time. Runs in progress are aborted then, and the
+   * @param test a test that was not valid
+   * @param maxSeconds the wall-clock time limit. Runs in progress are then aborted, and the
    *     smallest one is simulated once more
-   * @param onTry told of each run that begins, by any thread
-   * @return the smallest run found; empty if the test is valid now, if nothing of it could come
-   *     back, if time ran out before the whole run was repeated, or if it was aborted because of a
-   *     message storm, which every smaller run would have as well
+   * @param onTry notified of each run that starts, on any thread
+   * @return the smallest run found; empty if the test is now valid, if its failure cannot be
+   *     reproduced, if time ran out before the whole run was repeated, or if it was aborted because
+   *     of a message storm, which every smaller run would have as well
    */
   public static Optional<Shrunk> shrink(SeedTest test, int maxSeconds, Consumer<Plan> onTry) {
     Shrinker shrinker = new Shrinker(test, maxSeconds, onTry);
@@ -133,7 +133,9 @@ public final class Shrinker {
     return !deadline.hasExpired();
   }
 
-  /** Takes from a whole run what smaller ones must show, and returns whether it can be shrunk. */
+  /**
+   * Extracts the failure that smaller runs must reproduce, and returns whether it can be shrunk.
+   */
   private boolean target(SeedRun whole) {
     Optional<AnomalyType> decisive = decisive(whole);
     if (decisive.isEmpty() || whole.result().isAbortedStorm()) {
@@ -259,7 +261,7 @@ public final class Shrinker {
   }
 
   private boolean isShownBy(Plan candidate) {
-    // Without operations a run can only fail if a node breaks down by itself.
+    // Without operations, a run can fail only if a node crashes by itself.
     boolean isHopeless = candidate.operations().isEmpty() && shown.result().failure().isEmpty();
     if (candidate.equals(plan) || !isSimulated && isHopeless) {
       return false;
@@ -280,7 +282,7 @@ public final class Shrinker {
     return false;
   }
 
-  /** Goes on with the first of some plans that shows it, if one does; returns its place. */
+  /** Adopts the first candidate that reproduces the failure, if any, and returns its index. */
   private OptionalInt accept(int count, IntFunction<Plan> candidates) {
     Stream<Supplier<Optional<Plan>>> tries =
         IntStream.range(0, count)
@@ -309,10 +311,9 @@ public final class Shrinker {
   }
 
   /**
-   * Takes away as many of some items as it can: first large pieces, then smaller ones, at last each
-   * by itself.
+   * Removes as many items as possible: large chunks first, then smaller ones, then single items.
    *
-   * @param keep makes the plan that has only the given ones
+   * @param keep builds the plan that has only the given items
    */
   private <E> void keepFewer(List<E> items, BiFunction<Plan, List<E>, Plan> keep) {
     Plan whole = plan;
@@ -336,7 +337,7 @@ public final class Shrinker {
     }
   }
 
-  /** The same, but keeps at least one item. */
+  /** Removes as many items as possible, but keeps at least one. */
   private <E> void keepSome(List<E> items, BiFunction<Plan, List<E>, Plan> keep) {
     // isShownBy rejects the present plan, and so the empty list.
     keepFewer(items, (whole, kept) -> kept.isEmpty() ? plan : keep.apply(whole, kept));
@@ -349,8 +350,8 @@ public final class Shrinker {
   }
 
   /**
-   * Takes away two operations at once, as often as it can: where things have to be in balance, as
-   * the steps of two clocks, no single one can go.
+   * Repeatedly removes two operations at once. When operations must stay balanced, like the ticks
+   * of two clocks, no single one can be removed.
    */
   private void keepFewerPairs() {
     for (int one = 0; one < plan.operations().size() - 1 && !isTimeUp(); one++) {
@@ -431,7 +432,7 @@ public final class Shrinker {
 
   private void takeAway() {
     if (!isSimulated) {
-      cutTheEnd(8); // first, so that all that follows takes less time
+      cutTheEnd(8); // first, to speed up all later steps
     }
     accept(plan.without(plan.decisions().keySet()));
     accept(plan.withFaults(List.of()));
@@ -452,7 +453,9 @@ public final class Shrinker {
     keepFewer(plan.operations(), Plan::withOperations);
   }
 
-  /** Looks for a shorter run by halves, exactly to such a part of all operations. */
+  /**
+   * Truncates the run by binary search, to a precision of one in {@code pieces} of its operations.
+   */
   private void cutTheEnd(int pieces) {
     int tooFew = 0;
     int enough = plan.operations().size();
@@ -518,7 +521,7 @@ public final class Shrinker {
     return new FailedRun(run.result(), run.checked().anomalies());
   }
 
-  /** What is wrong with it: what broke it off or, if nothing did, what the checkers found. */
+  /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
   private static List<Anomaly> anomalies(SeedRun run) {
     return run.result()
         .failure()
@@ -529,7 +532,7 @@ public final class Shrinker {
         .orElse(run.checked().anomalies());
   }
 
-  /** What decides that it is not valid; empty if it is, or if nothing of it could come back. */
+  /** Returns the decisive anomaly's type; empty if the run is valid or the failure cannot recur. */
   static Optional<AnomalyType> decisive(SeedRun run) {
     boolean countsAll = run.checked().rules() == RuleSet.ALL;
     return anomalies(run).stream()
@@ -538,15 +541,15 @@ public final class Shrinker {
         .findFirst();
   }
 
-  /** The first anomaly of a type; empty if the run does not show it. */
+  /** Returns the run's first anomaly of a type, if any. */
   static Optional<Anomaly> first(SeedRun run, AnomalyType type) {
     return anomalies(run).stream().filter(found -> found.kind().equals(type)).findFirst();
   }
 
   /**
-   * Whether the anomaly is shown by what was asked at the end. Then the end, and the time to
-   * recover that comes before it, must stay: a node has to be given that time before one may say
-   * that it never learns something.
+   * Returns whether the final phase reveals the anomaly. If so, that phase and the preceding
+   * recovery time must be kept: a node can be blamed for missing an update only after it has had
+   * time to receive it.
    */
   private boolean showsAtTheEnd() {
     return shown.result().failure().isEmpty()

@@ -20,15 +20,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The smallest run that was found.
+ * The smallest failing run that was found.
  *
- * @param plan how it goes
- * @param run it, judged
- * @param anomaly what it shows, as the whole run did
+ * @param plan its plan
+ * @param run its checked result
+ * @param anomaly the anomaly that it shares with the original run
  * @param attempts how many smaller runs were tried
  * @param seconds how long that took
- * @param isMinimal whether it was checked that no single thing can be taken away from it; there was
- *     no time for that if not
+ * @param isMinimal whether no single element can be removed; false if time ran out before that was
+ *     verified
  * @param passesWithoutFaults whether a simulation of the same plan without its faults, losses and
  *     duplicates was valid
  */
@@ -47,7 +47,7 @@ public record Shrunk(
   /** A bug that needs adaptive faults often takes several elections to show. */
   private static final int MAX_OUTLINE_LINES = 100;
 
-  /** Of a run that was broken off only the last messages among the nodes are told. */
+  /** Returns the trace. For an aborted run, it has only the last messages between nodes. */
   Trace trace() {
     RunResult result = run.result();
     if (result.failure().isEmpty()) {
@@ -98,7 +98,7 @@ public record Shrunk(
     return losses == 1 ? "the lost message" : copies == 1 ? "the duplicate message" : "this fault";
   }
 
-  /** What was taken away to get there, a sentence each. */
+  /** Describes what shrinking removed, one sentence per item. */
   public List<String> takenAway() {
     return Stream.of(List.of(size()), preemptions(), List.of(effort()))
         .flatMap(List::stream)
@@ -117,7 +117,7 @@ public record Shrunk(
         .toList();
   }
 
-  /** How much happens in it, as in {@code 2 nodes, 2 operations}. */
+  /** Describes the run's size, such as {@code 2 nodes, 2 operations}. */
   private String size() {
     int losses = plan.named(Set.of(Kind.LOSS)).size();
     int copies = plan.named(Set.of(Kind.COPY)).size();
@@ -142,7 +142,7 @@ public record Shrunk(
         .collect(Collectors.joining(", "));
   }
 
-  /** How many of the questions that end the run its story tells. */
+  /** Returns how many operations of the final phase appear in the trace. */
   private int finalOperations() {
     List<OptionalInt> told = trace().lines().stream().map(Trace.Line::operation).toList();
     return (int)

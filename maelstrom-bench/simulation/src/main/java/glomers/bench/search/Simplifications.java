@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Plans that may show the same as another one, and are shorter or easier to read. */
+/** Generates candidate plans that are shorter or easier to read, and may fail in the same way. */
 final class Simplifications {
 
   private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
@@ -39,7 +39,7 @@ final class Simplifications {
 
   private Simplifications() {}
 
-  /** The run up to one of its operations. */
+  /** Returns the plan truncated to the given number of operations. */
   static Plan firstOf(Plan plan, int count) {
     List<PlannedOperation> operations = plan.operations().subList(0, count);
     long end = operations.isEmpty() ? 0 : operations.getLast().atNanos() + MILLISECOND;
@@ -54,7 +54,7 @@ final class Simplifications {
     return plan.withOperations(operations);
   }
 
-  /** From each node that clients ask to each other one. */
+  /** Returns the links from each node that clients use to every other node. */
   private static Stream<String> links(Plan plan) {
     return plan.clients().values().stream()
         .distinct()
@@ -65,8 +65,8 @@ final class Simplifications {
   }
 
   /**
-   * With the same happening to another message: to the first that somebody whom a client asks sends
-   * to anybody, or to an earlier one on the same link.
+   * Returns plans that move a decision to another message: the first on a link from a node that
+   * clients use, or an earlier one on the same link.
    */
   static List<Plan> earlier(Plan plan, DecisionName name) {
     return Stream.concat(
@@ -78,7 +78,7 @@ final class Simplifications {
         .toList();
   }
 
-  /** With one such first message lost instead of a cut, if there is one. */
+  /** Returns plans that replace a partition, if any, with the loss of one such first message. */
   static List<Plan> withLoss(Plan plan) {
     Plan whole = plan.withFaults(withoutCuts(plan));
     return links(plan)
@@ -93,8 +93,9 @@ final class Simplifications {
   }
 
   /**
-   * With one node cut off for the whole run instead of many single losses. A loss is named by its
-   * number on a link: take an operation away, and another message bears that number.
+   * Returns plans that replace many single losses with one node isolated for the whole run. A loss
+   * is identified by its index on a link, which refers to another message once an operation is
+   * removed.
    */
   static List<Plan> withCut(Plan plan) {
     TestOptions options = plan.options();
@@ -105,7 +106,7 @@ final class Simplifications {
           nodes.sort(Comparator.comparing(node -> !node.equals(alone))); // it is named first
           Partition cut =
               Partition.of(nodes, (one, other) -> one.equals(alone) || other.equals(alone));
-          List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan)); // there is one at a time
+          List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan)); // partitions cannot overlap
           faults.addFirst(new FaultSpan(0, plan.endNanos(), cut, ""));
           return whole.withFaults(faults);
         })
@@ -211,7 +212,7 @@ final class Simplifications {
         .without(plan.named(Set.of(Kind.LATENCY)));
   }
 
-  /** With 1, 2, 3 and so on for keys and values, in the order in which they are asked for first. */
+  /** Renumbers keys and values as 1, 2, 3 and so on, in order of first use. */
   static Plan renumbered(Plan plan) {
     Map<JsonNode, JsonNode> numbers = new HashMap<>();
     UnaryOperator<JsonNode> renumber =
@@ -225,7 +226,7 @@ final class Simplifications {
             .toList());
   }
 
-  /** With a shorter span of time before an event, the shortest first. */
+  /** Returns plans with a shorter gap before an event, shortest first. */
   static List<Plan> withGap(Plan plan, int place) {
     List<Long> times = times(plan);
     long after = times.get(place);
@@ -238,7 +239,7 @@ final class Simplifications {
         .toList();
   }
 
-  /** The times at which something begins or ends. */
+  /** Returns the times at which events start or end. */
   static List<Long> times(Plan plan) {
     Set<Long> times = new TreeSet<>(Set.of(plan.endNanos()));
     plan.operations().forEach(operation -> times.add(operation.atNanos()));

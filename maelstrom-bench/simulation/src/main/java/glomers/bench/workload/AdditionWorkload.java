@@ -31,15 +31,15 @@ import tools.jackson.databind.node.ObjectNode;
 final class AdditionWorkload implements Workload {
 
   /**
-   * The words of such a workload.
+   * The message format of such a workload.
    *
-   * @param add the verb that adds
-   * @param added the key of what is added
-   * @param all the key of what a read is answered with
+   * @param add the message type that adds a value
+   * @param added the key of the added value
+   * @param all the key of the result in a read's reply
    */
   record Dialect(String add, String added, String all, ValueShape shape) {}
 
-  /** Challenge 3: what one node is told, all nodes know. They are offered neighbours first. */
+  /** Challenge 3: a value sent to one node must reach all nodes. Setup suggests a topology. */
   static final Dialect BROADCAST = new Dialect("broadcast", "message", "messages", listOf(ANY));
 
   static final Dialect SET = new Dialect("add", "element", "value", listOf(ANY));
@@ -89,7 +89,8 @@ final class AdditionWorkload implements Workload {
     }
     while (!random.nextBoolean()) {
       int delta = MIN_DELTA + random.nextInt(DELTAS);
-      // As on Maelstrom a grow-only counter's decrements are left out: a third of it are additions.
+      // As on Maelstrom, a grow-only counter skips decrements, so a third of the operations are
+      // additions.
       if (hasDecrements || delta >= 0) {
         return add(
             !isStrict ? delta : (delta < 0 ? -1 : 1) * random.nextLong(1, MAX_STRICT_DELTA + 1));
@@ -121,7 +122,7 @@ final class AdditionWorkload implements Workload {
     return dialect == BROADCAST && function.equals("read");
   }
 
-  /** Maelstrom's clients of {@code add} catch no error. */
+  /** Returns false, because Maelstrom's clients for {@code add} catch no errors. */
   @Override
   public boolean trustsDefiniteErrors() {
     return dialect == BROADCAST;

@@ -11,7 +11,7 @@ import glomers.bench.options.TestOptions;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Challenge 1: what is sent comes back. */
+/** Challenge 1: a node echoes each request. */
 final class EchoWorkload implements Workload {
 
   private final Padding padding;

@@ -18,15 +18,15 @@ import java.util.function.IntFunction;
  */
 public record FinalPhase(IntFunction<Questions> questions, boolean isRepeatedIfNodesDiffer) {
 
-  /** A worker's next step, after a while. */
+  /** A worker's next operation, and the delay before it. */
   public record Step(Invocation invocation, long delayNanos) {}
 
-  /** What one worker asks, one thing after the other. */
+  /** The sequence of operations of one worker. */
   @FunctionalInterface
   public interface Questions {
 
     /**
-     * What it does next; empty if it has done its part.
+     * Returns the worker's next step; empty if it has finished.
      *
      * @param ended its operations of this round so far
      * @param elapsedNanos the time since the round began
@@ -34,7 +34,7 @@ public record FinalPhase(IntFunction<Questions> questions, boolean isRepeatedIfN
     Optional<Step> next(List<Operation> ended, long elapsedNanos);
   }
 
-  /** The first workers all ask the same. */
+  /** Creates a phase in which the given number of workers all invoke the same reads. */
   static FinalPhase ofReads(List<Invocation> reads, int workers, boolean isRepeatedIfNodesDiffer) {
     Questions all =
         (ended, _) -> reads.stream().skip(ended.size()).findFirst().map(read -> new Step(read, 0));

@@ -39,10 +39,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Challenge 5: append-only logs that clients send to and poll, with offsets that they commit.
- * Operations are drawn as {@code jepsen.tests.kafka} does under Maelstrom's options: sends and
- * polls in equal parts; now and then an assignment of a key, a third of them with all keys that
- * have messages nobody polled yet; and now and then a client that crashes.
+ * Challenge 5: append-only logs that clients send to, poll and commit offsets for. Operations are
+ * generated like those of {@code jepsen.tests.kafka} under Maelstrom's options: equal shares of
+ * sends and polls, occasional key assignments (a third of which include all keys with unpolled
+ * messages), and occasional client crashes.
  */
 final class KafkaWorkload implements Workload {
 
@@ -66,7 +66,7 @@ final class KafkaWorkload implements Workload {
   private final Map<String, Long> unseenSent = new TreeMap<>();
   private final Map<String, Long> polled = new TreeMap<>();
 
-  /** For each client process the keys that it is assigned, and from which offset it polls each. */
+  /** The keys assigned to each client process, with the next offset to poll for each key. */
   private final Map<Integer, Map<String, Long>> assignments = new HashMap<>();
 
   private Optional<TransactionSource.Access> pending = Optional.empty();
@@ -108,8 +108,8 @@ final class KafkaWorkload implements Workload {
     keys.forEach(input.putArray("keys")::add);
     input.put("seekToBeginning", seekToBeginning);
     if (!seekToBeginning) {
-      // Maelstrom's clients ask for committed offsets, and then begin a new key at 0 all the same.
-      input.put("startsAtZero", true); // plans from before that don't say so
+      // Maelstrom's clients request the committed offsets, but still start a new key at 0.
+      input.put("startsAtZero", true); // absent from older plans
     }
     return new Invocation("assign", input);
   }
@@ -124,9 +124,7 @@ final class KafkaWorkload implements Workload {
     }
   }
 
-  /**
-   * Notes an offset among those sent or polled, and forgets a key that has been polled to its end.
-   */
+  /** Records a sent or polled offset, and forgets a key that has been polled to its end. */
   private void note(Map<String, Long> offsets, String key, long offset) {
     highestOffsets.merge(key, offset, Math::max);
     offsets.merge(key, offset, Math::max);
@@ -136,7 +134,7 @@ final class KafkaWorkload implements Workload {
     }
   }
 
-  /** The highest offset of each key of which a poll brought messages. */
+  /** Returns the highest offset of each key for which a poll returned messages. */
   private static Map<String, Long> highest(JsonNode messages) {
     Map<String, Long> highest = new LinkedHashMap<>();
     messages.forEachEntry((key, entries) ->
@@ -168,10 +166,7 @@ final class KafkaWorkload implements Workload {
     return assignments.computeIfAbsent(attempt.process(), _ -> new LinkedHashMap<>());
   }
 
-  /**
-   * After a poll that brought messages it commits their highest offsets, as Maelstrom's client
-   * does.
-   */
+  /** Polls, and then commits the highest offsets returned, as Maelstrom's client does. */
   private void poll(Attempt attempt) {
     Map<String, Long> next = nextOffsets(attempt);
     attempt.asked(offsets(Json.object(), next));
@@ -189,8 +184,8 @@ final class KafkaWorkload implements Workload {
               offsets(Json.request("commit_offsets"), highest),
               Map.of(),
               _ -> {
-                // Only now: of a poll that failed the history does not tell which messages it
-                // brought.
+                // Advance only now, because the history does not record the messages of a failed
+                // poll.
                 highest.forEach((key, offset) -> next.merge(key, offset + 1, Math::max));
                 attempt.ok(output);
               });
@@ -216,7 +211,7 @@ final class KafkaWorkload implements Workload {
         });
   }
 
-  /** Gives a client these keys and no others, and returns where it begins to poll each. */
+  /** Assigns exactly these keys to a client, and returns the starting offset of each. */
   private ObjectNode seek(Attempt attempt, JsonNode keys, Function<String, Long> start) {
     Map<String, Long> next = new LinkedHashMap<>();
     keys.forEach(key -> next.computeIfAbsent(key.asString(), start));
@@ -248,9 +243,9 @@ final class KafkaWorkload implements Workload {
   }
 
   /**
-   * Every worker crashes, so that it goes on as a fresh client, assigns itself all keys from their
-   * beginnings, and polls until it has seen every key up to the highest offset that anybody had to
-   * do with; for at most ten seconds.
+   * Returns a worker's final operations. The worker crashes to become a fresh client, assigns
+   * itself all keys from the beginning, and polls for at most ten seconds, until it has reached the
+   * highest offset that any client observed for each key.
    */
   private FinalPhase.Questions lastPolls(Decisions.Subject pauses) {
     Map<String, Long> unseen = new HashMap<>(highestOffsets);

@@ -20,15 +20,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A key-value store that answers as if there were one copy of it. Inputs are {@code [key, null]}
- * for {@code read}, {@code [key, value]} for {@code write}, {@code [key, [from, to]]} for {@code
- * cas}, as Maelstrom writes them down.
+ * A linearizable key-value store. In Maelstrom's notation, the inputs are {@code [key, null]} for
+ * {@code read}, {@code [key, value]} for {@code write}, and {@code [key, [from, to]]} for {@code
+ * cas}.
  */
 final class LinKvWorkload implements Workload {
 
   private static final long SHORTEST_TIMEOUT_MILLIS = 1_000;
 
-  /** A client waits as many mean latencies of the network for an answer. */
+  /** A client's timeout, in multiples of the mean network latency. */
   private static final int LATENCIES_PER_TIMEOUT = 10;
 
   /** A strict client waits through several elections, since a late reply may reveal a bug. */
@@ -69,11 +69,11 @@ final class LinKvWorkload implements Workload {
   }
 
   /**
-   * As Jepsen's {@code linearizable-register} does: workers form groups of two for each node. A
-   * group works on a key of its own, half of it only reads, the others write once for two
-   * compare-and-sets, values from 0 to 4.
+   * Generates operations like Jepsen's {@code linearizable-register}. Workers form groups of two
+   * per node, and each group uses its own key. Half of a group only reads; the rest issue one write
+   * per two compare-and-sets, with values from 0 to 4.
    *
-   * @throws IllegalArgumentException if the workers are no whole number of groups
+   * @throws IllegalArgumentException if the workers cannot be divided into whole groups
    */
   @Override
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
@@ -95,8 +95,8 @@ final class LinKvWorkload implements Workload {
   }
 
   /**
-   * A group goes on to the next key when more processes have worked on its own than a checker
-   * likes: each operation of unknown outcome makes one more.
+   * Moves a group to the next key once too many processes have used its key for efficient checking.
+   * Each operation with an unknown outcome adds a process.
    */
   @Override
   public void completed(Operation operation) {

@@ -15,10 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Padding(int bytes) {
 
-  /** How short a padded value can be: as long as the longest short one, and the mark behind it. */
+  /** The minimum padded size: the longest unpadded value plus the marker that follows it. */
   public static final int MIN_BYTES = 32;
 
-  /** A short value as it is sent; null, which is none, stays null. */
+  /** Pads a value for sending. Null means no value, and stays null. */
   JsonNode padded(JsonNode value) {
     return bytes == 0 || value.isNull() ? value : Json.text(filled(value.toString()));
   }
@@ -27,7 +27,7 @@ public record Padding(int bytes) {
     return value + ":" + "x".repeat(Math.max(0, bytes - value.length() - 1));
   }
 
-  /** An answer with all its values short again, however deep they stand. */
+  /** Strips the padding from all values in a reply, at any depth. */
   JsonNode plain(JsonNode answer) {
     return bytes == 0 ? answer : withValues(answer, this::shortened);
   }
@@ -42,7 +42,7 @@ public record Padding(int bytes) {
     }
   }
 
-  /** A copy of a tree with other values in its lists and objects, however deep they stand. */
+  /** Copies a tree, and transforms the values in its lists and objects at any depth. */
   public static JsonNode withValues(JsonNode json, UnaryOperator<JsonNode> change) {
     if (json.isArray()) {
       return Json.array().addAll(json.valueStream().map(one -> withValues(one, change)).toList());

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The neighbours that Maelstrom offers the nodes of a broadcast. */
+/** The topologies that Maelstrom suggests to the nodes in the broadcast workload. */
 public final class Topologies {
 
   private Topologies() {}
 
   /**
-   * The named topology.
+   * Returns the topology with the given name.
    *
-   * @return for each node its neighbours; as on Maelstrom a line of one node is empty
-   * @throws IllegalArgumentException if there is none of this name
+   * @return the neighbours of each node; as on Maelstrom, a line of one node is empty
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static Map<String, List<String>> neighbours(String topology, List<String> nodes) {
     int count = nodes.size();
@@ -30,7 +30,7 @@ public final class Topologies {
     };
   }
 
-  /** By the places of neighbours, those of them that there are. */
+  /** Builds a topology from neighbour indices, and ignores indices that are out of range. */
   private static Map<String, List<String>> near(
       List<String> nodes, IntFunction<IntStream> neighbours) {
     Map<String, List<String>> near = new LinkedHashMap<>();
@@ -46,14 +46,14 @@ public final class Topologies {
     return near;
   }
 
-  /** Rows of a square that is as small as it can be: up to four neighbours. */
+  /** Returns up to four neighbours in the smallest square grid that fits, filled row by row. */
   private static IntStream inGrid(int i, int side) {
     int right = i % side + 1 < side ? i + 1 : -1;
     int left = i % side > 0 ? i - 1 : -1;
     return IntStream.of(i + side, i - side, right, left);
   }
 
-  /** Tiers that are filled one after the other; a line is a tree that does not branch. */
+  /** Returns the neighbours in a tree filled level by level. A line is a tree with one branch. */
   private static IntStream inTree(int i, int branches) {
     int parent = i == 0 ? -1 : (i - 1) / branches;
     return IntStream.concat(

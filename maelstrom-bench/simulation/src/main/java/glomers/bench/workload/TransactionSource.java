@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws reads and writes of keys as Elle's generators do: a pool of keys of which each is twice as
- * likely as the one before; half reads, half writes; the values written to a key are 1, 2, 3 and so
- * on; a key that has been written often enough gives its place in the pool to a new one.
+ * Generates reads and writes like Elle's generators. Each key in the pool is twice as likely as the
+ * previous one, and reads and writes are equally likely. The values written to a key are 1, 2, 3
+ * and so on. A key that reaches its write limit is replaced by a new key.
  */
 final class TransactionSource {
 
@@ -61,10 +61,9 @@ final class TransactionSource {
   }
 
   /**
-   * A place in the pool, of n places the i-th with probability 2^i / (2^n - 1). For a number drawn
-   * evenly from 1 up to 2^n its logarithm, rounded down, is exactly that. Of a pool so large that
-   * 2^n is no double any more only the last places are drawn from: nobody would ever see the
-   * others.
+   * Samples an index into a pool of n keys: index i has probability 2^i / (2^n - 1). The floor of
+   * the logarithm of a uniform sample from 1 to 2^n has exactly that distribution. If 2^n overflows
+   * a double, only the last indices are sampled, since the others would never occur in practice.
    */
   private int drawPlace(RandomGenerator random) {
     int n = Math.min(MAX_PLACES, activeKeys.size());

@@ -25,9 +25,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Transactions: challenge 6's of reads and writes of registers, and those of reads of lists and
- * appends to them. Beyond Maelstrom there is a final phase, in which every node is asked for every
- * key that was ever asked for, by ordinary transactions.
+ * Transactions over read-write registers (challenge 6) or append-only lists. Unlike Maelstrom, it
+ * has a final phase, in which ordinary transactions read every used key from every node.
  */
 final class TxnWorkload implements Workload {
 
@@ -39,13 +38,13 @@ final class TxnWorkload implements Workload {
    */
   private static final int BLIND_WRITE_ODDS = 4;
 
-  /** Half of what one line may hold. */
+  /** Half of the maximum line length. */
   private static final int MAX_FINAL_BYTES_PER_TXN = 8 << 20;
 
   private static final ValueShape ACCESSES =
       ValueShape.listOf(ValueShape.tuple(ValueShape.ANY, ValueShape.ANY, ValueShape.ANY));
 
-  /** The verb that changes a key: {@code w} for registers, {@code append} for lists. */
+  /** The micro-operation that updates a key: {@code w} for registers, {@code append} for lists. */
   private final String change;
 
   private final boolean hasLists;
@@ -112,7 +111,7 @@ final class TxnWorkload implements Workload {
         });
   }
 
-  /** Whether a transaction is the one asked for, but for the values that it read. */
+  /** Returns whether an executed transaction matches the request, apart from the values read. */
   private boolean isExecutionOf(JsonNode asked, JsonNode executed) {
     if (asked.size() != executed.size()) {
       return false;

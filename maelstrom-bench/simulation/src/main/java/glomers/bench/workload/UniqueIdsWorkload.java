@@ -10,7 +10,7 @@ import glomers.bench.json.Json;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Challenge 2: no identifier twice. */
+/** Challenge 2: all generated IDs must be unique. */
 final class UniqueIdsWorkload implements Workload {
 
   @Override

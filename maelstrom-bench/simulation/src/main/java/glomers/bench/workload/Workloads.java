@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The workloads that there are. */
+/** The registry of workloads. */
 public final class Workloads {
 
-  /** What makes one for a run, and what its clients ask. */
+  /** A workload's factory, and the functions that its clients invoke. */
   private record Kind(Function<TestOptions, Workload> create, Set<String> functions) {}
 
   /** Replaced on each registration, because other threads may be running tests. */
@@ -61,17 +61,17 @@ public final class Workloads {
   }
 
   /**
-   * Of what the concurrency has to be a multiple: {@code lin-kv} has a group of two clients for
-   * each node work on a key.
+   * Returns the number that must divide the concurrency. In {@code lin-kv}, each key is used by a
+   * group of two clients per node.
    */
   public static int concurrencyUnit(String workload, int nodes) {
     return workload.equals("lin-kv") ? LinKvWorkload.groupSize(nodes) : 1;
   }
 
   /**
-   * The workload that the options name, for one run.
+   * Creates the workload that the options select, for one run.
    *
-   * @throws IllegalArgumentException if there is none of that name
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static Workload create(TestOptions options) {
     if (!byName.containsKey(options.workload())) {
