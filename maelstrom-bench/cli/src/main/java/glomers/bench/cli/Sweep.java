@@ -33,10 +33,10 @@ import picocli.CommandLine.Option;
  */
 final class Sweep {
 
-  /** If the first seeds all break off, the others will, too. */
+  /** If this many initial seeds are all aborted, the remaining seeds will be too. */
   private static final int ENOUGH_BROKEN_OFF = 5;
 
-  /** Nobody reads more small runs than these. */
+  /** The most failures to shrink, since more reports would go unread. */
   private static final int MAX_SHRUNK = 3;
 
   final SweepResults results = new SweepResults();
@@ -89,15 +89,15 @@ final class Sweep {
   }
 
   /**
-   * A test of a sweep.
+   * One test in a sweep.
    *
    * @param bin the program's file
-   * @param words the command that makes it
+   * @param words the command that reproduces it
    */
   record Subject(
       SeedLine.Test line, SeedTest test, Path bin, NodeOptions node, List<String> words) {
 
-    /** Whether both give the same runs: they differ only in what they demand. */
+    /** Returns whether both tests produce the same runs, and differ only in their checks. */
     boolean runsLike(Subject other) {
       return test.demanding(other.demands()).equals(other.test)
           && demands().rules() == other.demands().rules();
@@ -108,10 +108,10 @@ final class Sweep {
     }
 
     /**
-     * Simulates it with a seed.
+     * Simulates the test with a seed.
      *
-     * @param place where the seed stands among the test's seeds
-     * @param features what a swarm drew for it
+     * @param place the seed's index among the test's seeds
+     * @param features the features that swarm testing sampled for it
      */
     Seed simulate(
         long seed, int place, List<String> features, Function<SeedTest, SeedOutcome> simulation) {
@@ -127,7 +127,7 @@ final class Sweep {
     }
   }
 
-  /** A seed that was simulated, and the line that tells of it. */
+  /** A simulated seed, and the line that reports it. */
   record Seed(Subject subject, SeedLine line) {}
 
   void announce(String what) {
@@ -140,10 +140,10 @@ final class Sweep {
   }
 
   /**
-   * Simulates the seeds of some tests, all of which have as many. They share one queue, so that no
-   * core waits for a test's last seed.
+   * Simulates the seeds of several tests, which all have the same seed count. They share one queue,
+   * so that no core waits for a test's last seed.
    *
-   * @param mayGiveUp whether to stop if the first seeds all break off
+   * @param mayGiveUp whether to stop if the first seeds are all aborted
    */
   void run(List<Subject> tests, boolean mayGiveUp) {
     int seeds = tests.getFirst().line.seeds();
@@ -156,9 +156,8 @@ final class Sweep {
   }
 
   /**
-   * Simulates a seed once for all tests that run the same, and judges it by what they demand
-   * together. If it is valid by that, it is valid for each of them. If not, each simulates it
-   * again.
+   * Simulates a seed once for all tests that produce the same run, and applies their combined
+   * checks. If it passes, it is valid for each test. Otherwise, each test simulates it again.
    */
   private static Seed simulate(
       Subject subject, int place, List<Subject> tests, Map<Integer, SeedOutcome> known) {
@@ -180,10 +179,10 @@ final class Sweep {
   }
 
   /**
-   * Simulates this shard's part of so many seeds.
+   * Simulates this shard's share of the given number of seeds.
    *
-   * @param isOver whether to begin no more seeds; asked by any thread
-   * @param simulation simulates the seed at a place
+   * @param isOver whether to start no more seeds; called from any thread
+   * @param simulation simulates the seed at an index
    */
   void run(int count, BooleanSupplier isOver, boolean mayGiveUp, IntFunction<Seed> simulation) {
     Stream<Supplier<Seed>> seeds =
@@ -218,11 +217,14 @@ final class Sweep {
     }
     if (writesResults) {
       file.write(seed.line.write() + "\n");
-      file.flush(); // what was written stays, whatever becomes of the sweep
+      file.flush(); // keep the written results even if the sweep fails
     }
   }
 
-  /** Whether it failed and can be repeated. If it broke off, a client must have been answered. */
+  /**
+   * Returns whether a seed failed reproducibly. If it was aborted, a client must have received a
+   * reply.
+   */
   private static boolean canBeShrunk(SeedOutcome outcome) {
     boolean isAnswered = outcome.figures().operationMedianMillis().isPresent();
     return outcome.isRepeatable()

@@ -21,23 +21,23 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * One node under test: it decides when its {@link Guest} does something about a message or about
- * time, and bears kills and pauses. What it is sent while it is down is gone; what it is sent while
- * it is paused waits for it.
+ * One node under test. It schedules its {@link Guest}'s reactions to messages and timers, and
+ * implements kills and pauses. Messages are lost while the node is down, and queued while it is
+ * paused.
  *
- * <p>To be used on the event loop's thread.
+ * <p>Confined to the event loop's thread.
  */
 public final class ServerNode implements Receiver {
 
-  /** Makes one node of a kind. */
+  /** Creates nodes of one kind. */
   @FunctionalInterface
   public interface Factory {
 
     /**
-     * Makes a node that is not started yet.
+     * Creates a node without starting it.
      *
-     * @param chance where its own random numbers come from, if it is simulated
-     * @param decisions decide when exactly it reacts, if it is simulated
+     * @param chance the source of its random numbers, if it is simulated
+     * @param decisions the source of its reaction times, if it is simulated
      */
     ServerNode create(NodeOutput output, Chance chance, Decisions decisions);
   }
@@ -45,7 +45,7 @@ public final class ServerNode implements Receiver {
   private final NodeOutput output;
   private final EventLoop loop;
 
-  /** Makes its guests, one after the other. */
+  /** Creates the guest for each incarnation. */
   private final Function<Guest.World, Guest> starter;
 
   private final ReactionTime reactionTime;
@@ -58,7 +58,7 @@ public final class ServerNode implements Receiver {
   private int starts;
   private Incarnation incarnation;
 
-  /** The guest that was started last, dead or alive. */
+  /** The most recently started guest, whether or not it is still running. */
   private Guest latest;
 
   private boolean isPaused;
@@ -80,7 +80,7 @@ public final class ServerNode implements Receiver {
     this.clock = new SimulatedClock(loop);
   }
 
-  /** Starts it, or, after {@link #kill}, starts it again with empty memory. */
+  /** Starts the node or, after {@link #kill}, restarts it with empty memory. */
   public void start() {
     try {
       incarnation = new Incarnation(++starts);
@@ -93,9 +93,9 @@ public final class ServerNode implements Receiver {
   }
 
   /**
-   * Ends it at once, as a power failure would. Harmless if it is down.
+   * Kills the node immediately, like a power failure. Does nothing if it is already down.
    *
-   * @return what it loses of its disk, to stand behind its name; empty if nothing
+   * @return a description of the lost disk data, to follow the node's name; empty if none is lost
    */
   public String kill() {
     String loss = "";
@@ -109,10 +109,10 @@ public final class ServerNode implements Receiver {
   }
 
   /**
-   * Breaks or mends its disk. Only simulated nodes write to it.
+   * Breaks or repairs the node's disk. Only simulated nodes write to it.
    *
-   * @param whenEnded told why the node cannot go on with a broken one, if so; it is to be killed
-   *     then
+   * @param whenEnded receives the reason if the node cannot continue with a broken disk; the node
+   *     must then be killed
    */
   public void setDisk(SimulatedDisk.State state, Consumer<String> whenEnded) {
     disk.set(state);
@@ -132,13 +132,13 @@ public final class ServerNode implements Receiver {
     }
   }
 
-  /** Stops it from running until {@link #resume}. */
+  /** Pauses the node until {@link #resume}. */
   public void pause() {
     isPaused = true;
     guest().ifPresent(guest -> guest.setPaused(true));
   }
 
-  /** Lets it run on after {@link #pause}. */
+  /** Resumes the node after {@link #pause}. */
   public void resume() {
     isPaused = false;
     if (incarnation != null) {
@@ -147,22 +147,22 @@ public final class ServerNode implements Receiver {
     }
   }
 
-  /** Waits for the system, if it has not done yet what was asked of it. Holds up the loop. */
+  /** Waits for the operating system to complete any pending request. Blocks the loop. */
   public void awaitSystem() {
     if (latest != null) {
       latest.awaitSystem();
     }
   }
 
-  /** Tells of it if it has ended by itself and that has not been noticed yet. */
+  /** Reports the node if it has exited unnoticed. */
   public void checkIsUp() {
     guest().ifPresent(Guest::checkIsUp);
   }
 
-  /** Ends it at the end of the run. */
+  /** Stops the node at the end of the run. */
   public void stop() {
     kill();
-    awaitSystem(); // what it said before it was killed is in its log then
+    awaitSystem(); // flushes the node's last output to its log
     output.close();
   }
 
@@ -196,12 +196,12 @@ public final class ServerNode implements Receiver {
     return guest().flatMap(Guest::waitsFor);
   }
 
-  /** What it has said so far to people, as paragraphs to put under a complaint. */
+  /** Returns the node's log output so far, as paragraphs to print below an error message. */
   public String lastWords() {
     return guest().map(Guest::lastWords).orElse("");
   }
 
-  /** The first exception that it told people of, and where it comes from. */
+  /** Returns the first exception that the node logged, and its origin. */
   public Optional<String> exception() {
     return output.exception();
   }
@@ -212,7 +212,7 @@ public final class ServerNode implements Receiver {
       onEnd.accept(e.getMessage());
       return;
     }
-    // Where a stack is full differs from run to run, and is better not said.
+    // The location of a stack overflow varies between runs, so it is omitted.
     boolean isWhole = e instanceof NodeFailure || e instanceof StackOverflowError;
     String reason = PlainText.line(isWhole ? e.toString() : RequestFailed.describe(e));
     String sentence =
@@ -226,13 +226,13 @@ public final class ServerNode implements Receiver {
     output.crashed(sentence);
   }
 
-  /** The node between one start and the next kill. */
+  /** The node from one start to the next kill. */
   private final class Incarnation {
     private final Decisions.Subject timers;
     private final long clockOriginNanos;
     private final Guest guest;
 
-    /** What came due while it was paused. The disk works on meanwhile, and so does the network. */
+    /** Work that became due during a pause. The disk and the network keep running meanwhile. */
     private final Queue<Runnable> unsent = new ArrayDeque<>();
 
     private final Queue<Runnable> unread = new ArrayDeque<>();
@@ -245,7 +245,7 @@ public final class ServerNode implements Receiver {
       Decisions own = suffix -> decisions.about(output.name() + "/" + number + suffix);
       timers = own.about("");
       disk.start(timers);
-      // Spans are all that a monotonic clock is good for: its origin differs with every process.
+      // A monotonic clock measures only durations, because its origin differs for every process.
       clockOriginNanos = random.nextLong(TimeUnit.DAYS.toNanos(1));
       guest =
           starter.apply(
@@ -253,7 +253,7 @@ public final class ServerNode implements Receiver {
                   loop, clock, clockOriginNanos, random, own, disk, output, this::whenSafe));
     }
 
-    /** Reacts to a message after a while, and after all before it. */
+    /** Handles a message after a reaction time, and after all earlier messages. */
     void receive(Packet packet) {
       guest.arrives(packet);
       long idleNanos = idleNanos(loop.nowNanos());
@@ -271,7 +271,7 @@ public final class ServerNode implements Receiver {
       }
     }
 
-    /** Does something at a time, unless it is dead by then. */
+    /** Schedules an action, which is skipped if this incarnation has been killed by then. */
     private void at(long timeNanos, Queue<Runnable> whilePaused, Runnable action) {
       loop.at(
           timeNanos,
@@ -284,7 +284,7 @@ public final class ServerNode implements Receiver {
           });
     }
 
-    /** A process that wakes up finds its records safe, its pipe full and its timers overdue. */
+    /** Runs the work deferred by a pause: completed syncs, queued messages and overdue timers. */
     void catchUp() {
       for (Queue<Runnable> waiting : List.of(unsent, unread)) {
         while (incarnation == this && !waiting.isEmpty()) {
@@ -296,7 +296,7 @@ public final class ServerNode implements Receiver {
       }
     }
 
-    /** Has the guest do something, and sees to it that it is woken up when it wants to be. */
+    /** Runs one step of the guest, and schedules its next timer. */
     void run(Runnable step) {
       try {
         Watchdog.run(guest, step);

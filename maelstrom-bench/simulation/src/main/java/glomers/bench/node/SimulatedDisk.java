@@ -18,16 +18,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * A simulated node's disk, with the file of its journal. A record is safe when it has been synced.
- * Of the others a kill leaves the first, and perhaps pieces of the next. What it leaves can be
- * read, but the next kill may take it, unless it was synced in between.
+ * A simulated node's disk, which holds its journal file. A record is durable once it is synced. A
+ * kill keeps a prefix of the unsynced records, and possibly fragments of the next ones. The
+ * surviving data is readable, but the next kill may lose it unless it is synced first.
  */
 public final class SimulatedDisk implements Disk {
 
   /** A sync takes a few milliseconds on a common machine. */
   private static final long MEAN_SYNC_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
-  /** Now and then the disk has something else to do first. */
+  /** The probability that other disk activity delays a sync. */
   private static final double HITCH_PROBABILITY = 0.002;
 
   private static final long MAX_HITCH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -56,7 +56,7 @@ public final class SimulatedDisk implements Disk {
   private long syncBeginsNanos;
   private long safeAtNanos;
 
-  /** Whether it takes changes, and if not, what whoever writes is told. */
+  /** Whether the disk accepts writes and, if not, the error that a writer receives. */
   public enum State {
     WELL("no error", 0),
     FULL("No space left on device", 28),
@@ -70,13 +70,13 @@ public final class SimulatedDisk implements Disk {
       this.number = number;
     }
 
-    /** Linux's number of the error; 0 if there is none. */
+    /** Returns the Linux error number, or 0 if there is no error. */
     public int number() {
       return number;
     }
   }
 
-  /** When a change is safe that a kill has left: if somebody syncs the file. */
+  /** The sync time of a change that survived a kill. It is not durable until the next sync. */
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
@@ -92,7 +92,7 @@ public final class SimulatedDisk implements Disk {
     this.file = node + ".journal";
   }
 
-  /** The node starts. */
+  /** Begins a new incarnation of the node. */
   void start(Decisions.Subject incarnation) {
     decisions = incarnation;
     syncs = 0;
@@ -109,13 +109,13 @@ public final class SimulatedDisk implements Disk {
     hasRefused = false;
   }
 
-  /** How it takes a change, of the journal or of another file. */
+  /** Returns the state that a write to the journal or another file encounters. */
   public State onChange() {
     hasRefused |= state != State.WELL;
     return state;
   }
 
-  /** Whether somebody could not write since it broke. */
+  /** Returns whether a write has failed since the disk broke. */
   boolean hasRefused() {
     return hasRefused;
   }
@@ -171,7 +171,7 @@ public final class SimulatedDisk implements Disk {
     }
     var written = new ByteArrayOutputStream();
     if (loop.nowNanos() > syncBeginsNanos) {
-      // What comes during a sync waits for the next, which takes all that has come by then.
+      // Writes during a sync wait for the next sync, which covers all writes made by then.
       syncBeginsNanos = Math.max(loop.nowNanos(), safeAtNanos);
       safeAtNanos = syncBeginsNanos + syncNanos();
       if (!unsafe.isEmpty() && unsafe.getFirst().safeAtNanos == NEVER) {
@@ -201,12 +201,12 @@ public final class SimulatedDisk implements Disk {
         : (long) (MEAN_SYNC_NANOS * random.nextExponential());
   }
 
-  /** When all changes so far are safe, on the loop's clock. */
+  /** Returns when all changes so far will be durable, on the loop's clock. */
   long safeAtNanos() {
     return safeAtNanos;
   }
 
-  /** How many of some bytes are left that were written to another file, and not synced. */
+  /** Returns how many of the unsynced bytes written to another file survive. */
   int left(int number, int bytes, String name) {
     if (decisions.decide(Kind.UNSYNCED, number, 0, 0, random -> random.nextInt(2)) == 0) {
       return bytes;
@@ -217,7 +217,7 @@ public final class SimulatedDisk implements Disk {
     return bytes - lost;
   }
 
-  /** The node is killed. Returns what is lost, to stand behind its name; empty if nothing is. */
+  /** Applies a kill. Returns a description of the lost data, if any, to follow the node's name. */
   String kill() {
 
     int synced = 0;
@@ -245,7 +245,7 @@ public final class SimulatedDisk implements Disk {
     return all;
   }
 
-  /** Returns what is left of lost records: pieces of those that were being written. */
+  /** Returns the fragments that remain of lost records that were being written. */
   private byte[] lose(List<Change> lost) {
     var written = new ByteArrayOutputStream();
     int end = 0;
@@ -253,7 +253,7 @@ public final class SimulatedDisk implements Disk {
     for (int i = 0; i < lost.size(); i++) {
       Change change = lost.get(i);
       if (change.isNewFile || change.safeAtNanos != lost.getFirst().safeAtNanos) {
-        break; // a new file is there as a whole or not, and a batch waits for the one before it
+        break; // a new file appears atomically, and a batch waits for the previous one
       }
       int size = change.bytes.length;
       Decisions.Draw draw =

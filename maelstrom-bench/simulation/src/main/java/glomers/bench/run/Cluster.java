@@ -89,12 +89,9 @@ final class Cluster {
               nodes.keySet().forEach(name -> tell(name, setupCalls, onSetUp));
             });
     nodes.values().forEach(ServerNode::start);
-    nodes
-        .values()
-        .forEach(
-            ServerNode
-                ::awaitSystem); // Stagger the nodes slightly, as real processes are, so that a
-                                // peer's message sometimes arrives before a node's init.
+    nodes.values().forEach(ServerNode::awaitSystem); // the init timeout starts later
+    // Stagger the nodes slightly, like real processes, so that a peer's message sometimes arrives
+    // before a node's init.
     Decisions.Draw delay = random -> random.nextLong(MAX_INIT_DELAY_NANOS);
     for (String name : nodes.keySet()) {
       long delayNanos = run.decisions.about(name).decide(Kind.START, 0, 0, 0, delay);

@@ -125,7 +125,7 @@ public final class Judge {
     try {
       verdict = checker.check(run.history());
     } catch (RuntimeException e) {
-      // A checker throws the first of these exceptions for a history that it cannot handle.
+      // A checker throws IllegalArgumentException for a history that it cannot handle.
       String flaw =
           e instanceof IllegalArgumentException
               ? "cannot check this history: " + e.getMessage()
