@@ -4,6 +4,7 @@
 //	old-term-commit  commits an entry of an earlier term by counting replicas (Figure 8)
 //	ack-before-sync  acknowledges entries before it has stored them
 //	truncate         truncates its log after every AppendEntries, even a late one
+//	length-only      votes for the longer log, whatever its last term
 //	lease            serves reads from a leader lease, which is safe only if clocks do not drift
 package main
 
@@ -225,6 +226,9 @@ func (n *node) onRequestVote(src string, request body) {
 	lastTerm := n.termAt(n.lastIndex())
 	isUpToDate := request.IndexTerm > lastTerm ||
 		request.IndexTerm == lastTerm && request.Index >= n.lastIndex()
+	if n.bug == "length-only" {
+		isUpToDate = request.Index >= n.lastIndex()
+	}
 	granted := request.Term == n.term && isUpToDate && (n.votedFor == "" || n.votedFor == src)
 	if granted {
 		n.votedFor = src

@@ -20,7 +20,10 @@ public record ClockError(long offsetMillis, double rate) {
   private static final double MAX_OFFSET_MILLIS = 3_600_000;
 
   /** Far more than real oscillators drift, so that a lease fails within a short run. */
-  private static final double MAX_RATE_FACTOR = 8;
+  private static final double MAX_RATE = 8;
+
+  /** A clock may nearly stop, as in a suspended virtual machine. */
+  private static final double MIN_RATE = 0.02;
 
   /** Samples either an offset or a drift, with a log-uniform size and in either direction. */
   public static ClockError sample(RandomGenerator random) {
@@ -32,7 +35,9 @@ public record ClockError(long offsetMillis, double rate) {
       return new ClockError(sign * Math.round(millis), 1);
     }
     return new ClockError(
-        0, Math.round(100 * StrictMath.pow(MAX_RATE_FACTOR, sign * Math.max(size, 0.01))) / 100.0);
+        0,
+        Math.round(100 * StrictMath.pow(sign > 0 ? MAX_RATE : MIN_RATE, Math.max(size, 0.01)))
+            / 100.0);
   }
 
   /** Returns whether a clock can show this error without overflowing or standing still. */

@@ -118,7 +118,9 @@ final class AdaptiveNemesis {
     phases = new PhaseChanges((long) (QUIET * paceNanos));
     previousTarget = nodes.getFirst();
     random = chance.source("adaptive nemesis");
-    strategy = Strategy.sample(kinds.contains(NemesisKind.KILL), random);
+    strategy =
+        Strategy.sample(
+            kinds.contains(NemesisKind.KILL) || kinds.contains(NemesisKind.CLOCK), random);
     holdProbability =
         strategy == Strategy.ARBITRARY ? random.nextDouble() : random.nextInt(2) * 0.2;
     downtime = random.nextInt(3) == 0 ? SLOW_RESTART : QUICK_RESTART;

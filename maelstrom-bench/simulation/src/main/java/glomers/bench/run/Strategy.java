@@ -141,19 +141,22 @@ enum Strategy {
   }
 
   private final int weight;
-  private final int weightWithKills;
+  private final int weightWithNodeFaults;
 
-  Strategy(int weight, int weightWithKills) {
+  Strategy(int weight, int weightWithNodeFaults) {
     this.weight = weight;
-    this.weightWithKills = weightWithKills;
+    this.weightWithNodeFaults = weightWithNodeFaults;
   }
 
-  /** Samples a strategy. Runs that may kill nodes prefer the strategies that depend on crashes. */
-  static Strategy sample(boolean hasKills, RandomGenerator random) {
+  /**
+   * Samples a strategy. Crashes and clock faults matter most to a leader that has had time to work.
+   */
+  static Strategy sample(boolean hasNodeFaults, RandomGenerator random) {
     List<Strategy> tickets = new ArrayList<>();
     for (Strategy strategy : values()) {
       tickets.addAll(
-          Collections.nCopies(hasKills ? strategy.weightWithKills : strategy.weight, strategy));
+          Collections.nCopies(
+              hasNodeFaults ? strategy.weightWithNodeFaults : strategy.weight, strategy));
     }
     return tickets.get(random.nextInt(tickets.size()));
   }
