@@ -112,6 +112,15 @@ final class NativeProgramTest {
         .contains("The nodes sync files", "VALID  6 of 6 seeds valid", " kills");
   }
 
+  @Tag("thorough")
+  @Test
+  void a_search_with_clock_faults_breaks_a_leader_lease() throws Exception {
+    String search =
+        "swarm -w lin-kv --no-store --no-shrink --mode deep --seed 1 --time 3600 --seed-time 3600 --nemesis partition,clock ";
+    assertThat(run(search, "raft.go", "--bug", "lease").out())
+        .containsPattern("INVALID  lin-kv, .*(nonlinearizable|wrong-refusal)");
+  }
+
   // A sweep runs its first seed twice, and refuses the program if the two runs differ.
   @ParameterizedTest
   @ValueSource(
