@@ -41,7 +41,8 @@ public record GCounter(@JsonValue SortedMap<String, Long> slots) {
     SortedMap<String, Long> copy = new TreeMap<>();
     slots.forEach((slot, number) -> {
       if (number == null || number < 0) {
-        throw new IllegalArgumentException("slot " + slot + " must be at least 0, not " + number);
+        throw new IllegalArgumentException(
+            "the count of slot " + slot + " must be at least 0, but is " + number);
       }
       if (number > 0) {
         copy.put(slot, number);

@@ -172,7 +172,7 @@ final class ProcessesTest {
     assertThat(bench.out())
         .contains(
             "malformed reply",
-            "no answer within 5 s with \"in_reply_to\":1, but"
+            "no answer within 5 s with \"in_reply_to\":1, but received"
                 + " {\"type\":\"echo_ok\",\"in_reply_to\":\"1\"");
   }
 

@@ -44,7 +44,7 @@ final class ProtocolHints {
     return Optional.of(
         format("%s sent %s a message without a type: %s. ", first.src(), first.dest(), first.text())
             + (first.body().path("body").has("type")
-                ? "Its body is a whole message. Hint: send only the inner body."
+                ? "The body contains another body, so the message was wrapped twice. Hint: send only the inner body."
                 : "Hint: give each body a \"type\"."));
   }
 
