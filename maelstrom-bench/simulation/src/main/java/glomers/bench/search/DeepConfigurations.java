@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 public final class DeepConfigurations {
 
   private static final double MIN_PACE_SECONDS = 0.05;
+  private static final double MAX_PACE_SECONDS = 60;
 
   /** The paces for a program whose timeouts the probe could not measure. */
   private static final List<Double> GUESSED_PACES = List.of(0.1, 0.25, 0.5, 1.0, 2.0);
@@ -104,10 +105,11 @@ public final class DeepConfigurations {
       options.putAll(broad.given());
       nodes = (int) set("--node-count", oneOf(3, 5));
       double guess = GUESSED_PACES.get(random.nextInt(GUESSED_PACES.size()));
-      paceSeconds =
+      double interval =
           set(
               "--nemesis-interval",
               Math.max(MIN_PACE_SECONDS, probe.timeoutSeconds().orElse(guess)));
+      paceSeconds = Math.clamp(interval, MIN_PACE_SECONDS, MAX_PACE_SECONDS);
     }
 
     void load() {

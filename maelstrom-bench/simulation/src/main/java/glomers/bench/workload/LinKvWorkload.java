@@ -34,6 +34,8 @@ final class LinKvWorkload implements Workload {
   /** A strict client waits through several elections, since a late reply may reveal a bug. */
   private static final int FAULTS_PER_TIMEOUT = 8;
 
+  private static final long LONGEST_STRICT_TIMEOUT_MILLIS = 60_000;
+
   private static final int VALUES = 5;
   private static final int MAX_PROCESSES_PER_KEY = 20;
 
@@ -153,7 +155,10 @@ final class LinKvWorkload implements Workload {
     long slow = LATENCIES_PER_TIMEOUT * options.adversity().latency().meanMillis();
     if (chains.isPresent() && options.adversity().isAdaptive()) {
       double intervalMillis = 1_000 * options.adversity().nemesisIntervalSeconds();
-      slow = Math.max(slow, (long) (FAULTS_PER_TIMEOUT * intervalMillis));
+      slow =
+          Math.max(
+              slow,
+              (long) Math.min(FAULTS_PER_TIMEOUT * intervalMillis, LONGEST_STRICT_TIMEOUT_MILLIS));
     }
     return Duration.ofMillis(Math.max(SHORTEST_TIMEOUT_MILLIS, slow));
   }

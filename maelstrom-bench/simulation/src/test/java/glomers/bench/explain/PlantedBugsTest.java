@@ -218,7 +218,7 @@ final class PlantedBugsTest {
                         message.reply();
                       });
                 })
-            .says("whole message")
+            .says("wrapped twice")
             .not("give each body"),
         bug(
                 "a request of a type that no node handles",
