@@ -369,7 +369,11 @@ public record ConfigurationSource(
         long highest = highestLatencyMillis(promises);
         long latency = count("high latency", highest / 4, highest);
         latencyMillis = Double.parseDouble(set("--latency", "" + latency));
-        set("--latency-dist", oneOf("latency's distribution", DISTRIBUTIONS));
+        // As on Maelstrom, a request waits behind the message that its node is about to receive. An
+        // exponential delay can exceed the clients' timeout, and then no node is totally available.
+        List<String> distributions =
+            promises.isTotallyAvailable() ? List.of("constant", "uniform") : DISTRIBUTIONS;
+        set("--latency-dist", oneOf("latency's distribution", distributions));
       } else if (nodes > 1 && happens("latency", 0.5)) {
         latencyMillis = Double.parseDouble(set("--latency", "" + count("latency", 1, longest)));
         set("--latency-dist", oneOf("latency's distribution", DISTRIBUTIONS));
