@@ -18,6 +18,6 @@ class MessagesTest {
 
   @Test
   void the_warm_up_script_contains_valid_messages() throws Exception {
-    CodecAgreement.checkRehearsal(Nodes.programOf(BroadcastProgram::main));
+    CodecAgreement.checkWarmUpScript(Nodes.programOf(BroadcastProgram::main));
   }
 }

@@ -14,6 +14,6 @@ class MessagesTest {
 
   @Test
   void the_warm_up_script_contains_valid_messages() throws Exception {
-    CodecAgreement.checkRehearsal(Nodes.programOf(CounterProgram::main));
+    CodecAgreement.checkWarmUpScript(Nodes.programOf(CounterProgram::main));
   }
 }

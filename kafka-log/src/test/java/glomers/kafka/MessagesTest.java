@@ -24,6 +24,6 @@ class MessagesTest {
 
   @Test
   void the_warm_up_script_contains_only_valid_messages() throws Exception {
-    CodecAgreement.checkRehearsal(Nodes.programOf(KafkaProgram::main));
+    CodecAgreement.checkWarmUpScript(Nodes.programOf(KafkaProgram::main));
   }
 }

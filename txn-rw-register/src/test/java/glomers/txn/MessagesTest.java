@@ -20,6 +20,6 @@ class MessagesTest {
 
   @Test
   void the_warm_up_script_contains_valid_messages() throws Exception {
-    CodecAgreement.checkRehearsal(Nodes.programOf(TxnProgram::main));
+    CodecAgreement.checkWarmUpScript(Nodes.programOf(TxnProgram::main));
   }
 }

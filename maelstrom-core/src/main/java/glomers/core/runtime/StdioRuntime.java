@@ -30,9 +30,9 @@ import java.util.random.RandomGenerator;
  * and the log goes to STDERR.
  *
  * <p>A virtual thread reads lines into a bounded queue. A single event loop passes them to the
- * node, fires its timers, and flushes the output whenever the queue is empty. A node starts in
- * {@link Silence}. At the end of STDIN, or on SIGTERM, the loop finishes the queued input before
- * exiting.
+ * node, fires its timers, and flushes the output whenever the queue is empty. A node starts behind
+ * a {@link StartupGate}. At the end of STDIN, or on SIGTERM, the loop finishes the queued input
+ * before exiting.
  */
 public final class StdioRuntime {
 
@@ -57,7 +57,7 @@ public final class StdioRuntime {
   private final InputStream in;
   private final OutputStream out;
   private final PrintStream err;
-  private final Silence silence;
+  private final StartupGate gate;
   private final NodeHost host;
   private final CountDownLatch finished = new CountDownLatch(1);
   private final BlockingQueue<Batch> queue = new LinkedBlockingQueue<>();
@@ -95,7 +95,7 @@ public final class StdioRuntime {
     this.in = in;
     this.out = out;
     this.err = err;
-    this.silence = new Silence(System::nanoTime, this::gather);
+    this.gate = new StartupGate(System::nanoTime, this::gather);
     this.host = new NodeHost(program, Options.parse(arguments), new RealPlatform());
   }
 
@@ -178,21 +178,21 @@ public final class StdioRuntime {
           output.flush();
         }
         boolean wasStarted = host.node().isPresent();
-        long waitNanos = silence.nanosUntil(host.nextTimerNanos());
+        long waitNanos = gate.nanosUntil(host.nextTimerNanos());
         Batch batch = queue.poll(waitNanos, TimeUnit.NANOSECONDS);
         if (batch != null) {
           isOver = batch == END;
           room.release(batch.bytes);
           for (Inbound line : batch.lines) {
-            silence.hear(line);
+            gate.onInput(line);
             host.receive(line);
           }
         }
-        silence.endIfDue();
+        gate.openIfDue();
         host.runTimers();
         if (!wasStarted && host.node().isPresent()) {
           output.flush(); // init_ok has a deadline, so it must not wait for the warm-up
-          rehearse();
+          warmUp();
         }
       }
     } catch (InterruptedException e) {
@@ -215,9 +215,9 @@ public final class StdioRuntime {
     queue.add(END);
   }
 
-  private void rehearse() {
+  private void warmUp() {
     try {
-      Rehearsal.run(program, arguments, codec);
+      WarmUp.run(program, arguments, codec);
     } catch (IOException | RuntimeException e) {
       err.println("the warm-up failed: " + e);
     }
@@ -269,7 +269,7 @@ public final class StdioRuntime {
 
     @Override
     public long nanoTime() {
-      return silence.nanoTime();
+      return gate.nanoTime();
     }
 
     @Override
@@ -284,7 +284,7 @@ public final class StdioRuntime {
 
     @Override
     public void transmit(Message<?> message) {
-      silence.say(message);
+      gate.send(message);
     }
 
     @Override

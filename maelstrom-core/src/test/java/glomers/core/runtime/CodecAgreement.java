@@ -51,9 +51,9 @@ public final class CodecAgreement {
   }
 
   /** Checks that the lines by which a program is warmed up are such as it meets when it runs. */
-  public static void checkRehearsal(NodeProgram<?, ?> program) throws IOException {
+  public static void checkWarmUpScript(NodeProgram<?, ?> program) throws IOException {
     MessageCodec codec = NodeHost.codecFor(program);
-    try (InputStream script = Rehearsal.class.getResourceAsStream(Rehearsal.SCRIPT)) {
+    try (InputStream script = WarmUp.class.getResourceAsStream(WarmUp.SCRIPT)) {
       for (String line : new String(script.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         Inbound inbound = codec.decode(bytes, 0, bytes.length);

@@ -9,32 +9,32 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class AgendaTest {
+final class TimerQueueTest {
 
-  private final Agenda agenda = new Agenda();
+  private final TimerQueue timers = new TimerQueue();
   private final List<String> done = new ArrayList<>();
 
   @Test
   void what_is_due_at_one_time_is_done_in_the_order_in_which_it_was_added() {
-    agenda.add(5, () -> done.add("b"));
-    agenda.add(3, () -> done.add("a"));
-    agenda.add(5, () -> done.add("c"));
+    timers.add(5, () -> done.add("b"));
+    timers.add(3, () -> done.add("a"));
+    timers.add(5, () -> done.add("c"));
 
-    agenda.runDue(4);
+    timers.runDue(4);
     assertThat(done).containsExactly("a");
-    assertThat(agenda.nextTimeNanos()).isEqualTo(5);
-    agenda.runDue(5);
+    assertThat(timers.nextTimeNanos()).isEqualTo(5);
+    timers.runDue(5);
     assertThat(done).containsExactly("a", "b", "c");
-    assertThat(agenda.nextTimeNanos()).isEqualTo(Long.MAX_VALUE);
+    assertThat(timers.nextTimeNanos()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
   void what_is_added_meanwhile_waits_for_the_next_time() {
-    agenda.add(1, () -> agenda.add(1, () -> done.add("again")));
+    timers.add(1, () -> timers.add(1, () -> done.add("again")));
 
-    agenda.runDue(1);
+    timers.runDue(1);
     assertThat(done).isEmpty();
-    agenda.runDue(1);
+    timers.runDue(1);
     assertThat(done).containsExactly("again");
   }
 
@@ -46,7 +46,7 @@ final class AgendaTest {
     List<Context.Timer> cancelled = new ArrayList<>();
     for (int i = 0; i < 2_000; i++) {
       long time = random.nextInt(300);
-      Context.Timer timer = agenda.add(time, () -> run.add(time));
+      Context.Timer timer = timers.add(time, () -> run.add(time));
       if (random.nextBoolean()) {
         cancelled.add(timer);
       } else {
@@ -60,9 +60,9 @@ final class AgendaTest {
     cancelled.forEach(Context.Timer::cancel);
 
     left.sort(Comparator.naturalOrder());
-    agenda.add(-1, () -> run.add(-1L)).cancel();
-    assertThat(agenda.nextTimeNanos()).isEqualTo(left.getFirst());
-    agenda.runDue(300);
+    timers.add(-1, () -> run.add(-1L)).cancel();
+    assertThat(timers.nextTimeNanos()).isEqualTo(left.getFirst());
+    timers.runDue(300);
     assertThat(run).isEqualTo(left);
   }
 }

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * ms, which adds up when many nodes share few cores. The warm-up is safe because a node has no side
  * effects outside its {@code Context}.
  */
-final class Rehearsal implements Platform, Disk {
+final class WarmUp implements Platform, Disk {
 
   /** The warm-up's input lines, starting with {@code init}. They also train the JVM's AOT cache. */
   static final String SCRIPT = "/META-INF/training.jsonl";
@@ -24,7 +24,7 @@ final class Rehearsal implements Platform, Disk {
   private final RandomGenerator random = new SplittableRandom(0);
   private long nowMillis;
 
-  private Rehearsal(MessageCodec codec) {
+  private WarmUp(MessageCodec codec) {
     encoder = new MessageEncoder(codec, lines -> {});
   }
 
@@ -35,14 +35,14 @@ final class Rehearsal implements Platform, Disk {
    */
   static void run(NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec)
       throws IOException {
-    try (InputStream script = Rehearsal.class.getResourceAsStream(SCRIPT)) {
+    try (InputStream script = WarmUp.class.getResourceAsStream(SCRIPT)) {
       if (script != null) {
-        var stage = new Rehearsal(codec);
-        var host = new NodeHost(program, Options.parse(arguments), stage);
+        var platform = new WarmUp(codec);
+        var host = new NodeHost(program, Options.parse(arguments), platform);
         LineDecoder.decode(codec, script.readAllBytes()).forEach(host::receive);
-        stage.nowMillis += 1_000;
+        platform.nowMillis += 1_000;
         host.runTimers();
-        stage.encoder.flush();
+        platform.encoder.flush();
       }
     }
   }
