@@ -56,7 +56,7 @@ final class DiskTest {
     SeedTest failed =
         LongStream.rangeClosed(1, 1_000)
             .mapToObj(test::withSeed)
-            .filter(one -> SeedRun.of(one, Repetition.NEVER).result().failure().isPresent())
+            .filter(one -> SeedRun.of(one, Repetition.NEVER).record().failure().isPresent())
             .findFirst()
             .orElseThrow();
     assertThat(Shrinker.shrink(failed, Integer.MAX_VALUE, plan -> {}).orElseThrow().text())

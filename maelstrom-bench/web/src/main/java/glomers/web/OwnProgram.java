@@ -7,7 +7,7 @@ import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.run.Plan;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedOutcome;
@@ -83,7 +83,7 @@ final class OwnProgram {
 
   /** What the nodes have heard, said and logged until the last choice, or until one has failed. */
   private static Map<String, String> transcript(Plan plan, SeedRun run) {
-    RunResult result = run.result();
+    RunRecord result = run.record();
     long endNanos =
         result.failure().isPresent() ? Long.MAX_VALUE : result.beganNanos() + plan.endNanos();
     List<String> lines = new ArrayList<>();

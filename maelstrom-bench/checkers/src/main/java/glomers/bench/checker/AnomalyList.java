@@ -44,6 +44,7 @@ public final class AnomalyList {
 
   private final Map<AnomalyType, List<Found>> shown = new LinkedHashMap<>();
   private final Map<AnomalyType, Integer> counts = new HashMap<>();
+  private final Map<String, String> warnings = new LinkedHashMap<>();
   private Optional<Undecided> undecided = Optional.empty();
 
   /** A list whose types come in the order of their discovery. */
@@ -98,6 +99,11 @@ public final class AnomalyList {
     undecided = undecided.or(() -> Optional.of(new Undecided(reason, rule)));
   }
 
+  /** Adds a finding that does not affect the outcome. Only the first of each type is kept. */
+  public void addWarning(String type, Supplier<String> description) {
+    warnings.computeIfAbsent(type, _ -> description.get());
+  }
+
   public int count(AnomalyType type) {
     return counts.getOrDefault(type, 0);
   }
@@ -118,6 +124,6 @@ public final class AnomalyList {
 
   /** The verdict: valid if nothing was added. */
   public Verdict toVerdict(Map<String, Object> figures) {
-    return new Verdict(figures, anomalies(), counts(), undecided);
+    return new Verdict(figures, anomalies(), counts(), undecided, warnings);
   }
 }

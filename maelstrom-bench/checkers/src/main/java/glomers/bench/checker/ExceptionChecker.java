@@ -1,6 +1,7 @@
 package glomers.bench.checker;
 
 import glomers.bench.history.Operation;
+import glomers.bench.text.PlainText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +13,10 @@ import java.util.regex.Pattern;
  *
  * @param exceptions the first exception that each node logged, if any, by node name
  * @param isUndisturbed whether the run had no faults that could explain a missing reply
+ * @param isWarning whether an exception is a warning instead of an anomaly
  */
-public record ExceptionChecker(Map<String, String> exceptions, boolean isUndisturbed)
-    implements Checker {
+public record ExceptionChecker(
+    Map<String, String> exceptions, boolean isUndisturbed, boolean isWarning) implements Checker {
 
   private static final AnomalyType EXCEPTION = AnomalyType.ours("exception");
 
@@ -34,10 +36,17 @@ public record ExceptionChecker(Map<String, String> exceptions, boolean isUndistu
     }
     Operation first = failed.getFirst();
     String exception = exceptionOf(first.node()).orElse(first.error());
-    String words = "%,d of %,d operations failed with an exception: %s (%s)";
-    anomalies
-        .add(EXCEPTION, words, failed.size(), history.size(), exception, first.legend())
-        .shownBy(failed.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());
+    String description =
+        PlainText.format(
+            "%,d of %,d operations failed with an exception: %s (%s)",
+            failed.size(), history.size(), exception, first.legend());
+    if (isWarning) {
+      anomalies.addWarning(EXCEPTION.name(), () -> description);
+    } else {
+      anomalies
+          .add(EXCEPTION, "%s", description)
+          .shownBy(failed.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());
+    }
     return anomalies.toVerdict(Map.of("count", failed.size()));
   }
 

@@ -3,24 +3,24 @@ package glomers.bench.checker;
 import glomers.bench.history.Operation;
 
 /**
- * Describes a reply that has {@code null} instead of a list. Maelstrom treats it as an empty list,
- * but the protocol does not allow null there, and it breaks clients that distinguish the two.
+ * Warns about a reply that has {@code null} instead of a list. Go encodes a nil slice this way, and
+ * Maelstrom treats it as an empty list, but the protocol specifies a list.
  */
 public final class NullLists {
-
-  /** What it is called. */
-  public static final AnomalyType NULL_FOR_LIST = AnomalyType.ours("null-for-list");
 
   private NullLists() {}
 
   /**
-   * Says what is wrong, and how to mend it where it mostly comes from.
+   * Adds the warning.
    *
-   * @param answer the part of the answer that is null, as JSON
-   * @param mend the beginning of the list in Go
+   * @param field the part of the reply that is null, as JSON
+   * @param fix how to create an empty list in Go
    */
-  public static String describe(Operation operation, String answer, String mend) {
-    return "%s returned %s instead of a list. Maelstrom accepts that. In Go, write %s"
-        .formatted(operation.node(), answer, mend);
+  public static void warn(AnomalyList findings, Operation operation, String field, String fix) {
+    findings.addWarning(
+        "null-for-list",
+        () ->
+            "%s returned %s instead of a list (%s). Maelstrom accepts that. In Go, write %s"
+                .formatted(operation.node(), field, operation.legend(), fix));
   }
 }

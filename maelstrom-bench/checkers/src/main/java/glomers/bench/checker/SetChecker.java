@@ -216,13 +216,9 @@ public record SetChecker(
     private void read(Operation read) {
       lastReads.put(read.node(), read);
       if (read.output().isNull()) {
-        String answer = "\"%s\": null".formatted(addition.field);
-        String mend = "%1$s := []int{}, not var %1$s []int".formatted(addition.field);
-        String words = NullLists.describe(read, answer, mend);
-        anomalies
-            .add(NullLists.NULL_FOR_LIST, "%s (%s)", words, read.legend())
-            .about(Subject.ofNode(read.node()))
-            .shownBy(read);
+        String field = "\"%s\": null".formatted(addition.field);
+        String fix = "%1$s := []int{}, not var %1$s []int".formatted(addition.field);
+        NullLists.warn(anomalies, read, field, fix);
       }
       read.output().forEach(value -> checkValue(value, read));
       boolean isKeptThere = !excuses.follow(read);

@@ -1,5 +1,6 @@
 package glomers.bench.checker;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +14,14 @@ import java.util.Optional;
  * @param anomalies the violations, at most {@link #MAX_ANOMALIES_SHOWN} of each type
  * @param anomalyCounts the total number of violations by type name, including unlisted ones
  * @param undecided what could not be decided, if anything
+ * @param warnings the findings that do not affect the outcome, as one description per type name
  */
 public record Verdict(
     Map<String, Object> figures,
     List<Anomaly> anomalies,
     Map<String, Long> anomalyCounts,
-    Optional<Undecided> undecided) {
+    Optional<Undecided> undecided,
+    Map<String, String> warnings) {
 
   /** How many anomalies of one type a verdict lists; the counts have all. */
   public static final int MAX_ANOMALIES_SHOWN = 8;
@@ -47,7 +50,17 @@ public record Verdict(
 
   public Verdict {
     anomalies = List.copyOf(anomalies);
-    anomalyCounts = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(anomalyCounts));
+    anomalyCounts = Collections.unmodifiableMap(new LinkedHashMap<>(anomalyCounts));
+    warnings = Collections.unmodifiableMap(new LinkedHashMap<>(warnings));
+  }
+
+  /** Creates a verdict without warnings. */
+  public Verdict(
+      Map<String, Object> figures,
+      List<Anomaly> anomalies,
+      Map<String, Long> anomalyCounts,
+      Optional<Undecided> undecided) {
+    this(figures, anomalies, anomalyCounts, undecided, Map.of());
   }
 
   /** The verdict of one that only measures. */
@@ -56,7 +69,7 @@ public record Verdict(
   }
 
   public Verdict with(List<Anomaly> told) {
-    return new Verdict(figures, told, anomalyCounts, undecided);
+    return new Verdict(figures, told, anomalyCounts, undecided, warnings);
   }
 
   public boolean isValid() {

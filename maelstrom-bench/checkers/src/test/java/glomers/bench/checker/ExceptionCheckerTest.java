@@ -40,7 +40,7 @@ final class ExceptionCheckerTest {
   @Test
   void an_exception_is_told_with_its_place_and_how_much_failed_on_it() {
     List<Operation> history = history(ErrorKind.CRASHED, "crash: 7");
-    Verdict verdict = new ExceptionChecker(TOLD, false).check(history);
+    Verdict verdict = new ExceptionChecker(TOLD, false, false).check(history);
     assertThat(verdict.anomalies())
         .singleElement()
         .satisfies(anomaly -> {
@@ -52,7 +52,7 @@ final class ExceptionCheckerTest {
         });
     assertThat(verdict.outcome(RuleSet.MAELSTROM)).isEqualTo(Verdict.Outcome.VALID);
     assertThat(
-            new ExceptionChecker(Map.of(), false)
+            new ExceptionChecker(Map.of(), false, false)
                 .check(history)
                 .anomalies()
                 .getFirst()
@@ -62,7 +62,7 @@ final class ExceptionCheckerTest {
 
   @Test
   void an_error_that_is_meant_and_a_wait_that_was_given_up_are_none() {
-    ExceptionChecker checker = new ExceptionChecker(Map.of(), true);
+    ExceptionChecker checker = new ExceptionChecker(Map.of(), true, false);
     assertThat(checker.check(history(ErrorKind.REFUSED, "abort: busy")).isValid()).isTrue();
     assertThat(
             checker.check(history(ErrorKind.CRASHED, "crash: context deadline exceeded")).isValid())
@@ -72,8 +72,8 @@ final class ExceptionCheckerTest {
   @Test
   void who_does_not_answer_has_failed_on_its_exception_unless_there_were_faults() {
     List<Operation> history = history(ErrorKind.NO_ANSWER, "no answer within 5 s");
-    assertThat(new ExceptionChecker(TOLD, true).check(history).isValid()).isFalse();
-    assertThat(new ExceptionChecker(TOLD, false).check(history).isValid()).isTrue();
-    assertThat(new ExceptionChecker(Map.of(), true).check(history).isValid()).isTrue();
+    assertThat(new ExceptionChecker(TOLD, true, false).check(history).isValid()).isFalse();
+    assertThat(new ExceptionChecker(TOLD, false, false).check(history).isValid()).isTrue();
+    assertThat(new ExceptionChecker(Map.of(), true, false).check(history).isValid()).isTrue();
   }
 }

@@ -179,13 +179,12 @@ final class SetCheckerTest {
   }
 
   @Test
-  void null_for_a_list_is_an_empty_list_on_maelstrom_and_a_finding_with_its_mend_here() {
+  void null_for_a_list_counts_as_an_empty_list_and_is_only_a_warning() {
     history.ok("n1", "read", "null", 0, 10, "null").ok("n0", "broadcast", "7", 20, 30, "7");
     history.ok("n1", "read", "null", 40, 50, "[7]");
     Verdict verdict = verdict("n0", "n1");
-    assertThat(verdict.outcome(RuleSet.MAELSTROM)).isEqualTo(Verdict.Outcome.VALID);
-    assertThat(types(verdict)).containsExactly("null-for-list");
-    assertThat(verdict.anomalies().getFirst().description())
+    assertThat(verdict.outcome(RuleSet.ALL)).isEqualTo(Verdict.Outcome.VALID);
+    assertThat(verdict.warnings().get("null-for-list"))
         .contains("\"messages\": null", "messages := []int{}", "(read at n1, 0 s)");
   }
 

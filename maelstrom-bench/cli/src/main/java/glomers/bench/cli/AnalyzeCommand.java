@@ -2,28 +2,15 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
 
-import glomers.bench.checker.Anomaly;
-import glomers.bench.checker.AnomalyType;
-import glomers.bench.exchange.RunLines;
-import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.Judgement;
-import glomers.bench.run.Remark;
-import glomers.bench.run.RunResult;
-import glomers.bench.search.Difference;
-import glomers.bench.search.SeedRun;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -41,10 +28,6 @@ final class AnalyzeCommand extends Subcommand {
   @Option(names = "--store", paramLabel = "DIR", defaultValue = "store")
   Path store;
 
-  /** Results of older benches don't say who was connected when, and what nodes waited for. */
-  private static final Set<String> UNSEEN_IN_OLD_FILES =
-      Set.of("stale-read", "stalled", "still-waiting", "exception");
-
   @Override
   public Integer call() throws IOException {
     Path folder = test.matches("-?\\d{1,9}") ? numbered(Integer.parseInt(test)) : named();
@@ -61,11 +44,8 @@ final class AnalyzeCommand extends Subcommand {
     if (options.isEmpty()) {
       return checkHistory(run, check);
     }
-    RunResult result = run.result();
-    Judgement judgement = withTheRest(check.judge(options.get(), result), run);
     String command = CommandText.of("analyze", "--test", folder.toString());
-    return check.conclude(
-        new SeedRun(options.get(), result, judgement), folder, command, run.isSimulated());
+    return check.conclude(run.record(options.get()), folder, command, run.isSimulated());
   }
 
   /** Maelstrom's runs, and those of older benches, have their options in their command alone. */
@@ -95,40 +75,6 @@ final class AnalyzeCommand extends Subcommand {
     check.consistencyModels = models.isEmpty() ? null : String.join(",", models);
     check.file = folder.resolve(run.isMaelstroms() ? "history.edn" : "history.jsonl").toString();
     return check.call();
-  }
-
-  /** Adds what was found when the run was tested, and cannot be seen in its files. */
-  private static Judgement withTheRest(Judgement judgement, FinishedRun run) {
-    Map<String, Map<String, Object>> figures = new LinkedHashMap<>(judgement.results());
-    JsonNode net = run.results().path("net");
-    if (net.path("all").path("send-count").asLong(0) > 0) {
-      Map<String, Object> known = new LinkedHashMap<>();
-      net.forEachEntry((name, figure) -> known.put(name, Json.convert(figure, Object.class)));
-      figures.put("net", known);
-    }
-    List<Remark> remarks = new ArrayList<>(judgement.remarks());
-    run.remarks(Remark.Kind.RISKY_ON_MAELSTROM)
-        .forEach(sentence -> remarks.add(new Remark(Remark.Kind.RISKY_ON_MAELSTROM, sentence)));
-    Judgement whole =
-        new Judgement(
-            judgement.rules(),
-            judgement.validities(),
-            remarks,
-            judgement.anomalies(),
-            judgement.anomalyCounts(),
-            figures);
-    for (JsonNode anomaly : run.results().path("anomalies")) {
-      String type = anomaly.path("type").asString();
-      boolean isSeenInRunAlone =
-          type.equals(Difference.NOT_REPEATABLE)
-              || run.options().isEmpty() && UNSEEN_IN_OLD_FILES.contains(type);
-      if (isSeenInRunAlone && !whole.anomalyCounts().containsKey(type)) {
-        String description = anomaly.path("description").asString();
-        var operations = anomaly.path("operations").valueStream().map(RunLines::operation).toList();
-        whole = whole.with(new Anomaly(AnomalyType.ours(type), description, operations));
-      }
-    }
-    return whole;
   }
 
   /** A folder, or, as on Maelstrom, a file in it. */

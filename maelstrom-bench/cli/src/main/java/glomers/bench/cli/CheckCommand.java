@@ -3,7 +3,6 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.checker.RuleSet;
 import glomers.bench.exchange.HistoryReader;
 import glomers.bench.exchange.UserText;
 import glomers.bench.exchange.Vocabulary;
@@ -11,12 +10,8 @@ import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import glomers.bench.options.TestOptions;
 import glomers.bench.page.PageWriter;
-import glomers.bench.run.Judge;
-import glomers.bench.run.Judgement;
-import glomers.bench.run.Remark;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Summary;
-import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
@@ -31,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -75,29 +69,21 @@ final class CheckCommand extends Subcommand {
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
-    RunResult result = RunResult.written(history, List.of(), List.of(), Optional.empty());
-    return conclude(new SeedRun(options, result, judge(options, result)), name(), command(), false);
-  }
-
-  /** Judges a run that is known from files alone. */
-  Judgement judge(TestOptions options, RunResult result) {
-    Consumer<String> analysis = main.terminal.analysis(result.history().size(), false);
-    Judgement judgement = Judge.judge(options, result, false, analysis);
-    return judgement.validity().compareTo(Validity.INVALID) < 0
-            && !Vocabulary.saysSomething(result.history())
-        ? withoutEvidence(judgement)
-        : judgement;
+    RunRecord record = RunRecord.ofEvents(options, history, List.of(), List.of(), Optional.empty());
+    return conclude(record, name(), command(), false);
   }
 
   /**
-   * Prints the verdict, writes it to the store, and returns the exit status.
+   * Checks a run, prints the verdict, writes it to the store, and returns the exit status.
    *
    * @param source where the run was read from
    */
-  int conclude(SeedRun run, Object source, String command, boolean isSimulated) throws IOException {
+  int conclude(RunRecord record, Object source, String command, boolean isSimulated)
+      throws IOException {
+    SeedRun run = SeedRun.check(record, main.terminal.analysis(record.history().size(), false));
     String tested = run.options().workload();
     String title =
-        format("%s, %,d operations of %s", tested, run.result().history().size(), source);
+        format("%s, %,d operations of %s", tested, run.record().history().size(), source);
     List<String> lines =
         new ArrayList<>(Summary.lines(title, run.judgement(), List.of(), hasColor()));
     if (!noStore) {
@@ -107,20 +93,6 @@ final class CheckCommand extends Subcommand {
     }
     print(lines);
     return run.judgement().validity().exitStatus();
-  }
-
-  /** UNKNOWN instead of VALID, for a history in which no answer could have been wrong. */
-  private static Judgement withoutEvidence(Judgement judged) {
-    List<Remark> remarks = new ArrayList<>(judged.remarks());
-    remarks.removeIf(remark -> remark.kind() == Remark.Kind.UNDECIDED); // this is why
-    remarks.add(new Remark(Remark.Kind.UNDECIDED, "the replies contain no data to check"));
-    return new Judgement(
-        judged.rules(),
-        Map.of(RuleSet.ALL, Validity.UNKNOWN, RuleSet.MAELSTROM, Validity.UNKNOWN),
-        remarks,
-        judged.anomalies(),
-        judged.anomalyCounts(),
-        judged.results());
   }
 
   private String command() {

@@ -3,7 +3,6 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.exchange.UserText;
-import glomers.bench.run.Validity;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.suite.SweepResults;
@@ -14,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code merge}: combines the results of a sweep's shards. */
@@ -24,24 +25,31 @@ final class MergeCommand extends Subcommand {
   @Parameters(paramLabel = "FILE", arity = "1..*")
   List<Path> files;
 
+  @Option(names = "--coverage")
+  boolean coverage;
+
   @Override
   public Integer call() {
     SweepResults results = new SweepResults();
+    results.expectAllShards();
     files.forEach(file -> read(file, results));
     require(results.seeds() > 0, "The files contain no results.");
     print(results.failures(hasColor()));
-    print(results.isSwarm() ? results.coverage() : SuiteTable.lines(results.rows(), hasColor()));
+    if (!results.isSwarm()) {
+      print(SuiteTable.lines(results.rows(), hasColor()));
+    } else if (coverage) {
+      print(results.coverage());
+    }
     print(results.gaps());
     if (results.repeated() > 0) {
       print("%,d duplicate seeds were counted only once", results.repeated());
     }
     int missing = results.missing();
-    Validity validity =
-        results.failed() > 0 ? Validity.INVALID : missing > 0 ? Validity.UNKNOWN : Validity.VALID;
-    String tally = results.tally() + (missing == 0 ? "" : ", %,d missing".formatted(missing));
-    print("%s  %s, in %,d files", validity.word(hasColor()), tally, files.size());
-    print(results.faults());
-    return validity.exitStatus();
+    String suffix =
+        (missing == 0 ? "" : ", %,d missing".formatted(missing))
+            + ", in %,d files".formatted(files.size());
+    print(results.verdict(Optional.empty(), suffix, hasColor()));
+    return SuiteCommand.exitStatus(results.validity());
   }
 
   /** Reads a file. A last line that is not complete is left out: its shard was killed. */

@@ -10,7 +10,7 @@ import glomers.bench.node.LogSink;
 import glomers.bench.node.Watchdog;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Summary;
 import glomers.bench.run.TestRun;
@@ -89,7 +89,7 @@ final class Replay implements RunObserver {
       return restartWithAgent(options.debugPort, terminal, arguments);
     }
     SeedRun whole = SeedRun.of(test, Repetition.NEVER, replay);
-    replay.conclude(whole.result());
+    replay.conclude(whole.record());
     Summary.lines(RunFiles.title(test.options()), whole.judgement(), List.of(), terminal.hasColor())
         .forEach(terminal::println);
     return whole.judgement().validity().exitStatus();
@@ -113,7 +113,7 @@ final class Replay implements RunObserver {
     }
   }
 
-  private int conclude(RunResult result) {
+  private int conclude(RunRecord result) {
     if (hasReachedMoment) {
       return 0;
     }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,12 +71,25 @@ final class SuiteCommand extends Subcommand {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     print("");
     print(SuiteTable.lines(rows, hasColor()));
+    sweep.ifPresent(done -> print(done.results.notesByTest()));
     if (simulate && !noShrink) {
       sweep.get().shrink(TestFlags.SHRINK_SECONDS, Optional.empty()); // it writes no files
     }
     long good = rows.stream().filter(row -> row.validity() == Validity.VALID).count();
     print("%d of %d valid and within their limits, in %.1f s", good, rows.size(), seconds);
-    return good == rows.size() ? 0 : 1;
+    return exitStatus(
+        sweep
+            .map(done -> done.results.validity())
+            .orElseGet(() ->
+                rows.stream()
+                    .map(SuiteTable.Row::validity)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Validity.VALID)));
+  }
+
+  /** Returns the status for several tests. An aborted run fails them, but does not abort them. */
+  static int exitStatus(Validity validity) {
+    return (validity.isFailure() ? Validity.INVALID : validity).exitStatus();
   }
 
   private List<Scenario> read() {

@@ -3,30 +3,25 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 import static glomers.bench.cli.UsageException.requirePositive;
 
-import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.RunObserver;
+import glomers.bench.run.HarshCondition;
 import glomers.bench.run.SeedTest;
-import glomers.bench.run.Validity;
 import glomers.bench.search.ConfigurationSource;
 import glomers.bench.search.ConfigurationSource.Configuration;
 import glomers.bench.search.DeepConfigurations;
 import glomers.bench.search.FaultCoverage;
 import glomers.bench.search.Probe;
-import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedOutcome;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.Tally;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SeedLine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,12 +36,6 @@ final class SwarmCommand extends Subcommand {
   /** Shards must agree on their seeds, so a search that is split or recorded counts them. */
   private static final int DEFAULT_RUNS = 1_000;
 
-  /**
-   * An interrupted seed ends at its next message or timer. A node in an endless loop has neither,
-   * and the watchdog needs several seconds of processor time to stop it.
-   */
-  private static final int GRACE_SECONDS = 20;
-
   @Option(names = "--time", paramLabel = "SECONDS")
   Integer timeSeconds;
 
@@ -59,11 +48,12 @@ final class SwarmCommand extends Subcommand {
   @Option(names = "--seed-time", paramLabel = "SECONDS", defaultValue = "60")
   int seedTimeSeconds;
 
+  @Option(names = "--coverage")
+  boolean coverage;
+
   @Mixin TestFlags flags = new TestFlags();
 
   @Mixin Sweep.Options sweeping = new Sweep.Options();
-
-  private volatile boolean hasFailed;
 
   @Override
   public Integer call() {
@@ -107,39 +97,37 @@ final class SwarmCommand extends Subcommand {
       print(
           "The nodes sync files, so they are also killed and restarted. To prevent that, pass --nemesis partition.");
     }
-    var schedule =
-        new SwarmSchedule(SwarmSchedule.Mode.valueOf(mode.toUpperCase(Locale.ROOT)), isCounted);
+    var kinds = SwarmSchedule.Mode.valueOf(mode.toUpperCase(Locale.ROOT));
+    var schedule = new SwarmSchedule(kinds, isCounted, stopsAtFailure, seconds, sweep::seconds);
+    var search = new Search(line, broad, schedule);
     sweep.run(
         runs,
-        () ->
-            sweep.seconds() >= seconds && sweep.results.seeds() > 0 || stopsAtFailure && hasFailed,
+        schedule::isOver,
         false,
         index -> {
-          SwarmSchedule.Turn turn = schedule.begin(index);
           long seed = firstSeed + index;
-          Configuration configuration = turn.isDeep() ? deep.sample(seed) : broad.draw(seed);
-          Sweep.Seed done =
-              simulate(line, index, configuration, broad.program(), turn.repetition());
-          schedule.end(turn, done.line().seconds());
-          if (!done.line().isGood()) {
-            hasFailed = true;
-          }
-          return done;
+          return schedule.skips(seed)
+              ? Optional.empty()
+              : search.simulate(index, kinds.isDeep(seed) ? deep.sample(seed) : broad.draw(seed));
         });
     sweep.tellFailures();
-    if (!stopsAtFailure || !hasFailed) {
+    if (coverage) {
       print(sweep.results.coverage());
     }
-    Validity validity = sweep.results.failed() == 0 ? Validity.VALID : Validity.INVALID;
-    return sweep.conclude(validity, sweep.results.tally() + " (" + schedule.tally() + ")", flags);
+    return sweep.conclude(Optional.empty(), " (" + schedule.tally() + ")", flags);
   }
 
   /** Checks the options of {@code test} that were given, and loads the program. */
   private ConfigurationSource configurations(long firstSeed) {
     flags.simulate = true;
     flags.runs = null;
-    // Each seed samples its concurrency, so test's default, which lin-kv refuses, does not count.
-    flags.read(firstSeed, Map.of("--concurrency", "2n"));
+    // Each seed samples these, so test's defaults must not conflict with the given options.
+    Map<String, String> sampled = new HashMap<>(Map.of("--concurrency", "2n"));
+    String maxDown = flags.given().getOrDefault("--max-down", "");
+    if (maxDown.matches("[1-9]\\d{0,2}") && !flags.given().containsKey("--nodes")) {
+      sampled.put("--node-count", maxDown);
+    }
+    flags.read(firstSeed, sampled);
     Map<String, String> given = flags.given();
     String workload = given.remove("--workload");
     if (given.get("--nodes") instanceof String names) {
@@ -156,58 +144,85 @@ final class SwarmCommand extends Subcommand {
     return new ConfigurationSource(workload, program, given, flags.arguments);
   }
 
-  /** Simulates a configuration, and records the command that reproduces it. */
-  private Sweep.Seed simulate(
-      SeedLine.Test line,
-      int index,
-      Configuration configuration,
-      ProgramSource program,
-      Repetition repetition) {
-    TestOptions options = TestFlags.read(configuration.options(), configuration.seed());
-    List<String> words = new ArrayList<>(List.of("test", "--bin", flags.bin.toString()));
-    words.addAll(flags.wasm.words());
-    words.addAll(configuration.words());
-    SeedTest test = new SeedTest(options, program, configuration.nodeArguments());
-    var recorder = new FaultCoverage.Recorder(options.nodes());
-    Sweep.Seed seed =
-        new Sweep.Subject(line, test, flags.bin, flags.wasm, words)
-            .simulate(
-                options.seed(),
-                index,
-                configuration.features(),
-                one -> outcome(one, repetition, recorder));
-    // A seed that ran out of time may still be running, and writing to its recorder.
-    return seed.line().outcome().findings().contains("out-of-time")
-        ? seed
-        : new Sweep.Seed(seed.subject(), seed.line().with(recorder.coverage()));
-  }
+  /** The simulation of the seeds of one search. */
+  private final class Search {
 
-  /** Whatever happens is this seed's finding: the search goes on. */
-  private SeedOutcome outcome(SeedTest test, Repetition repetition, RunObserver observer) {
-    long seed = test.options().seed();
-    var simulation = new FutureTask<>(() -> SeedOutcome.of(test, repetition, observer));
-    Thread thread = Thread.ofPlatform().daemon().name("seed " + seed).start(simulation);
-    try {
-      try {
-        return simulation.get(seedTimeSeconds, TimeUnit.SECONDS);
-      } catch (TimeoutException e) {
-        thread.interrupt();
-        return simulation.get(GRACE_SECONDS, TimeUnit.SECONDS);
+    private final SeedLine.Test line;
+    private final ConfigurationSource source;
+    private final SwarmSchedule schedule;
+    private final boolean isBrief;
+
+    Search(SeedLine.Test line, ConfigurationSource source, SwarmSchedule schedule) {
+      this.line = line;
+      this.source = source;
+      this.schedule = schedule;
+      this.isBrief = !source.assumesModel(); // else the strongest model that held is reported
+    }
+
+    /**
+     * Simulates a seed, unless the schedule skips it. If it fails, each harsh condition is left out
+     * in turn, and the mildest configuration that still fails becomes the seed's result.
+     */
+    Optional<Sweep.Seed> simulate(int index, Configuration configuration) {
+      List<HarshCondition> conditions =
+          HarshCondition.allowedBy(TestFlags.read(configuration.options(), configuration.seed()))
+              .stream()
+              .filter(condition -> !source.given().containsKey(condition.option()))
+              .toList();
+      if (!(schedule.begin(configuration.seed(), !conditions.isEmpty()).orElse(null)
+          instanceof SwarmSchedule.Turn turn)) {
+        return Optional.empty();
       }
-    } catch (TimeoutException e) {
-      return SeedOutcome.unjudged(
-          seed, "out-of-time", "it took more than " + seedTimeSeconds + " s");
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof Guest.Unsupported refusal) {
-        throw refusal;
+      Optional<Sweep.Seed> result = simulate(index, configuration, turn);
+      Configuration mildest = configuration;
+      for (HarshCondition condition : conditions) {
+        if (failedWith(result, condition)) {
+          Optional<Sweep.Seed> milder = simulate(index, mildest.without(condition), turn);
+          if (hasFailed(milder)) {
+            mildest = mildest.without(condition);
+            result = milder;
+          }
+        }
       }
-      return e.getCause() instanceof OutOfMemoryError
-          ? SeedOutcome.unjudged(
-              seed, "out-of-memory", "out of memory: " + e.getCause().getMessage())
-          : SeedOutcome.unjudged(seed, "broke-down", "the bench crashed: " + e.getCause());
-    } catch (InterruptedException e) {
-      thread.interrupt();
-      throw new CancellationException("nobody waits for the seed any more");
+      schedule.end(turn, result.isPresent());
+      if (hasFailed(result)) {
+        Optional<Sweep.Seed> failure = result;
+        schedule.failed(conditions.stream().anyMatch(condition -> failedWith(failure, condition)));
+      }
+      return result;
+    }
+
+    private static boolean hasFailed(Optional<Sweep.Seed> seed) {
+      return seed.filter(one -> Tally.ofSearch().isFailure(one.line().outcome())).isPresent();
+    }
+
+    private static boolean failedWith(Optional<Sweep.Seed> seed, HarshCondition condition) {
+      return hasFailed(seed)
+          && seed.get().line().outcome().harshConditions().contains(condition.name());
+    }
+
+    /** Simulates a configuration, and records the command that reproduces it. */
+    private Optional<Sweep.Seed> simulate(
+        int index, Configuration configuration, SwarmSchedule.Turn turn) {
+      TestOptions options = TestFlags.read(configuration.options(), configuration.seed());
+      List<String> words = new ArrayList<>(List.of("test", "--bin", flags.bin.toString()));
+      words.addAll(flags.wasm.words());
+      words.addAll(configuration.words());
+      SeedTest test = new SeedTest(options, source.program(), configuration.nodeArguments());
+      var subject = new Sweep.Subject(line, test, flags.bin, flags.wasm, words);
+      var recorder = new FaultCoverage.Recorder(options.nodes());
+      long startNanos = System.nanoTime();
+      return TimedSeed.simulate(
+              options.seed(),
+              () -> SeedRun.withoutMessages(test, turn.repetition(), recorder, isBrief),
+              schedule.limitSeconds(turn, seedTimeSeconds),
+              schedule::isAbandoningSeeds)
+          .map(outcome -> {
+            SeedLine done = subject.line(index, configuration.features(), outcome, startNanos);
+            // A seed that did not finish may still be running, and writing to its recorder.
+            return new Sweep.Seed(
+                subject, outcome.details().isEmpty() ? done : done.with(recorder.coverage()));
+          });
     }
   }
 }

@@ -1,10 +1,13 @@
 package glomers.bench.cli;
 
 import glomers.bench.search.Repetition;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
 
 /**
- * Decides which seeds of a swarm are deep runs and which are broad ones. A broad run costs as much
- * as hundreds of deep ones, so a timed search divides its time rather than its seeds. Thread-safe.
+ * Decides which seeds of a swarm are simulated, and when the search ends. A seed alone determines
+ * its run, but a broad run can cost as much as hundreds of deep ones. A timed search therefore
+ * skips broad seeds while they have had more than their share of its time. Thread-safe.
  */
 final class SwarmSchedule {
 
@@ -14,71 +17,144 @@ final class SwarmSchedule {
     DEEP,
     /** Runs with any cluster size, load and value size. */
     BROAD,
-    BOTH
+    BOTH;
+
+    /** Returns whether a seed is a deep run. The sequence gives every shard both kinds. */
+    boolean isDeep(long seed) {
+      return this == DEEP || this == BOTH && Long.bitCount(seed) % 2 == 1;
+    }
   }
 
-  /** The kind of one run, and when it is simulated again to check that it is reproducible. */
-  record Turn(boolean isDeep, Repetition repetition) {}
+  /** One run, and when it is simulated again to check that it is reproducible. */
+  record Turn(boolean isDeep, Repetition repetition, double startSeconds) {}
 
   /** Repeating a run reloads the program's classes, which costs as much as many deep runs. */
   private static final int DEEP_RUNS_PER_REPETITION = 2_000;
 
   private static final int FIRST_REPEATED_DEEP_RUN = 500;
-
   private static final int DEEP_SECONDS_PER_BROAD_SECOND = 3;
 
   /** Charged to the broad runs in advance, so that the first seconds belong to the deep ones. */
   private static final double HEAD_START_SECONDS = 3;
 
-  /** Charged for a broad run while it lasts, so that the cores do not all begin one at once. */
-  private static final double ESTIMATED_BROAD_SECONDS = 1;
+  /** After a failure under harsher conditions, the search looks this long for an ordinary one. */
+  private static final double MILDER_SEARCH_SECONDS = 10;
+
+  /** When the search ends, seeds that are still running have this long to finish. */
+  private static final double LAST_CALL_SECONDS = 1;
 
   private final Mode mode;
-  private final boolean isCounted;
+  private final boolean dividesTime;
+  private final boolean stopsAtFailure;
+  private final int limitSeconds;
+  private final DoubleSupplier clock;
+
+  private double endSeconds;
+  private boolean isLookingForMilderFailure;
+  private Optional<Turn> runningBroad = Optional.empty();
   private double deepSeconds;
   private double broadSeconds = HEAD_START_SECONDS;
+  private int deepStarts;
+  private int broadStarts;
   private int deepRuns;
   private int broadRuns;
 
   /**
    * Creates a schedule.
    *
-   * @param isCounted whether the search has a fixed number of seeds, which must be the same on
-   *     every machine; then half are of each kind, in an order that gives every shard both
+   * @param isCounted whether the search has a fixed number of seeds, none of which may be skipped
+   * @param clock returns the seconds since the search began
    */
-  SwarmSchedule(Mode mode, boolean isCounted) {
+  SwarmSchedule(
+      Mode mode,
+      boolean isCounted,
+      boolean stopsAtFailure,
+      int limitSeconds,
+      DoubleSupplier clock) {
     this.mode = mode;
-    this.isCounted = isCounted;
+    this.dividesTime = mode == Mode.BOTH && !isCounted;
+    this.stopsAtFailure = stopsAtFailure;
+    this.limitSeconds = limitSeconds;
+    this.endSeconds = limitSeconds;
+    this.clock = clock;
   }
 
-  /** Decides on the seed at an index. Call {@link #end} when it has ended. */
-  synchronized Turn begin(int index) {
-    boolean isDeep =
-        switch (mode) {
-          case DEEP -> true;
-          case BROAD -> false;
-          case BOTH ->
-              isCounted
-                  ? Integer.bitCount(index) % 2 == 1
-                  : deepSeconds < DEEP_SECONDS_PER_BROAD_SECOND * broadSeconds;
-        };
-    if (isDeep) {
-      boolean isRepeated = ++deepRuns % DEEP_RUNS_PER_REPETITION == FIRST_REPEATED_DEEP_RUN;
-      return new Turn(true, isRepeated ? Repetition.ALWAYS : Repetition.OF_FAILURES);
+  /** Returns whether a seed would be skipped now, whatever its configuration. */
+  synchronized boolean skips(long seed) {
+    double running =
+        runningBroad.map(turn -> 1 + clock.getAsDouble() - turn.startSeconds).orElse(0.0);
+    return dividesTime
+        && !mode.isDeep(seed)
+        && deepSeconds < DEEP_SECONDS_PER_BROAD_SECOND * (broadSeconds + running);
+  }
+
+  /**
+   * Begins a seed, unless it is skipped. Call {@link #end} when it has ended.
+   *
+   * @param isHarsh whether its configuration has a sampled condition that Maelstrom never produces
+   */
+  synchronized Optional<Turn> begin(long seed, boolean isHarsh) {
+    if (skips(seed) || isHarsh && isLookingForMilderFailure) {
+      return Optional.empty();
     }
-    broadSeconds += ESTIMATED_BROAD_SECONDS;
-    return new Turn(false, Repetition.inSweep(broadRuns++));
+    double now = clock.getAsDouble();
+    if (mode.isDeep(seed)) {
+      boolean isRepeated = ++deepStarts % DEEP_RUNS_PER_REPETITION == FIRST_REPEATED_DEEP_RUN;
+      return Optional.of(
+          new Turn(true, isRepeated ? Repetition.ALWAYS : Repetition.OF_FAILURES, now));
+    }
+    runningBroad = Optional.of(new Turn(false, Repetition.inSweep(broadStarts++), now));
+    return runningBroad;
   }
 
-  synchronized void end(Turn turn, double seconds) {
+  /**
+   * Ends a seed.
+   *
+   * @param hasOutcome false if the seed was abandoned because the search had ended
+   */
+  synchronized void end(Turn turn, boolean hasOutcome) {
+    double seconds = clock.getAsDouble() - turn.startSeconds;
     if (turn.isDeep) {
       deepSeconds += seconds;
+      deepRuns += hasOutcome ? 1 : 0;
     } else {
-      broadSeconds += seconds - ESTIMATED_BROAD_SECONDS;
+      broadSeconds += seconds;
+      broadRuns += hasOutcome ? 1 : 0;
+      runningBroad = runningBroad.filter(latest -> !latest.equals(turn));
     }
   }
 
-  /** Returns how many runs of each kind have begun, as in {@code 950 deep, 4 broad}. */
+  /**
+   * Notes that a seed has failed.
+   *
+   * @param isHarsh whether the failure had a sampled condition that Maelstrom never produces
+   */
+  synchronized void failed(boolean isHarsh) {
+    if (stopsAtFailure) {
+      isLookingForMilderFailure = true;
+      endSeconds =
+          Math.min(endSeconds, clock.getAsDouble() + (isHarsh ? MILDER_SEARCH_SECONDS : 0));
+    }
+  }
+
+  /** Returns whether no more seeds begin. A search lasts until at least one seed has an outcome. */
+  synchronized boolean isOver() {
+    return deepRuns + broadRuns > 0 && clock.getAsDouble() >= endSeconds;
+  }
+
+  /** Returns whether running seeds are abandoned, so that the verdict does not wait for them. */
+  synchronized boolean isAbandoningSeeds() {
+    return deepRuns + broadRuns > 0 && clock.getAsDouble() >= endSeconds + LAST_CALL_SECONDS;
+  }
+
+  /** Returns the time limit of a run. One broad run must not use up the share of all of them. */
+  int limitSeconds(Turn turn, int seedSeconds) {
+    return dividesTime && !turn.isDeep
+        ? Math.min(seedSeconds, Math.ceilDiv(limitSeconds, DEEP_SECONDS_PER_BROAD_SECOND + 1))
+        : seedSeconds;
+  }
+
+  /** Returns how many runs of each kind have an outcome, as in {@code 950 deep, 4 broad}. */
   synchronized String tally() {
     return "%,d deep, %,d broad".formatted(deepRuns, broadRuns);
   }

@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
@@ -15,13 +16,14 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +40,9 @@ final class Sweep {
 
   /** The most failures to shrink, since more reports would go unread. */
   private static final int MAX_SHRUNK = 3;
+
+  private static final Comparator<Seed> MILDEST_FIRST =
+      Comparator.comparingInt(seed -> seed.line.outcome().harshConditions().size());
 
   final SweepResults results = new SweepResults();
   private final Terminal terminal;
@@ -108,22 +113,20 @@ final class Sweep {
     }
 
     /**
-     * Simulates the test with a seed.
+     * Returns the line for a seed that has just ended.
      *
      * @param place the seed's index among the test's seeds
      * @param features the features that swarm testing sampled for it
      */
-    Seed simulate(
-        long seed, int place, List<String> features, Function<SeedTest, SeedOutcome> simulation) {
-      long startNanos = System.nanoTime();
-      SeedOutcome outcome = simulation.apply(test.withSeed(seed));
+    SeedLine line(int place, List<String> features, SeedOutcome outcome, long startNanos) {
+      long seed = outcome.seed();
       double seconds = (System.nanoTime() - startNanos) / 1e9;
       // Only a sweep repeats a valid run, and so can find that it is not repeatable.
       String command =
           outcome.isOnlyNotRepeatable() || !words.getFirst().equals("test")
               ? CommandText.repeating(words, seed, "--runs", "1")
               : CommandText.repeating(words, seed);
-      return new Seed(this, new SeedLine(line, place, outcome, seconds, features, command));
+      return new SeedLine(line, place, outcome, seconds, features, command);
     }
   }
 
@@ -152,7 +155,7 @@ final class Sweep {
         tests.size() * seeds,
         () -> false,
         mayGiveUp,
-        place -> simulate(tests.get(place / seeds), place % seeds, tests, known));
+        place -> Optional.of(simulate(tests.get(place / seeds), place % seeds, tests, known)));
   }
 
   /**
@@ -165,36 +168,40 @@ final class Sweep {
     Demands all = alike.stream().map(Subject::demands).reduce(Demands::and).orElseThrow();
     int key = place * tests.size() + alike.getFirst().line.order();
     Repetition repetition = Repetition.inSweep(place);
-    Function<SeedTest, SeedOutcome> simulation =
-        own -> {
-          if (!known.containsKey(key)) {
-            known.put(key, SeedOutcome.of(own.demanding(all), repetition));
-          }
-          SeedOutcome joint = known.get(key);
-          return joint.isValid() || all.equals(subject.demands())
-              ? joint
-              : SeedOutcome.of(own, repetition);
-        };
-    return subject.simulate(subject.test.options().seed() + place, place, List.of(), simulation);
+    long startNanos = System.nanoTime();
+    SeedTest own = subject.test.withSeed(subject.test.options().seed() + place);
+    if (!known.containsKey(key)) {
+      known.put(key, SeedOutcome.of(own.demanding(all), repetition));
+    }
+    SeedOutcome joint = known.get(key);
+    SeedOutcome outcome =
+        joint.isValid() || all.equals(subject.demands()) ? joint : SeedOutcome.of(own, repetition);
+    return new Seed(subject, subject.line(place, List.of(), outcome, startNanos));
   }
 
   /**
    * Simulates this shard's share of the given number of seeds.
    *
    * @param isOver whether to start no more seeds; called from any thread
-   * @param simulation simulates the seed at an index
+   * @param simulation simulates the seed at an index, or skips it
    */
-  void run(int count, BooleanSupplier isOver, boolean mayGiveUp, IntFunction<Seed> simulation) {
-    Stream<Supplier<Seed>> seeds =
+  void run(
+      int count,
+      BooleanSupplier isOver,
+      boolean mayGiveUp,
+      IntFunction<Optional<Seed>> simulation) {
+    Stream<Supplier<Optional<Seed>>> seeds =
         shard
             .places(count)
             .takeWhile(_ -> !isOver.getAsBoolean())
             .mapToObj(place -> () -> simulation.apply(place));
     try (file;
-        Stream<Seed> done = SeedPool.inOrder(seeds.iterator());
+        Stream<Optional<Seed>> done = SeedPool.inOrder(seeds.iterator());
         var _ = ShutdownHook.of(this::tellFailures)) {
       for (var next = done.iterator(); !(mayGiveUp && isHopeless()) && next.hasNext(); ) {
-        take(next.next());
+        if (next.next().orElse(null) instanceof Seed seed) {
+          take(seed);
+        }
       }
     } catch (IOException e) {
       throw new UsageException("Cannot write the results: " + e.getMessage() + ".");
@@ -209,8 +216,9 @@ final class Sweep {
   private void take(Seed seed) throws IOException {
     results.add(seed.line);
     SeedOutcome outcome = seed.line.outcome();
-    if (canBeShrunk(outcome) && toShrinkByFinding.size() < MAX_SHRUNK) {
-      toShrinkByFinding.putIfAbsent(outcome.findings().iterator().next(), seed);
+    if (canBeShrunk(outcome)) {
+      toShrinkByFinding.merge(
+          outcome.findings().iterator().next(), seed, BinaryOperator.minBy(MILDEST_FIRST));
     }
     if (terminal.isInteractive()) {
       terminal.progress("  " + results.seeds() + " seeds, " + results.failed() + " failures");
@@ -232,20 +240,26 @@ final class Sweep {
             || outcome.validity() == Validity.CRASHED && isAnswered);
   }
 
-  /** Prints the last line, shrinks if that is wanted, and returns the exit status. */
-  int conclude(Validity validity, String tally, TestFlags flags) {
-    String verdict = validity.word(terminal.hasColor());
-    terminal.println("%s  %s, in %.1f s".formatted(verdict, tally, seconds()));
-    results.faults().forEach(terminal::println);
+  /**
+   * Prints the verdict, shrinks if that is wanted, and returns the exit status.
+   *
+   * @param otherRules the rule set that did not decide, if its count is to be shown
+   * @param remark text to follow the counts
+   */
+  int conclude(Optional<RuleSet> otherRules, String remark, TestFlags flags) {
+    results
+        .verdict(otherRules, "%s, in %.1f s".formatted(remark, seconds()), terminal.hasColor())
+        .forEach(terminal::println);
     if (flags.isShrinkWanted()) {
       shrink(flags.shrinkSeconds, flags.store());
     }
-    return validity.exitStatus();
+    return results.validity().exitStatus();
   }
 
   /** Shrinks the first seed of each kind of failure. */
   void shrink(int maxSeconds, Optional<Path> store) {
-    for (Seed seed : toShrinkByFinding.values()) {
+    for (Seed seed :
+        toShrinkByFinding.values().stream().sorted(MILDEST_FIRST).limit(MAX_SHRUNK).toList()) {
       SeedTest test = seed.subject.test.withSeed(seed.line.outcome().seed());
       new ShrinkSession(terminal, seed.subject.bin, seed.subject.node, maxSeconds)
           .shrinkSeed(test, seed.line.command(), store);

@@ -118,18 +118,9 @@ final class TestCommand extends Subcommand {
           "Every run so far was aborted, so the remaining %,d seeds are skipped.",
           results.missing());
     }
-    int unknown = results.count(Validity.UNKNOWN);
-    int notRepeatable = results.count(outcome -> !outcome.isRepeatable());
-    int failedOtherwise = results.count(outcome -> !outcome.isValidByOtherRules());
-    String others = options.demands().rules() == RuleSet.ALL ? "Maelstrom's rules" : "our rules";
-    String tally =
-        results.tally(results.failed() - unknown, unknown)
-            + (failedOtherwise == results.failed()
-                ? ""
-                : " (" + failedOtherwise + " by " + others + ")")
-            + (notRepeatable == 0 ? "" : ", " + notRepeatable + " not repeatable");
-    int status = sweep.conclude(results.worst(), tally, flags);
-    if (results.worst() == Validity.VALID) {
+    RuleSet others = options.demands().rules() == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
+    int status = sweep.conclude(Optional.of(others), "", flags);
+    if (results.validity() == Validity.VALID) {
       recommendSearch(options);
     }
     return status;
@@ -187,7 +178,7 @@ final class TestCommand extends Subcommand {
     Optional<Plan> plan =
         isValid || folder.isEmpty()
             ? Optional.empty()
-            : run.result().plan().or(() -> Optional.of(test.toPlan()));
+            : run.record().plan().or(() -> Optional.of(test.toPlan()));
     String historyHash =
         write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
     ShrinkSession shrinking =
@@ -195,9 +186,9 @@ final class TestCommand extends Subcommand {
     boolean isShrunk =
         isSimulated
             && !isValid
-            && run.difference().isEmpty()
-            && !run.result().history().isEmpty()
-            && !run.result().isAbortedStorm()
+            && run.record().isRepeatable()
+            && !run.record().history().isEmpty()
+            && !run.record().isAbortedStorm()
             && flags.isShrinkWanted();
     List<String> story = run.trace().map(one -> one.text(Trace.MAX_PRINTED)).orElse(List.of());
     print(Summary.lines(title, judgement, isShrunk ? List.of() : story, hasColor()));
@@ -315,7 +306,7 @@ final class TestCommand extends Subcommand {
         print(RunFiles.NOT_WRITTEN + e);
       }
     }
-    return HistoryWriter.write(report.run().result().history(), OutputStream.nullOutputStream());
+    return HistoryWriter.write(report.run().record().history(), OutputStream.nullOutputStream());
   }
 
   private void tellFiles(Path folder, Judgement judgement, boolean isSimulated) {

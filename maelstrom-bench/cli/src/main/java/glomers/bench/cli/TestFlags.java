@@ -11,6 +11,8 @@ import glomers.bench.history.Deaths;
 import glomers.bench.network.Services;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.NodeFaults;
+import glomers.bench.text.PlainText;
 import glomers.bench.workload.Padding;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
@@ -220,12 +222,14 @@ final class TestFlags {
       given.put("--nodes", String.join(",", nodes(given)));
     }
     TestOptions options = read(given, seed);
-    require(
-        simulate || !options.adversity().nemeses().contains(NemesisKind.DISK),
-        "--nemesis disk needs --simulate, because the bench cannot inject faults into a real disk.");
-    require(
-        simulate || !options.adversity().nemeses().contains(NemesisKind.CLOCK),
-        "--nemesis clock needs --simulate, because processes use the system's clock.");
+    for (NemesisKind kind : NodeFaults.kinds()) {
+      Optional<String> reason = NodeFaults.of(kind).whySimulationIsNeeded();
+      require(
+          simulate || reason.isEmpty() || !options.adversity().nemeses().contains(kind),
+          "--nemesis %s needs --simulate, because %s.",
+          PlainText.label(kind),
+          reason.orElse(""));
+    }
     return options;
   }
 

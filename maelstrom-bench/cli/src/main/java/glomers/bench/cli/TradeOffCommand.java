@@ -74,7 +74,7 @@ final class TradeOffCommand extends Subcommand {
       printRow(values.get(i), medians, valid + " of " + seeds.size());
     }
     sweep.tellFailures();
-    return sweep.results.failed() == 0 ? 0 : 1;
+    return SuiteCommand.exitStatus(sweep.results.validity());
   }
 
   private void printRow(String first, Stream<String> cells, String last) {

@@ -156,7 +156,8 @@ final class ShardTest {
     for (int number = 1; number <= 2; number++) {
       BenchCli.run(swarm + number + "/2 --results " + file("swarm" + number + ".jsonl"));
     }
-    BenchCli both = BenchCli.run("merge " + file("swarm1.jsonl") + " " + file("swarm2.jsonl"));
+    BenchCli both =
+        BenchCli.run("merge --coverage " + file("swarm1.jsonl") + " " + file("swarm2.jsonl"));
     assertThat(both.status()).as(both.toString()).isZero();
     assertThat(both.out()).contains("| feature").contains("VALID  4 of 4 seeds valid");
 

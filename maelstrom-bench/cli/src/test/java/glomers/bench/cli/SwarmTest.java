@@ -38,7 +38,7 @@ final class SwarmTest {
   @Test
   void a_broken_node_is_found_and_the_command_that_is_printed_fails_the_same_way()
       throws IOException {
-    BenchCli swarm = BenchCli.run(swarm() + " --runs 10 --node-count 5 -- --step flood");
+    BenchCli swarm = BenchCli.run(swarm() + " --runs 10 --coverage --node-count 5 -- --step flood");
     assertThat(swarm.status()).as(swarm.toString()).isEqualTo(1);
     assertThat(swarm.out()).contains("of 10 seeds failed", "| --nemesis partition ");
     String reason =
@@ -82,7 +82,7 @@ final class SwarmTest {
   @Tag("thorough")
   @Test
   void a_swarm_ends_when_its_time_is_over_and_says_what_it_covered() throws IOException {
-    BenchCli bench = BenchCli.run(swarm() + " --time 2 --seed-time 1 --keep-going");
+    BenchCli bench = BenchCli.run(swarm() + " --time 2 --seed-time 1 --keep-going --coverage");
     assertThat(bench.out())
         .contains("| feature ", "| --node-count ")
         .containsPattern("\\d+ of \\d+ seeds (valid|failed)"); // some may take longer than a second
@@ -90,10 +90,14 @@ final class SwarmTest {
 
   @Tag("thorough")
   @Test
-  void a_seed_that_takes_too_long_is_told_and_the_others_go_on() throws IOException {
+  void seeds_that_take_too_long_leave_the_verdict_unknown() throws IOException {
     BenchCli bench =
         BenchCli.run(swarm().replace("-limit 10", "-limit 100000") + " --runs 2 --seed-time 1");
-    assertThat(bench.out()).contains("2 seeds, first seed 1: stopped at ", "2 of 2 seeds failed");
+    assertThat(bench.out())
+        .contains(
+            "2 seeds, first seed 1: the simulation took more than 1 s",
+            "UNKNOWN  0 of 2 seeds failed, 2 unfinished");
+    assertThat(bench.status()).isEqualTo(2);
   }
 
   @Test

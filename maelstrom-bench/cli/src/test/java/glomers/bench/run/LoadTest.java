@@ -70,7 +70,7 @@ final class LoadTest {
     }
   }
 
-  private static RunResult run(TestOptions options, NodeProgram<?, ?> program) {
+  private static RunRecord run(TestOptions options, NodeProgram<?, ?> program) {
     return new SeedTest(options, ProgramSource.of(program), List.of()).run(RunObserver.NONE);
   }
 
@@ -116,7 +116,7 @@ final class LoadTest {
         });
   }
 
-  private static List<Operation> mainPhase(RunResult result) {
+  private static List<Operation> mainPhase(RunRecord result) {
     return result.history().stream().filter(operation -> !operation.isFinal()).toList();
   }
 
@@ -158,11 +158,11 @@ final class LoadTest {
         TestOptions.defaults("broadcast", 3)
             .withLoad(new Load(3, 40, 10, 10))
             .withAdversity(adversity);
-    RunResult result = run(options, new HubProgram());
+    RunRecord result = run(options, new HubProgram());
     assertThat(result.faults())
         .isNotEmpty()
         .allSatisfy(fault -> assertThat(fault.timeNanos()).isLessThanOrEqualTo(10_000_000_000L));
     assertThat(result.faults().getLast()).extracting(FaultEvent::isStart).isEqualTo(false);
-    assertThat(Judge.judge(options, result).reasons()).isEmpty();
+    assertThat(Judge.judge(result).reasons()).isEmpty();
   }
 }

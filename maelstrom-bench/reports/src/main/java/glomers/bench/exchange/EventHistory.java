@@ -5,6 +5,7 @@ import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.network.Partition;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.FaultEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -141,14 +142,14 @@ public final class EventHistory {
     }
     // It takes effect some time between the two.
     long nanos = (isStart ? announced : event).path("time").asLong();
-    String description =
+    faults.add(
         isStart
-            ? announced.path("value").asString("")
-                + " "
-                + partition(event.path("value").path(1)).describe(nodes)
-            : "healed";
-    String fault = name.substring(name.indexOf('-') + 1);
-    faults.add(new FaultEvent(nanos, fault, isStart, description, List.of()));
+            ? FaultEvent.partition(
+                nanos,
+                NemesisKind.PARTITION,
+                announced.path("value").asString(""),
+                partition(event.path("value").path(1)).describe(nodes))
+            : FaultEvent.healing(nanos, NemesisKind.PARTITION));
   }
 
   private static Partition partition(JsonNode grudges) {

@@ -9,7 +9,9 @@ import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogLine;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.FaultEvent;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the lines that a {@link glomers.bench.run.HistoryWriter} wrote. */
@@ -19,14 +21,19 @@ public final class RunLines {
 
   private RunLines() {}
 
+  /** Parses a fault event. Older runs recorded neither its exact kind nor its effect. */
   public static FaultEvent fault(String line) {
     JsonNode json = Json.parse(line);
-    return new FaultEvent(
-        json.path("timeNanos").asLong(),
-        json.path("fault").asString(),
-        json.path("phase").asString().equals("start"),
-        json.path("description").asString(),
-        json.path("nodes").valueStream().map(JsonNode::asString).toList());
+    long timeNanos = json.path("timeNanos").asLong();
+    NemesisKind kind =
+        constant(NemesisKind.class, json.path(json.has("kind") ? "kind" : "fault").asString());
+    boolean isStart = json.path("phase").asString().equals("start");
+    List<String> nodes = json.path("nodes").valueStream().map(JsonNode::asString).toList();
+    String description = json.path("description").asString();
+    return json.has("effect")
+        ? new FaultEvent(
+            timeNanos, kind, isStart, nodes, description, json.path("effect").asString())
+        : FaultEvent.described(timeNanos, kind, isStart, nodes, description);
   }
 
   public static LogLine log(String line) {

@@ -19,9 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Identifies the workload of a history from the functions and values of its operations. */
 public final class Vocabulary {
 
-  /** Functions whose replies are bare acknowledgements, and so cannot be wrong. */
-  private static final Set<String> SILENT = Set.of("broadcast", "add", "write", "assign", "crash");
-
   /** Maps each spelling of a transaction's micro-operations to the canonical one. */
   private static final Map<String, String> STEPS =
       Map.of("r", "r", "read", "r", "w", "w", "write", "w", "append", "append");
@@ -125,15 +122,5 @@ public final class Vocabulary {
         plain.addArray().add(STEPS.get(step.get(0).asString())).add(step.get(1)).add(written);
       }
     }
-  }
-
-  /**
-   * Returns whether a history has any reply with content, without which there is nothing to check.
-   */
-  public static boolean saysSomething(List<Operation> history) {
-    return history.stream()
-        .filter(one -> one.isOk() && !SILENT.contains(one.function()))
-        .anyMatch(
-            one -> !one.function().equals("txn") || steps(one.output()).anyMatch("r"::equals));
   }
 }

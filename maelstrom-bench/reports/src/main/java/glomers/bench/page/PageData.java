@@ -79,7 +79,7 @@ final class PageData {
     data.put("results", run.results());
     data.put("figures", figures);
     data.put("focusNanos", (long) focusNanos);
-    data.put("faults", run.faults());
+    data.put("faults", run.faults().stream().map(PageData::fault).toList());
     data.put(
         "operations",
         columns(
@@ -116,6 +116,21 @@ final class PageData {
         "files",
         FILES.stream().filter(file -> Files.exists(folder.resolve(file.getFirst()))).toList());
     return data;
+  }
+
+  private static Map<String, Object> fault(FaultEvent event) {
+    return new TreeMap<>(
+        Map.of(
+            "timeNanos",
+            event.timeNanos(),
+            "fault",
+            event.name(),
+            "isStart",
+            event.isStart(),
+            "description",
+            event.description(),
+            "nodes",
+            event.nodes()));
   }
 
   /** Returns the moment at which the timeline opens. */

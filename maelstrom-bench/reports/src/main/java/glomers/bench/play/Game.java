@@ -2,6 +2,7 @@ package glomers.bench.play;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.explain.Hints;
 import glomers.bench.network.Latency;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Partition;
@@ -19,7 +20,7 @@ import glomers.bench.run.Judge;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.search.SeedRun;
 import glomers.bench.workload.Topologies;
@@ -147,17 +148,18 @@ final class Game {
   }
 
   private Moment moment(Plan plan, Set<String> down, Set<String> cut) {
-    RunResult result = run(plan, program);
-    var judgement = Judge.judge(plan.options(), result, true, checker -> {});
+    RunRecord result = run(plan, program);
+    var judgement = Judge.judge(result, true, checker -> {});
     List<Sent> sent =
         Moment.sent(result).stream()
             .filter(one -> one.message().sentNanos() <= plan.endNanos())
             .toList();
-    return new Moment(plan, down, cut, new SeedRun(plan.options(), result, judgement), sent);
+    return new Moment(
+        plan, down, cut, new SeedRun(result, Hints.explained(judgement, result)), sent);
   }
 
   /** Runs a plan and records its messages. */
-  static RunResult run(Plan plan, ProgramSource program) {
+  static RunRecord run(Plan plan, ProgramSource program) {
     return SeedTest.of(plan, program).run(RunObserver.NONE, new MessageJournal());
   }
 
@@ -169,7 +171,7 @@ final class Game {
   /** Returns whether a client request causes any message among nodes or services. */
   boolean hasMessages() {
     Choice ask = Choice.ask(nodes().getFirst(), Questions.next(workload(), 1).getFirst());
-    return !Moment.sent(after(List.of(ask)).run().result()).isEmpty();
+    return !Moment.sent(after(List.of(ask)).run().record()).isEmpty();
   }
 
   /** Returns whether a message travels between two nodes, rather than to or from a service. */
@@ -344,7 +346,7 @@ final class Game {
   private int freeClient(Moment now, String node) {
     int client = nodes().indexOf(node);
     boolean isBusy =
-        now.run().result().history().stream()
+        now.run().record().history().stream()
             .filter(one -> !one.isFinal() && one.completedNanos() > now.nanos())
             .anyMatch(one -> one.process() % CONCURRENCY == client);
     return isBusy ? client + nodes().size() : client;

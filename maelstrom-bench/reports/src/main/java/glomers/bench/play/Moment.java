@@ -7,7 +7,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.run.DecisionName;
 import glomers.bench.run.Plan;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ record Moment(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Se
   }
 
   /** Returns a run's messages with their decision names. */
-  static List<Sent> sent(RunResult run) {
+  static List<Sent> sent(RunRecord run) {
     Map<String, Long> counts = new HashMap<>();
     List<Sent> sent = new ArrayList<>();
     for (TracedMessage message : run.messages()) {

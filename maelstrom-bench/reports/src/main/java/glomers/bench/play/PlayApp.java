@@ -12,7 +12,7 @@ import glomers.bench.play.Choice.Act;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.Judgement;
 import glomers.bench.run.Plan;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunReport;
@@ -213,12 +213,12 @@ public final class PlayApp {
     view.put("neighbours", game.neighbours());
     view.put("down", now.down());
     view.put("cut", now.cut());
-    view.put("ends", ends(now.run().result()));
+    view.put("ends", ends(now.run().record()));
     view.put("sight", Sight.of(game, now));
     view.put("sent", now.sent());
     view.put(
         "asked",
-        now.run().result().history().stream()
+        now.run().record().history().stream()
             .filter(one -> !one.isFinal() && one.invokedNanos() <= now.nanos())
             .filter(one -> !one.function().equals("assign"))
             .map(HistoryWriter::toJson)
@@ -245,7 +245,7 @@ public final class PlayApp {
   record Done(long nanos, boolean isBroken) {}
 
   /** Returns each node's reason for exiting, or another error that it reported. */
-  private static Map<String, String> ends(RunResult result) {
+  private static Map<String, String> ends(RunRecord result) {
     Map<String, String> ends = new HashMap<>(result.exceptions());
     result.failure().ifPresent(failure -> ends.put(failure.ended(), failure.sentence()));
     return ends;
@@ -290,7 +290,7 @@ public final class PlayApp {
                     || line.operation().isPresent())
             .map(RunReport::toJson)
             .toList(),
-        run.result().messages().stream()
+        run.record().messages().stream()
             .filter(message -> message.fate().isMissed())
             .map(TracedMessage::id)
             .toList(),

@@ -11,7 +11,7 @@ import glomers.bench.play.Moment.Sent;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.core.log.Log;
 import glomers.core.log.LogView;
 import java.lang.reflect.Field;
@@ -62,7 +62,7 @@ record Sight(
     }
     Map<String, Map<String, String>> fields = new HashMap<>();
     Map<String, List<Stored>> logs = new HashMap<>();
-    long lookNanos = now.run().result().beganNanos() + now.nanos();
+    long lookNanos = now.run().record().beganNanos() + now.nanos();
     BiConsumer<String, Guest> look =
         (name, guest) -> {
           Map<Field, Object> values = values(guest);
@@ -84,7 +84,7 @@ record Sight(
             return guest;
           };
         };
-    RunResult result = Game.run(still(now).withOperations(operations), watched);
+    RunRecord result = Game.run(still(now).withOperations(operations), watched);
     Map<String, ObjectNode> reads = new HashMap<>();
     result.history().stream()
         .filter(one -> one.isOk() && one.process() % Game.CONCURRENCY >= first)

@@ -1,7 +1,6 @@
 package glomers.bench.play;
 
 import glomers.bench.network.TracedMessage;
-import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.play.Choice.Act;
 import glomers.bench.play.Moment.Sent;
 import glomers.bench.run.FaultSpan;
@@ -105,7 +104,7 @@ final class Walk {
       }
     }
     for (FaultSpan span : plan.faults()) {
-      if (span.kind() == NemesisKind.CLOCK) {
+      if (!span.kind().takesNodesDown()) {
         continue; // the playground has no move for it
       }
       for (String node : span.nodes()) {

@@ -1,20 +1,15 @@
 package glomers.bench.store;
 
 import glomers.bench.exchange.Edn;
-import glomers.bench.history.ConnectedPeriod;
-import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
-import glomers.bench.network.NetworkStatistics;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.FaultEvent;
-import glomers.bench.run.NodeLogs;
 import glomers.bench.run.Remark;
 import glomers.bench.run.RunFigures;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Validity;
 import glomers.bench.text.PlainText;
 import java.io.IOException;
@@ -23,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -139,75 +133,19 @@ public record FinishedRun(
   }
 
   /** Returns why the run was aborted, if it was. */
-  public Optional<RunResult.Failure> failure() {
+  public Optional<RunRecord.Failure> failure() {
     return remarks(Remark.Kind.BROKEN_OFF).stream()
-        .map(sentence -> new RunResult.Failure(validity(results) == Validity.CRASHED, sentence))
+        .map(sentence -> new RunRecord.Failure(validity(results) == Validity.CRASHED, sentence))
         .findFirst();
-  }
-
-  /**
-   * The part of {@code results.json} that is needed, with the history and faults, to check a run
-   * again. Apart from the options, the components are those of {@link RunResult}.
-   */
-  record Judged(
-      TestOptions options,
-      List<ConnectedPeriod> majorities,
-      List<ConnectedPeriod> sides,
-      List<MemoryLoss> memoryLosses,
-      Map<String, String> waiting,
-      Optional<RunResult.Failure> failure,
-      long beganNanos,
-      long elapsedNanos,
-      Map<String, String> exceptions,
-      OptionalDouble busyPart) {
-
-    static Judged of(TestOptions options, RunResult run) {
-      // If messages were lost, an exception need not be the cause of a missing reply.
-      boolean hasLostMessages = run.network().missedCount(Fate.LOST) > 0;
-      return new Judged(
-          options,
-          run.majorities(),
-          run.sides(),
-          run.memoryLosses(),
-          run.waiting(),
-          run.failure(),
-          run.beganNanos(),
-          run.elapsedNanos(),
-          hasLostMessages ? Map.of() : run.exceptions(),
-          run.busyPart());
-    }
-  }
-
-  private Optional<Judged> judged() {
-    return results.optional("judged").map(judged -> Json.convert(judged, Judged.class));
   }
 
   /** Returns the options that the run was checked with; empty if the results do not record them. */
   public Optional<TestOptions> options() {
-    return judged().map(Judged::options);
+    return StoredRecords.options(results);
   }
 
-  /** Reconstructs the checkers' input, as far as it was stored. */
-  public RunResult result() {
-    return judged()
-        .map(judged ->
-            new RunResult(
-                history,
-                faults,
-                messages,
-                results.path("omitted-message-count").asLong(0),
-                judged.majorities,
-                judged.sides,
-                judged.memoryLosses,
-                judged.waiting,
-                new NetworkStatistics(),
-                judged.failure,
-                judged.beganNanos,
-                judged.elapsedNanos,
-                judged.exceptions,
-                judged.busyPart,
-                Optional.empty(),
-                new NodeLogs(logs, results.path("log-line-count").asLong(logs.size()))))
-        .orElseGet(() -> RunResult.written(history, faults, messages, failure()));
+  /** Returns the run's record. For an older folder, it has as much as that release stored. */
+  public RunRecord record(TestOptions options) {
+    return StoredRecords.read(this, options);
   }
 }

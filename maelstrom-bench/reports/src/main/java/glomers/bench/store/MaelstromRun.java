@@ -13,9 +13,10 @@ import glomers.bench.explain.Tracer;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.options.TestOptions;
 import glomers.bench.run.Judgement;
 import glomers.bench.run.Remark;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Validity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,10 @@ final class MaelstromRun {
     List<Operation> operations = history.operations();
     List<TracedMessage> messages =
         NetJournal.read(folder.path().resolve("net-journal"), operations);
-    RunResult run = RunResult.written(operations, history.faults(), messages, Optional.empty());
+    // Maelstrom has checked the run already, so these options serve only to explain its verdict.
+    TestOptions options = TestOptions.defaults("", 1).withNodes(nodes);
+    RunRecord run =
+        RunRecord.ofEvents(options, operations, history.faults(), messages, Optional.empty());
     Judgement judgement = Hints.explained(new MaelstromRun(history).judgement(results), run);
 
     String workload = option(command, "-w", "%s") + option(command, "--workload", "%s");

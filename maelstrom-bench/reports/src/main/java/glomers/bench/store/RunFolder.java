@@ -11,7 +11,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.HistoryWriter;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.suite.Limits;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
@@ -170,7 +170,7 @@ public record RunFolder(Path path) {
   }
 
   /** Writes history, faults, messages and logs, and returns the history's hash. */
-  String write(RunResult run) throws IOException {
+  String write(RunRecord run) throws IOException {
     String[] hash = new String[1];
     write(HISTORY, out -> hash[0] = HistoryWriter.write(run.history(), out));
     write("history.edn", out -> EventWriter.write(run.history(), out));

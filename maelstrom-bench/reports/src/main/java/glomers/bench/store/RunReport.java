@@ -18,7 +18,7 @@ import glomers.bench.run.Judgement;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.Remark;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.search.SeedRun;
 import java.io.IOException;
 import java.util.List;
@@ -57,7 +57,7 @@ public record RunReport(
 
   /** Writes all files of the run except its HTML report, replacing those of the unfinished run. */
   public FinishedRun write(RunFolder folder) throws IOException {
-    RunResult result = run.result();
+    RunRecord result = run.record();
     if (plan.isPresent()) {
       folder.writeText(RunFolder.PLAN, PlanFile.write(plan.get()));
     }
@@ -82,7 +82,7 @@ public record RunReport(
    */
   public ObjectNode toJson(String historyHash, List<Trace> stories) {
     Judgement judgement = run.judgement();
-    RunResult result = run.result();
+    RunRecord result = run.record();
     ObjectNode json = Json.object().put("title", title);
     switch (judgement.validity()) {
       case VALID -> json.put("valid", true);
@@ -104,7 +104,7 @@ public record RunReport(
     putAnomalies(json, judgement, stories);
     ObjectNode options = Json.tree(Flags.values(run.options()));
     json.set("options", options.put("max-down", run.options().maxDownOrMinority()));
-    json.set("judged", Json.tree(FinishedRun.Judged.of(run.options(), result)));
+    json.set(StoredRecords.KEY, StoredRecords.toJson(result));
     return json;
   }
 

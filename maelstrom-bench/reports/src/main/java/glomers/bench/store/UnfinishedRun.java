@@ -13,12 +13,11 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.HistoryWriter;
-import glomers.bench.run.Judge;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.PlanFormatException;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.search.SeedRun;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -183,10 +182,11 @@ public class UnfinishedRun implements RunObserver {
       }
       String sentence =
           "the bench was killed during the run. Values written just before that may appear to be lost";
-      var failure = Optional.of(new RunResult.Failure(true, sentence));
-      var result = RunResult.written(left.history(), left.faults(), left.messages(), failure);
-      var judgement = Judge.judge(options, result, false, analysis.apply(result.history().size()));
-      new RunReport(title, command, false, new SeedRun(options, result, judgement))
+      var failure = Optional.of(new RunRecord.Failure(true, sentence));
+      var record =
+          RunRecord.ofEvents(options, left.history(), left.faults(), left.messages(), failure);
+      new RunReport(
+              title, command, false, SeedRun.check(record, analysis.apply(record.history().size())))
           .write(RunFolder.at(run.path()));
     } catch (JacksonException | PlanFormatException e) {
       throw new IOException("cannot read " + file + ": " + e.getMessage(), e);

@@ -60,15 +60,10 @@ public record SeedLine(
   public record Test(
       String sweep, @JsonProperty("test") String name, int order, int seeds, Limits limits) {}
 
-  /**
-   * Returns whether the seed is valid and within its limits. A swarm's seed must also be
-   * reproducible.
-   */
+  /** Returns whether the seed's metrics are within its test's limits. */
   @JsonIgnore
-  public boolean isGood() {
-    return features.isEmpty()
-        ? outcome.isValid() && test.limits().areKept(outcome.figures())
-        : outcome.findings().isEmpty();
+  public boolean isWithinLimits() {
+    return test.limits().areKept(outcome.figures());
   }
 
   public String write() {

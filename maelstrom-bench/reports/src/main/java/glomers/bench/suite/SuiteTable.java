@@ -54,13 +54,14 @@ public final class SuiteTable {
     /**
      * Summarizes several seeds by their medians, the highest maximum and the lowest success rate.
      */
-    public static Row ofSeeds(String name, List<RunFigures> seeds, Limits limits, double seconds) {
+    public static Row ofSeeds(
+        String name, Validity validity, List<RunFigures> seeds, Limits limits, double seconds) {
       long valid = seeds.stream().filter(RunFigures::isValid).count();
       long over = seeds.stream().filter(seed -> seed.isValid() && !limits.areKept(seed)).count();
       return new Row(
           name,
           valid + " of " + seeds.size() + " valid" + (over == 0 ? "" : ", " + over + " OVER LIMIT"),
-          valid == seeds.size() && over == 0 ? Validity.VALID : Validity.INVALID,
+          validity,
           new RunFigures(
               valid == seeds.size(),
               Figure.MESSAGES.median(seeds),

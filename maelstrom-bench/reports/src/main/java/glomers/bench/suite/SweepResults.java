@@ -2,10 +2,12 @@ package glomers.bench.suite;
 
 import static glomers.bench.flag.Flags.require;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.run.RunFigures;
 import glomers.bench.run.Validity;
 import glomers.bench.search.FaultCoverage;
 import glomers.bench.search.SeedOutcome;
+import glomers.bench.search.Tally;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -46,7 +48,8 @@ public final class SweepResults {
   private FaultCoverage faultCoverage = FaultCoverage.NONE;
 
   private String sweep = "";
-  private int failed;
+  private Tally tally = Tally.ofTests();
+  private boolean expectsAllShards;
   private int repeated;
 
   /**
@@ -64,7 +67,10 @@ public final class SweepResults {
    */
   public synchronized void add(SeedLine line) {
     SeedLine.Test test = line.test();
-    sweep = sweep.isEmpty() ? test.sweep() : sweep;
+    if (tests.isEmpty()) {
+      sweep = test.sweep();
+      tally = line.features().isEmpty() ? Tally.ofTests() : Tally.ofSearch();
+    }
     boolean isSame =
         sweep.equals(test.sweep())
             || PROGRAM
@@ -78,8 +84,8 @@ public final class SweepResults {
       return;
     }
     seeds.places.set(line.place());
-    int failures = line.isGood() ? 0 : 1;
-    failed += failures;
+    tally.add(line.outcome(), line.isWithinLimits());
+    int failures = isFailure(line) ? 1 : 0;
     for (String feature : line.features()) {
       long[] counts = countsByFeature.computeIfAbsent(feature, _ -> new long[2]);
       counts[0]++;
@@ -91,12 +97,16 @@ public final class SweepResults {
     }
   }
 
+  private boolean isFailure(SeedLine line) {
+    return tally.isFailure(line.outcome()) || line.outcome().isValid() && !line.isWithinLimits();
+  }
+
   private Stream<SeedLine> all() {
     return tests.values().stream().flatMap(seeds -> seeds.lines.values().stream());
   }
 
   public synchronized int seeds() {
-    return tests.values().stream().mapToInt(seeds -> seeds.places.cardinality()).sum();
+    return tally.seeds();
   }
 
   /** Counts the seeds of a kind. The valid seeds of a swarm are not kept, and never count. */
@@ -106,40 +116,65 @@ public final class SweepResults {
 
   /** Counts the seeds that failed or exceeded a limit. */
   public synchronized int failed() {
-    return failed;
+    return tally.failed();
   }
 
   public int count(Validity validity) {
     return count(outcome -> outcome.validity() == validity);
   }
 
-  public Validity worst() {
-    return Stream.of(Validity.INVALID, Validity.CRASHED, Validity.UNKNOWN)
-        .filter(validity -> count(validity) > 0)
-        .findFirst()
-        .orElse(Validity.VALID);
+  /** Expects the seeds of all shards. If some are missing, the verdict is at best unknown. */
+  public synchronized void expectAllShards() {
+    expectsAllShards = true;
+  }
+
+  /** Returns the verdict of all seeds. */
+  public synchronized Validity validity() {
+    Validity validity = tally.validity();
+    return validity == Validity.VALID && expectsAllShards && missing() > 0
+        ? Validity.UNKNOWN
+        : validity;
   }
 
   public synchronized List<RunFigures> figures(SeedLine.Test test) {
     return tests.get(test).lines.values().stream().map(seed -> seed.outcome().figures()).toList();
   }
 
-  /** Formats the counts for a sweep's last line. */
-  public String tally() {
-    return tally(failed(), count(SeedOutcome::isUndecided));
+  /**
+   * Returns the verdict's line, followed by what the seeds covered and any warnings.
+   *
+   * @param otherRules the rule set that did not decide, if its count is to be shown
+   * @param suffix the end of the first line, such as the elapsed time
+   */
+  public synchronized List<String> verdict(
+      Optional<RuleSet> otherRules, String suffix, boolean color) {
+    List<String> lines = new ArrayList<>();
+    String harsh =
+        tally
+            .harshConditions()
+            .map(conditions -> ", only with " + conditions + " (harsher than Maelstrom)")
+            .orElse("");
+    lines.add(validity().word(color) + "  " + tally.counts(otherRules) + harsh + suffix);
+    lines.addAll(tests.size() > 1 ? notesByTest() : tally.notes());
+    if (faultCoverage != FaultCoverage.NONE) {
+      lines.addAll(faultCoverage.describe());
+    }
+    return lines;
   }
 
-  /**
-   * Formats the given counts for a sweep's last line.
-   *
-   * @param undecided the number of seeds without a verdict
-   */
-  public String tally(int failed, int undecided) {
-    int seeds = seeds();
-    return failed + undecided == 0
-        ? "%,d of %,d seeds valid".formatted(seeds, seeds)
-        : "%,d of %,d seeds failed".formatted(failed, seeds)
-            + (undecided == 0 ? "" : ", %,d undecided".formatted(undecided));
+  /** Returns the model and the warnings of each test of a suite. */
+  public synchronized List<String> notesByTest() {
+    List<String> lines = new ArrayList<>();
+    for (SeedLine.Test test : tests.keySet()) {
+      tally(test).notes().forEach(note -> lines.add(test.name() + ":" + note));
+    }
+    return lines;
+  }
+
+  private Tally tally(SeedLine.Test test) {
+    Tally own = Tally.ofTests();
+    tests.get(test).lines.values().forEach(line -> own.add(line.outcome(), line.isWithinLimits()));
+    return own;
   }
 
   /** Counts the sweep's seeds that no shard reported. */
@@ -158,13 +193,17 @@ public final class SweepResults {
 
   /**
    * Groups the failed seeds by kind of failure. Each group shows its size, and the reason and
-   * command of its first seed.
+   * command of its first seed. Failures with the fewest harsh conditions come first. A search lists
+   * its seeds without a verdict only if they made its own verdict unknown.
    */
   public synchronized List<String> failures(boolean color) {
     List<String> lines = new ArrayList<>();
+    boolean listsUnknown =
+        tally.failed() == 0 && tally.validity() == Validity.UNKNOWN || !isSwarm();
     var byKind =
         all()
-            .filter(line -> !line.isGood())
+            .filter(line -> isFailure(line) || listsUnknown && !line.outcome().isValid())
+            .sorted(Comparator.comparingInt(line -> line.outcome().harshConditions().size()))
             .collect(
                 Collectors.groupingBy(SweepResults::kind, LinkedHashMap::new, Collectors.toList()));
     for (List<SeedLine> alike : byKind.values()) {
@@ -207,11 +246,6 @@ public final class SweepResults {
     return !countsByFeature.isEmpty();
   }
 
-  /** Describes the faults of all seeds, in lines to print below the verdict. */
-  public synchronized List<String> faults() {
-    return faultCoverage == FaultCoverage.NONE ? List.of() : faultCoverage.describe();
-  }
-
   /** Returns a table of a swarm's seeds and failures by feature. */
   public synchronized List<String> coverage() {
     List<List<String>> rows =
@@ -228,7 +262,8 @@ public final class SweepResults {
 
   private SuiteTable.Row row(SeedLine.Test test) {
     double seconds = tests.get(test).lines.values().stream().mapToDouble(SeedLine::seconds).sum();
-    return SuiteTable.Row.ofSeeds(test.name(), figures(test), test.limits(), seconds);
+    return SuiteTable.Row.ofSeeds(
+        test.name(), tally(test).validity(), figures(test), test.limits(), seconds);
   }
 
   /** Returns one line for each test that has missing seeds. */

@@ -39,7 +39,7 @@ function faultBands({ faults, endNanos }) {
   const open = new Map();
   for (const event of faults) {
     // Nodes may be dead at the same time, each for a time of its own.
-    const key = event.fault + (["kill", "pause", "clock"].includes(event.fault) ? event.nodes : "");
+    const key = event.fault + (event.fault === "disk" ? "" : event.nodes);
     if (open.has(key)) {
       open.get(key).endNanos = event.timeNanos;
       open.delete(key);

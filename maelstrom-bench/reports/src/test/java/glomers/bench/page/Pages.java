@@ -14,10 +14,11 @@ import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.Judgement;
 import glomers.bench.run.Remark;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
 import glomers.bench.store.FinishedRun;
@@ -75,7 +76,7 @@ final class Pages {
     }
     files.writeLimits(
         new Limits(OptionalDouble.of(1), OptionalDouble.empty(), OptionalDouble.empty()));
-    RunResult result = RunResult.written(history, faults, messages, Optional.empty());
+    RunRecord result = RunRecord.ofEvents(options, history, faults, messages, Optional.empty());
     Map<String, Long> counts = new TreeMap<>();
     anomalies.forEach(anomaly -> counts.merge(anomaly.type(), 4L, Long::sum));
     Validity validity = anomalies.isEmpty() ? Validity.VALID : Validity.INVALID;
@@ -87,7 +88,7 @@ final class Pages {
             anomalies,
             counts,
             Map.of("net", Map.of("servers", Map.of("msgs-per-op", 1.5)), text, Map.of(text, text)));
-    SeedRun run = new SeedRun(options, result, judgement);
+    SeedRun run = new SeedRun(result, judgement);
     String command = "maelstrom-bench test " + text;
     RunReport report = new RunReport(text, command, false, run, Optional.empty(), List.of(text));
     return new FinishedRun(files, report.toJson("", stories), history, faults, messages, List.of());
@@ -148,9 +149,9 @@ final class Pages {
         2,
         List.of(first, second, third),
         List.of(
-            new FaultEvent(5 * MILLI, "partition", true, text, List.of()),
-            new FaultEvent(15 * MILLI, "kill", true, text, List.of("n1")),
-            new FaultEvent(25 * MILLI, "partition", false, text, List.of())),
+            FaultEvent.described(5 * MILLI, NemesisKind.PARTITION, true, List.of(), text),
+            FaultEvent.described(15 * MILLI, NemesisKind.KILL, true, List.of("n1"), text),
+            FaultEvent.described(25 * MILLI, NemesisKind.PARTITION, false, List.of(), text)),
         List.of(
             new TracedMessage(0, "n0", "n1", MILLI, Fate.DELIVERED, 3 * MILLI, false, json),
             new TracedMessage(1, "n1", "n0", 6 * MILLI, Fate.CUT, 8 * MILLI, false, json),

@@ -163,7 +163,7 @@ final class GameTest {
     Plan plan = PlanFile.read(PlanFile.write(end.plan()));
     SeedRun run = SeedRun.of(SeedTest.of(plan, flood.program), Repetition.OF_FAILURES);
     assertThat(run.judgement().validity()).isEqualTo(Validity.INVALID);
-    assertThat(run.result().history()).isEqualTo(end.run().result().history());
+    assertThat(run.record().history()).isEqualTo(end.run().record().history());
   }
 
   @Test

@@ -75,6 +75,7 @@ final class SuiteTableTest {
     SuiteTable.Row row =
         SuiteTable.Row.ofSeeds(
             "eb-one",
+            Validity.VALID,
             List.of(figures(true, 1, 300), figures(true, 3, 500), figures(true, 2, 400)),
             OF_3D,
             1);
@@ -89,13 +90,13 @@ final class SuiteTableTest {
   void every_seed_is_held_to_the_limits_and_a_run_is_not_good_without_all_of_them() {
     SuiteTable.Row over =
         SuiteTable.Row.ofSeeds(
-            "x", List.of(figures(true, 1, 300), figures(true, 1, 601)), OF_3D, 1);
+            "x", Validity.INVALID, List.of(figures(true, 1, 300), figures(true, 1, 601)), OF_3D, 1);
     assertThat(over.verdict()).isEqualTo("2 of 2 valid, 1 OVER LIMIT");
     assertThat(over.validity()).isEqualTo(Validity.INVALID);
 
     SuiteTable.Row invalid =
         SuiteTable.Row.ofSeeds(
-            "x", List.of(figures(true, 1, 300), figures(false, 1, 300)), NONE, 1);
+            "x", Validity.INVALID, List.of(figures(true, 1, 300), figures(false, 1, 300)), NONE, 1);
     assertThat(invalid.verdict()).isEqualTo("1 of 2 valid");
     assertThat(invalid.validity()).isEqualTo(Validity.INVALID);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class HostileProgramsTest {
   private void assertEnd(String module, String... sentences) {
     WasmProgram program = Assembled.text(folder, module);
     SeedTest test = new SeedTest(TestOptions.defaults("echo", 1), program, List.of());
-    RunResult result = test.run(RunObserver.NONE);
+    RunRecord result = test.run(RunObserver.NONE);
     assertThat(result.failure()).isPresent();
     assertThat(result.failure().get().sentence()).contains(sentences);
     assertThat(Thread.currentThread().isInterrupted()).isFalse();

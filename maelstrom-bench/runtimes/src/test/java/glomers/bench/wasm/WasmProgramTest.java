@@ -46,8 +46,8 @@ final class WasmProgramTest {
   void it_answers_and_the_run_can_be_repeated() {
     SeedRun run = run(echo());
     assertThat(run.judgement().validity()).isEqualTo(Validity.VALID);
-    assertThat(run.result().history()).hasSizeGreaterThan(500);
-    assertThat(run.difference()).isEmpty();
+    assertThat(run.record().history()).hasSizeGreaterThan(500);
+    assertThat(run.record().isRepeatable()).isTrue();
   }
 
   @Tag("thorough")
@@ -63,9 +63,9 @@ final class WasmProgramTest {
                         Set.of(NemesisKind.KILL, NemesisKind.PAUSE, NemesisKind.PARTITION),
                         2,
                         OptionalInt.of(2))));
-    assertThat(run.result().failure()).isEmpty();
-    assertThat(run.result().memoryLosses()).isNotEmpty();
-    assertThat(run.difference()).isEmpty();
-    assertThat(run.result().history()).filteredOn(each -> each.isOk()).hasSizeGreaterThan(300);
+    assertThat(run.record().failure()).isEmpty();
+    assertThat(run.record().memoryLosses()).isNotEmpty();
+    assertThat(run.record().isRepeatable()).isTrue();
+    assertThat(run.record().history()).filteredOn(each -> each.isOk()).hasSizeGreaterThan(300);
   }
 }

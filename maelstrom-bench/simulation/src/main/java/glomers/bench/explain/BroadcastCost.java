@@ -62,7 +62,7 @@ record BroadcastCost(JsonNode value, String lastNode, int hops, double millis, l
   }
 
   private static BroadcastCost of(Operation write, RecordedRun run) {
-    Trail trail = new Trail(Subject.ofValue(write.input()), run.result());
+    Trail trail = new Trail(Subject.ofValue(write.input()), run.record());
     String last =
         run.nodes().stream()
             .filter(trail::hasReached)

@@ -44,12 +44,12 @@ final class Causality {
     run.succeeded("broadcast").forEach(write -> writes.put(write.input(), write));
     // Without faults, messages connect all nodes too quickly for this test to find anything.
     if (writes.isEmpty()
-        || !run.result().isDisturbed()
+        || !run.record().isDisturbed()
         || !run.isComplete()
         || hasRoamingClient(run)) {
       return Optional.empty();
     }
-    Causality causality = new Causality(run.result().messages());
+    Causality causality = new Causality(run.record().messages());
     for (Operation read :
         run.succeeded("read")
             .sorted(Comparator.comparingLong(Operation::completedNanos))
@@ -75,7 +75,7 @@ final class Causality {
   /** A value may enter the cluster at several nodes if one client's requests reach several. */
   private static boolean hasRoamingClient(RecordedRun run) {
     Map<String, String> nodeByClient = new HashMap<>();
-    return run.result().messages().stream()
+    return run.record().messages().stream()
         .filter(one -> Packet.isClient(one.src()))
         .anyMatch(
             one -> !nodeByClient.computeIfAbsent(one.src(), _ -> one.dest()).equals(one.dest()));

@@ -20,7 +20,7 @@ public final class Digest {
     return Stream.of(
             Observations.lines(run, involved),
             MessageTable.lines(run),
-            LogExcerpt.lines(run.result(), involved))
+            LogExcerpt.lines(run.record(), involved))
         .flatMap(List::stream)
         .map(PlainText::line)
         .toList();

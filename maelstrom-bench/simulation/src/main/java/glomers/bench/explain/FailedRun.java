@@ -1,7 +1,7 @@
 package glomers.bench.explain;
 
 import glomers.bench.checker.Anomaly;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
 
-  public FailedRun(RunResult result, List<Anomaly> anomalies) {
+  public FailedRun(RunRecord result, List<Anomaly> anomalies) {
     this(new RecordedRun(result), anomalies);
   }
 

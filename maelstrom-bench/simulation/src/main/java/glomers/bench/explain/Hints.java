@@ -3,7 +3,7 @@ package glomers.bench.explain;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.run.Judgement;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.Validity;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ public final class Hints {
   /**
    * Returns the judgement with the evidence and cause of a failure, or a warning if it is valid.
    */
-  public static Judgement explained(Judgement judgement, RunResult result) {
+  public static Judgement explained(Judgement judgement, RunRecord result) {
     FailedRun run = new FailedRun(result, judgement.anomalies());
     if (judgement.validity() == Validity.VALID) {
       return warning(run).map(text -> judgement.because(text, Optional.empty())).orElse(judgement);
@@ -89,7 +89,7 @@ public final class Hints {
 
   /** Returns the first hint that applies to a failed run. */
   public static Optional<Hint> shownBy(FailedRun run) {
-    boolean isAborted = run.recorded().result().failure().isPresent();
+    boolean isAborted = run.recorded().record().failure().isPresent();
     return (isAborted ? CAUSES_OF_ABORT : CAUSES)
         .stream().filter(hint -> hint.in(run).isPresent()).findFirst();
   }

@@ -43,7 +43,7 @@ final class IdHints {
   static Optional<String> rounded(FailedRun run) {
     return run.first("duplicate-id", "wrong-echo", "invented", "inconsistent-offsets")
         .flatMap(anomaly -> largeNumbers(anomaly.operations()).findFirst())
-        .filter(_ -> largeNumbers(run.recorded().result().history()).allMatch(IdHints::isRounded))
+        .filter(_ -> largeNumbers(run.recorded().record().history()).allMatch(IdHints::isRounded))
         .map(number ->
             format(
                 "%s is above 2^53, and every such number in the replies has only the precision of a 64-bit float. Hint: floats round large integers, so use strings.",

@@ -5,7 +5,7 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonWords;
 import glomers.bench.node.LogLine;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,7 +59,7 @@ final class LogExcerpt {
    *
    * @param involved the operations that show the anomaly
    */
-  static List<String> lines(RunResult run, List<Operation> involved) {
+  static List<String> lines(RunRecord run, List<Operation> involved) {
     List<String> nodes = involved.stream().map(Operation::node).distinct().toList();
     long untilNanos =
         involved.isEmpty()
@@ -67,7 +67,7 @@ final class LogExcerpt {
             : involved.stream().mapToLong(Operation::completedNanos).max().orElseThrow()
                 + AFTER_NANOS;
     // The reason for an aborted run already quotes the end of one node's STDERR.
-    String quoted = run.failure().map(RunResult.Failure::sentence).orElse("");
+    String quoted = run.failure().map(RunRecord.Failure::sentence).orElse("");
     Map<String, Group> groups = new LinkedHashMap<>();
     for (LogLine line : run.logs().lines()) {
       if (!line.text().isBlank() && !LogLine.isMessageDump(line.text())) {

@@ -43,17 +43,17 @@ final class MessageTable {
 
   private MessageTable(RecordedRun run) {
     this.run = run;
-    List<TracedMessage> all = run.result().messages();
+    List<TracedMessage> all = run.record().messages();
     long lastSentNanos = all.getLast().sentNanos();
     this.endNanos =
         run.isComplete()
-            ? Math.max(lastSentNanos, run.result().elapsedNanos() - run.result().beganNanos())
+            ? Math.max(lastSentNanos, run.record().elapsedNanos() - run.record().beganNanos())
             : lastSentNanos;
   }
 
   /** Returns the table with its heading; nothing if no messages were recorded. */
   static List<String> lines(RecordedRun run) {
-    if (run.result().messages().isEmpty()) {
+    if (run.record().messages().isEmpty()) {
       return List.of();
     }
     MessageTable table = new MessageTable(run);
@@ -97,7 +97,7 @@ final class MessageTable {
     lines.add(
         (run.isComplete()
                 ? "Messages"
-                : format("The first %,d messages", run.result().messages().size()))
+                : format("The first %,d messages", run.record().messages().size()))
             + " by type, with replies matched by in_reply_to:");
     int routeWidth = shown.stream().mapToInt(row -> row.route().length()).max().orElseThrow();
     int typeWidth = shown.stream().mapToInt(row -> row.type().length()).max().orElseThrow();

@@ -4,7 +4,7 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
-import glomers.bench.run.RunResult.Failure;
+import glomers.bench.run.RunRecord.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class Observations {
   static List<String> lines(RecordedRun run, List<Operation> involved) {
     // Faults cause timeouts in correct programs too, so they matter only if the anomaly has one.
     boolean isTimeoutRelevant =
-        !run.result().isDisturbed()
+        !run.record().isDisturbed()
             || involved.isEmpty()
             || !involved.stream().allMatch(Operation::isOk);
     Observations all = new Observations(run);
@@ -57,7 +57,7 @@ final class Observations {
 
   /** Lists what a node received, and did not answer, just before it ended by itself. */
   private List<String> lastReceived() {
-    String node = run.result().failure().map(Failure::ended).orElse("");
+    String node = run.record().failure().map(Failure::ended).orElse("");
     if (node.isEmpty() || !run.isComplete()) {
       return List.of();
     }

@@ -60,7 +60,7 @@ final class ProtocolHints {
   static Optional<String> typeNeverAnswered(FailedRun failed) {
     RecordedRun run = failed.recorded();
     if (!run.isComplete()
-        || run.result().isDisturbed()
+        || run.record().isDisturbed()
         || run.operations().noneMatch(one -> one.errorKind() == ErrorKind.NO_ANSWER)) {
       return Optional.empty();
     }

@@ -1,8 +1,9 @@
 package glomers.bench.explain;
 
 import glomers.bench.history.Operation;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.FaultEvent;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,15 +11,15 @@ import java.util.stream.Stream;
 /** Queries over what a run recorded. Messages are parsed once, when they are first needed. */
 public final class RecordedRun {
 
-  private final RunResult result;
+  private final RunRecord result;
   private List<Message> messages;
   private List<KvAccess> kvAccesses;
 
-  public RecordedRun(RunResult result) {
+  public RecordedRun(RunRecord result) {
     this.result = result;
   }
 
-  public RunResult result() {
+  public RunRecord record() {
     return result;
   }
 
@@ -75,7 +76,7 @@ public final class RecordedRun {
 
   /** Returns the events that kill nodes and those that restart them. */
   public Stream<FaultEvent> kills() {
-    return result.faults().stream().filter(event -> event.fault().equals("kill"));
+    return result.faults().stream().filter(event -> event.kind() == NemesisKind.KILL);
   }
 
   /** Returns when a node was first killed within an interval. */

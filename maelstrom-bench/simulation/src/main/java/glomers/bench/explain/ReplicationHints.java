@@ -72,7 +72,7 @@ final class ReplicationHints {
   }
 
   private static Optional<String> explain(RecordedRun run, Anomaly anomaly) {
-    Trail trail = new Trail(anomaly.subject(), run.result());
+    Trail trail = new Trail(anomaly.subject(), run.record());
     if (trail.writes().isEmpty() || !trail.isComplete()) {
       return Optional.empty();
     }

@@ -33,7 +33,7 @@ final class Storm {
   private Storm() {}
 
   private static boolean isAborted(RecordedRun run) {
-    return run.result().isAbortedStorm();
+    return run.record().isAbortedStorm();
   }
 
   private static boolean isChatty(RecordedRun run) {

@@ -16,7 +16,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.run.FaultEvent;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ public final class Tracer {
   private static final int MAX_WINDOW = 500;
 
   private final Anomaly anomaly;
-  private final RunResult run;
+  private final RunRecord run;
   private final boolean isTiny;
   private final Trail trail;
   private final OperationText operationText;
@@ -70,7 +70,7 @@ public final class Tracer {
   /** When the last operation that shows the anomaly completed. */
   private final long endNanos;
 
-  private Tracer(Anomaly anomaly, RunResult run) {
+  private Tracer(Anomaly anomaly, RunRecord run) {
     this.anomaly = anomaly;
     this.run = run;
     this.isTiny =
@@ -97,7 +97,7 @@ public final class Tracer {
   }
 
   /** Returns a trace for each anomaly, in order. Only the first few of each type have lines. */
-  public static List<Trace> of(List<Anomaly> anomalies, RunResult run) {
+  public static List<Trace> of(List<Anomaly> anomalies, RunRecord run) {
     Map<AnomalyType, Integer> counts = new HashMap<>();
     return anomalies.stream()
         .map(anomaly ->
@@ -107,7 +107,7 @@ public final class Tracer {
         .toList();
   }
 
-  public static Trace of(Anomaly anomaly, RunResult run) {
+  public static Trace of(Anomaly anomaly, RunRecord run) {
     return new Tracer(anomaly, run).build();
   }
 
@@ -143,7 +143,7 @@ public final class Tracer {
         && run.faults().stream()
             .anyMatch(next ->
                 next.isStart()
-                    && next.fault().equals(end.fault())
+                    && next.kind() == end.kind()
                     && next.timeNanos() >= end.timeNanos()
                     && next.timeNanos() - end.timeNanos() <= 1_000_000);
   }
@@ -463,7 +463,7 @@ public final class Tracer {
   private boolean isAdjacent(FaultEvent event, long nanos) {
     boolean isBefore = event.timeNanos() <= nanos;
     return run.faults().stream()
-        .filter(other -> other.fault().equals(event.fault()))
+        .filter(other -> other.kind() == event.kind())
         .filter(other -> event.nodes().isEmpty() || !disjoint(event.nodes(), other.nodes()))
         .filter(other -> other.timeNanos() <= nanos == isBefore)
         .noneMatch(

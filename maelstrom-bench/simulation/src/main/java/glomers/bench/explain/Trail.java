@@ -6,7 +6,7 @@ import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonWords;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Trail {
   /** Bounds the message bodies that are parsed. */
   private static final int MAX_PARSED = 20_000;
 
-  private final RunResult run;
+  private final RunRecord run;
   private final List<ValuePattern> patterns;
   private final List<Operation> writes;
   private final List<TracedMessage> carriers = new ArrayList<>();
@@ -34,7 +34,7 @@ public final class Trail {
   private final Map<String, Long> reachedNanos = new HashMap<>();
   private int candidates;
 
-  public Trail(Subject subject, RunResult run) {
+  public Trail(Subject subject, RunRecord run) {
     this.run = run;
     patterns = ValuePattern.of(subject);
     writes = run.history().stream().filter(this::isWrite).toList();

@@ -11,16 +11,19 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.CheckedModels;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedOutcome;
 import glomers.bench.search.SeedPool;
 import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
+import glomers.bench.search.Tally;
 import glomers.bench.workload.Workloads;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Promises.Durability;
@@ -293,7 +296,9 @@ public final class Seeds {
 
   private void expectValid(ProgramSource program) {
     limited()
-        .first(program, run -> run.judgement().validity() != Validity.VALID)
+        .first(
+            program,
+            run -> Tally.ofTests().add(SeedOutcome.of(run), true).validity() != Validity.VALID)
         .ifPresent(run -> fail(test(program, seed(run)), run));
   }
 
@@ -353,7 +358,7 @@ public final class Seeds {
   /** Returns each seed's history, for assertions beyond those of the checkers. */
   public List<List<Operation>> histories(NodeProgram<?, ?> program) {
     try (Stream<List<Operation>> histories =
-        runs(ProgramSource.of(program), run -> run.result().history())) {
+        runs(ProgramSource.of(program), run -> run.record().history())) {
       return histories.toList();
     }
   }
@@ -399,13 +404,14 @@ public final class Seeds {
     return run.options().seed();
   }
 
-  /** Returns the types of a run's anomalies. */
+  /** Returns the types of a run's anomalies and warnings. */
   private static Set<String> types(SeedRun run) {
     if (run.judgement().validity() == Validity.CRASHED) {
       return Set.of(ENDED_ITSELF);
     }
-    return run.judgement().anomalies().stream()
-        .map(Anomaly::type)
+    return Stream.concat(
+            run.judgement().anomalies().stream().map(Anomaly::type),
+            run.judgement().warnings().keySet().stream())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -435,6 +441,8 @@ public final class Seeds {
         "%s  %s, seed %s of %s"
             .formatted(run.judgement().words(), options.workload(), seed, range()));
     run.judgement().reasons().stream().limit(3).forEach(reason -> lines.add("  - " + reason));
+    CheckedModels.of(run.judgement())
+        .ifPresent(models -> lines.add("  model         " + models.describe()));
     lines.add("  reproduce     " + command);
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
     if (archive.isPresent()) {

@@ -56,6 +56,7 @@ public final class Network {
   private Partition partition = Partition.NONE;
   private final List<Observer> observers = new ArrayList<>();
   private Optional<Predicate<Packet>> interceptor = Optional.empty();
+  private Fate fateOfLosses = Fate.LOST;
   private boolean areAllThere;
   private long nextId;
   private long queued;
@@ -186,7 +187,7 @@ public final class Network {
 
   /**
    * Shows each message between nodes to an interceptor when it is sent. If the interceptor returns
-   * true, it has taken the message, and must later {@link #lose} or {@link #release} it. Those
+   * true, it has taken the message, and must later {@link #drop} or {@link #release} it. Those
    * methods record ordinary decisions, so a plan replays the run without the interceptor.
    */
   public void intercept(Predicate<Packet> takes) {
@@ -197,10 +198,15 @@ public final class Network {
     interceptor = Optional.empty();
   }
 
-  /** Loses a message that the interceptor took. */
-  public void lose(Packet packet) {
+  /** Drops a message that the interceptor took, as a partition would. */
+  public void drop(Packet packet) {
     packet.happens(Kind.LOSS, 1);
-    tell(packet, Fate.LOST);
+    tell(packet, Fate.CUT);
+  }
+
+  /** Attributes planned losses to a partition, because an interceptor decided them. */
+  public void attributeLossesToPartitions() {
+    fateOfLosses = Fate.CUT;
   }
 
   /** Lets a message that the interceptor took travel on after a delay. */
@@ -252,7 +258,7 @@ public final class Network {
     boolean isPlanned = linkFaults == LinkFaults.AS_PLANNED && !packet.involvesClient();
     if (link.isBetweenNodes || isPlanned) {
       if (packet.happens(Kind.LOSS, linkFaults.lossProbability())) {
-        tell(packet, Fate.LOST);
+        tell(packet, fateOfLosses);
         return;
       }
       if (link.isBetweenNodes && interceptor.isPresent()) {

@@ -4,7 +4,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Counts messages as Maelstrom's net checker does, along with their sizes and the protocol errors
@@ -18,6 +18,8 @@ public final class NetworkStatistics {
   private final Map<String, String> writersByFile = new HashMap<>();
   private Counts clients = Counts.NONE;
   private Counts servers = Counts.NONE;
+  private long duplicates;
+  private long retries;
   private boolean isCounting = true;
 
   /**
@@ -31,7 +33,7 @@ public final class NetworkStatistics {
   public record Counts(long sendCount, long receiveCount, long byteCount) {
     private static final Counts NONE = new Counts(0, 0, 0);
 
-    private Counts and(Counts more) {
+    Counts and(Counts more) {
       return new Counts(
           sendCount + more.sendCount, receiveCount + more.receiveCount, byteCount + more.byteCount);
     }
@@ -66,6 +68,13 @@ public final class NetworkStatistics {
   }
 
   void saw(Packet packet, Fate fate) {
+    if (fate == Fate.DELIVERED && packet.copy() > 0) {
+      if (packet.involvesClient()) {
+        retries++;
+      } else {
+        duplicates++;
+      }
+    }
     switch (fate) {
       case PENDING -> count(packet, new Counts(1, 0, packet.json().length));
       case DELIVERED -> count(packet, new Counts(0, 1, 0));
@@ -96,26 +105,9 @@ public final class NetworkStatistics {
     }
   }
 
-  public Optional<ProtocolError> error(ProtocolError.Kind kind) {
-    return Optional.ofNullable(errors.get(kind));
-  }
-
-  /** Returns the counts of messages to or from clients. */
-  public Counts clients() {
-    return clients;
-  }
-
-  /** Returns the counts of messages among nodes and services. */
-  public Counts servers() {
-    return servers;
-  }
-
-  public Counts all() {
-    return clients.and(servers);
-  }
-
-  /** Returns how many messages, including duplicates, had the given fate instead of arriving. */
-  public long missedCount(Fate fate) {
-    return missed.getOrDefault(fate, 0L);
+  /** Returns the totals so far. */
+  public Traffic toTraffic() {
+    return new Traffic(
+        clients, servers, new TreeMap<>(missed), duplicates, retries, new TreeMap<>(errors));
   }
 }

@@ -39,8 +39,13 @@ public record Partition(Map<String, Set<String>> unheard) {
     return unheard.values().stream().anyMatch(senders -> !senders.isEmpty());
   }
 
+  /** Describes the partition by its groups if it has any, and otherwise by its links. */
+  public String describeBriefly(List<String> nodes) {
+    return isSplit(nodes) ? describe(nodes) : describeLinks(nodes);
+  }
+
   /** Returns whether the nodes fall into groups that are connected within, and not across. */
-  public boolean isSplit(List<String> nodes) {
+  private boolean isSplit(List<String> nodes) {
     Function<String, Set<String>> blocked = node -> unheard.getOrDefault(node, Set.of());
     return nodes.stream()
         .allMatch(one ->
@@ -52,7 +57,7 @@ public record Partition(Map<String, Set<String>> unheard) {
   }
 
   /** Lists the links that it cuts, for example {@code cuts n0 ↔ n1, n2 → n0}. */
-  public String describeLinks(List<String> nodes) {
+  private String describeLinks(List<String> nodes) {
     List<String> links = new ArrayList<>();
     for (String src : nodes) {
       for (String dest : nodes) {

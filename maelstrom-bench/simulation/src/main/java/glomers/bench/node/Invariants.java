@@ -35,13 +35,16 @@ public final class Invariants {
 
   /** Takes a line of a node's log, which may or may not be a report. */
   public void read(String node, long timeNanos, String line) {
-    int start = line.indexOf(MARKER);
-    int separator = start < 0 ? -1 : line.indexOf(SEPARATOR, start + MARKER.length());
+    if (!line.contains(MARKER)) {
+      return;
+    }
+    String report = LogMessages.from(MARKER, line);
+    int separator = report.indexOf(SEPARATOR, MARKER.length());
     if (separator >= 0) {
-      String value = line.substring(separator + SEPARATOR.length()).strip();
+      String key = report.substring(MARKER.length(), separator).strip();
       add(
-          line.substring(start + MARKER.length(), separator).strip(),
-          new Report(node, timeNanos, value));
+          key,
+          new Report(node, timeNanos, report.substring(separator + SEPARATOR.length()).strip()));
     }
   }
 

@@ -190,10 +190,21 @@ public record TestOptions(
           OptionalDouble maxStallSeconds,
       @Flag(value = "--max-stale", label = "SECONDS", isPositive = true)
           OptionalDouble maxStaleSeconds,
-      @Flag(value = "--rules", label = "RULES", preset = "all") RuleSet rules) {
+      @Flag(value = "--rules", label = "RULES", preset = "all") RuleSet rules,
+      @Flag(value = "--exceptions", label = "LEVEL", preset = "fail") Severity exceptions) {
 
     /** Maelstrom's defaults, which require only strict transactions. */
     public static final Demands DEFAULTS = Flags.read(Demands.class, Map.of());
+
+    /** Creates checks under which an exception in a node fails the run. */
+    public Demands(
+        List<String> consistencyModels,
+        OptionalDouble okFraction,
+        OptionalDouble maxStallSeconds,
+        OptionalDouble maxStaleSeconds,
+        RuleSet rules) {
+      this(consistencyModels, okFraction, maxStallSeconds, maxStaleSeconds, rules, Severity.FAIL);
+    }
 
     /**
      * Combines two sets of checks under this object's rules. A run that passes the result passes
@@ -208,12 +219,21 @@ public record TestOptions(
           both(okFraction, other.okFraction).filter(each -> each > 0).max(),
           both(maxStallSeconds, other.maxStallSeconds).min(),
           both(maxStaleSeconds, other.maxStaleSeconds).min(),
-          rules);
+          rules,
+          exceptions == Severity.FAIL ? exceptions : other.exceptions);
     }
 
     private static DoubleStream both(OptionalDouble one, OptionalDouble other) {
       return DoubleStream.concat(one.stream(), other.stream());
     }
+  }
+
+  /** How a finding affects the verdict. */
+  public enum Severity {
+    /** The run fails. */
+    FAIL,
+    /** The finding is reported, and the run can still pass. */
+    WARN
   }
 
   /** How clients choose their operations. */
@@ -234,19 +254,33 @@ public record TestOptions(
     ADAPTIVE
   }
 
+  /** A kind of fault. {@code NodeFaults} defines what each fault does to a node. */
   public enum NemesisKind {
     /** Network partitions. */
-    PARTITION,
+    PARTITION(Outage.NONE),
     /** Nodes crash and restart. */
-    KILL,
+    KILL(Outage.CRASH),
     /** Nodes pause and resume. */
-    PAUSE,
+    PAUSE(Outage.PAUSE),
     /** Asymmetric partitions, which block links in one direction. */
-    ONE_WAY,
+    ONE_WAY(Outage.NONE),
     /** Disks fill up or fail. Nodes that have to write exit, and restart later. */
-    DISK,
+    DISK(Outage.CRASH),
     /** Nodes' clocks are skewed, jump or drift. */
-    CLOCK;
+    CLOCK(Outage.NONE);
+
+    /** Whether the affected nodes keep running, stop with their memory intact, or lose it. */
+    private enum Outage {
+      NONE,
+      PAUSE,
+      CRASH
+    }
+
+    private final Outage outage;
+
+    NemesisKind(Outage outage) {
+      this.outage = outage;
+    }
 
     /**
      * Returns the kind used in a schedule. All partitions share one, because they cannot overlap.
@@ -257,12 +291,12 @@ public record TestOptions(
 
     /** Returns whether this fault can take nodes down, and so counts against the limit. */
     public boolean takesNodesDown() {
-      return this == KILL || this == PAUSE || this == DISK;
+      return outage != Outage.NONE;
     }
 
     /** Returns whether affected nodes lose their in-memory state. */
     public boolean takesMemory() {
-      return this == KILL || this == DISK;
+      return outage == Outage.CRASH;
     }
   }
 

@@ -15,11 +15,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Aims faults at the moments when a node changes its role, as a {@link Strategy} prescribes. It
@@ -44,7 +44,7 @@ final class AdaptiveNemesis {
   /** The mean downtime of a node whose peers have time to notice the crash. */
   private static final double SLOW_RESTART = 1;
 
-  /** The mean length of a pause, and of a fault of a clock or disk. */
+  /** The mean length of any other fault of nodes, such as a pause. */
   private static final double OTHER_FAULT = 3;
 
   /** Outside these bounds, faults would keep time from advancing, or their times would overflow. */
@@ -98,6 +98,7 @@ final class AdaptiveNemesis {
 
   private Runnable pending = () -> {};
   private boolean isActive;
+  private boolean isPartitioned;
 
   /** Creates a nemesis that begins after {@code --nemesis-delay}. */
   AdaptiveNemesis(
@@ -109,8 +110,8 @@ final class AdaptiveNemesis {
     Adversity adversity = options.adversity();
     kinds = adversity.nemeses().stream().map(NemesisKind::scheduled).collect(Collectors.toSet());
     otherNodeFaults =
-        Stream.of(NemesisKind.PAUSE, NemesisKind.DISK, NemesisKind.CLOCK)
-            .filter(kinds::contains)
+        NodeFaults.kinds().stream()
+            .filter(kind -> kind != NemesisKind.KILL && kinds.contains(kind))
             .toList();
     paceNanos =
         Math.clamp(1e9 * adversity.nemesisIntervalSeconds(), MIN_PACE_NANOS, MAX_PACE_NANOS);
@@ -134,12 +135,17 @@ final class AdaptiveNemesis {
     awaitTimeout();
   }
 
-  /** Injects no more faults, and loses the messages that it still holds. */
+  /** Heals its partition, if there is one. */
+  void heal() {
+    setPartition(Cut.NONE, Cut.Filter.NOTHING);
+  }
+
+  /** Injects no more faults, and drops the messages that it still holds. */
   void end() {
     isActive = false;
     timeout.cancel();
     network.stopIntercepting();
-    held.forEach(network::lose);
+    held.forEach(network::drop);
     held.clear();
   }
 
@@ -172,7 +178,7 @@ final class AdaptiveNemesis {
     if (happens(holdProbability)) {
       held.add(packet);
     } else {
-      network.lose(packet);
+      network.drop(packet);
     }
     return true;
   }
@@ -213,7 +219,7 @@ final class AdaptiveNemesis {
       replay(node);
     }
     if (kinds.contains(NemesisKind.PARTITION) && rule.cut().isPresent()) {
-      filter = rule.cut().get().around(node, nodes, random);
+      setPartition(rule.cut().get(), rule.cut().get().around(node, nodes, random));
     }
     if (kinds.contains(NemesisKind.KILL)) {
       inject(NemesisKind.KILL, victims(rule.crash(), node), downtime);
@@ -223,6 +229,19 @@ final class AdaptiveNemesis {
           otherNodeFaults.get(random.nextInt(otherNodeFaults.size())), List.of(node), OTHER_FAULT);
     }
     previousTarget = node;
+  }
+
+  /** Replaces the partition, and records the end of the old one and the start of the new one. */
+  private void setPartition(Cut cut, Cut.Filter next) {
+    filter = next;
+    long nowNanos = nemesis.elapsedNanos();
+    if (isPartitioned) {
+      nemesis.note(FaultEvent.healing(nowNanos, NemesisKind.PARTITION));
+    }
+    Optional<String> blocked = cut.describe(next, nodes);
+    blocked.ifPresent(
+        links -> nemesis.note(FaultEvent.partition(nowNanos, NemesisKind.PARTITION, "", links)));
+    isPartitioned = blocked.isPresent();
   }
 
   /** Releases held messages, and delivers duplicates of old ones to a node. */

@@ -6,14 +6,13 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
-import glomers.bench.node.ClockError;
+import glomers.bench.network.Network;
 import glomers.bench.node.Invariants;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;
-import glomers.bench.node.SimulatedDisk.State;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.RunResult.Failure;
+import glomers.bench.run.RunRecord.Failure;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,17 +108,42 @@ final class Cluster {
     };
   }
 
-  /** Returns how each kind of fault is applied to a node and undone. */
-  Map<NemesisKind, NodeFault> faults() {
-    return Map.of(
-        NemesisKind.KILL,
-        new NodeFault((name, _) -> kill(name), this::restart),
-        NemesisKind.PAUSE,
-        new NodeFault((name, _) -> pause(name), this::resume),
-        NemesisKind.DISK,
-        new NodeFault(this::breakDisk, this::mendDisk),
-        NemesisKind.CLOCK,
-        new NodeFault(this::breakClock, this::correctClock));
+  /** Returns a node as the target of faults. */
+  NodeFault.Target target(String name) {
+    return new NodeFault.Target() {
+      @Override
+      public ServerNode node() {
+        return nodes.get(name);
+      }
+
+      @Override
+      public Network network() {
+        return run.network;
+      }
+
+      @Override
+      public String name() {
+        return name;
+      }
+
+      @Override
+      public String kill() {
+        return Cluster.this.kill(name);
+      }
+
+      @Override
+      public void exit(NemesisKind cause, String reason) {
+        String loss = kill();
+        String what = name + " ended: " + reason + (loss.isEmpty() ? "" : "; it" + loss);
+        run.nemesis.note(
+            new FaultEvent(run.elapsedNanos(), cause, true, List.of(name), what, what));
+      }
+
+      @Override
+      public void restart(Runnable onReady) {
+        Cluster.this.restart(name, onReady);
+      }
+    };
   }
 
   /** Kills a node, and returns a description of the disk data that it loses. */
@@ -127,29 +151,6 @@ final class Cluster {
     memoryLosses.add(new MemoryLoss(name, run.elapsedNanos()));
     incarnationsByNode.merge(name, 1, Integer::sum);
     return nodes.get(name).kill();
-  }
-
-  /** Breaks a node's disk. The node keeps running until it has to write. */
-  private String breakDisk(String name, FaultSpan fault) {
-    State state = fault.label().equals("full") ? State.FULL : State.FAILING;
-    nodes.get(name).setDisk(state, reason -> diesOfItsDisk(name, reason));
-    return "";
-  }
-
-  private void diesOfItsDisk(String name, String reason) {
-    String loss = kill(name);
-    String what = name + " ended: " + reason + (loss.isEmpty() ? "" : "; it" + loss);
-    run.nemesis.note(NemesisKind.DISK, true, what, List.of(name));
-  }
-
-  /** Repairs a node's disk, and restarts the node if it has exited. */
-  private void mendDisk(String name, Runnable onReady) {
-    nodes.get(name).setDisk(State.WELL, reason -> {});
-    if (nodes.get(name).isThere()) {
-      onReady.run();
-    } else {
-      restart(name, onReady);
-    }
   }
 
   /**
@@ -166,26 +167,6 @@ final class Cluster {
       calls.addAll(setupCalls);
     }
     tell(name, calls, onReady);
-  }
-
-  private String breakClock(String name, FaultSpan fault) {
-    nodes.get(name).setClock(fault.clockError());
-    return "";
-  }
-
-  private void correctClock(String name, Runnable onReady) {
-    nodes.get(name).setClock(ClockError.NONE);
-    onReady.run();
-  }
-
-  private String pause(String name) {
-    nodes.get(name).pause();
-    return "";
-  }
-
-  private void resume(String name, Runnable onReady) {
-    nodes.get(name).resume();
-    onReady.run();
   }
 
   /** Reports nodes that have exited unnoticed. */

@@ -1,7 +1,9 @@
 package glomers.bench.run;
 
 import glomers.bench.engine.Chance;
+import glomers.bench.network.Partition;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -68,6 +70,17 @@ enum Cut {
       case TYPES -> (_, _, type) -> isChosen.test(type);
       case TYPES_PER_LINK -> (src, dest, type) -> isChosen.test(src + dest + type);
     };
+  }
+
+  /** Describes what a filter of this kind blocks; empty if it blocks nothing. */
+  Optional<String> describe(Filter filter, List<String> nodes) {
+    if (this == TYPES || this == TYPES_PER_LINK) {
+      return Optional.of(
+          "blocks some message types on " + (this == TYPES ? "all links" : "each link"));
+    }
+    return Optional.of(Partition.of(nodes, (dest, src) -> filter.stops(src, dest, "")))
+        .filter(Partition::cutsAnything)
+        .map(partition -> partition.describeBriefly(nodes));
   }
 
   private static Filter split(List<String> side) {

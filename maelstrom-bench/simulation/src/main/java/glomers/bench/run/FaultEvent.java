@@ -1,38 +1,62 @@
 package glomers.bench.run;
 
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.text.PlainText;
 import java.util.List;
 
 /**
  * The start or end of a fault.
  *
  * @param timeNanos when, since the start of the run
- * @param fault its name
- * @param isStart whether it began
- * @param description a human-readable description
+ * @param isStart whether the fault began
  * @param nodes the affected nodes; none for a partition
+ * @param description what the nemesis did, for a timeline, such as {@code kill n1}
+ * @param effect what that did to the cluster, for a trace, such as {@code n1 killed}
  */
 public record FaultEvent(
-    long timeNanos, String fault, boolean isStart, String description, List<String> nodes) {
+    long timeNanos,
+    NemesisKind kind,
+    boolean isStart,
+    List<String> nodes,
+    String description,
+    String effect) {
 
-  /** Describes the fault's effect for a reader who is new to it. */
-  public String effect() {
-    String who = String.join(" ", nodes);
-    if (fault.equals("partition")) {
-      return isStart ? "partition: " + PartitionKind.withoutLabel(description) : "partition healed";
-    }
-    if (who.isEmpty()) {
-      return fault + ": " + description;
-    }
-    return switch (fault) {
-      case "kill" -> who + (isStart ? " killed" + losses() : " restarted with empty memory");
-      case "pause" -> who + (isStart ? " paused" : " resumed");
-      default -> description;
-    };
+  /**
+   * Creates the start of a partition.
+   *
+   * @param form the name of the partition's form, such as {@code majority}; may be empty
+   * @param links describes the blocked links
+   */
+  public static FaultEvent partition(long timeNanos, NemesisKind kind, String form, String links) {
+    return new FaultEvent(
+        timeNanos, kind, true, List.of(), (form + " " + links).strip(), "partition: " + links);
   }
 
-  /** Returns the disk losses of killed nodes, which follow their names in the description. */
-  private String losses() {
-    int end = description.indexOf(';');
-    return end < 0 ? "" : description.substring(end);
+  /** Creates the end of a partition. */
+  public static FaultEvent healing(long timeNanos, NemesisKind kind) {
+    return new FaultEvent(timeNanos, kind, false, List.of(), "healed", "partition healed");
+  }
+
+  /** Creates an event for which only a description was stored. */
+  public static FaultEvent described(
+      long timeNanos, NemesisKind kind, boolean isStart, List<String> nodes, String description) {
+    if (kind.scheduled() == NemesisKind.PARTITION) {
+      return isStart ? partition(timeNanos, kind, "", description) : healing(timeNanos, kind);
+    }
+    String effect =
+        nodes.isEmpty()
+            ? PlainText.label(kind) + ": " + description
+            : NodeFaults.of(kind).effect(isStart, String.join(" ", nodes)).orElse(description);
+    return new FaultEvent(timeNanos, kind, isStart, nodes, description, effect);
+  }
+
+  /** Returns whether the event concerns a partition, rather than particular nodes. */
+  public boolean isPartition() {
+    return kind.scheduled() == NemesisKind.PARTITION;
+  }
+
+  /** Returns the name under which the fault is stored. All partitions share one name. */
+  public String name() {
+    return PlainText.label(kind.scheduled());
   }
 }

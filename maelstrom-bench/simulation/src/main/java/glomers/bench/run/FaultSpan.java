@@ -1,9 +1,9 @@
 package glomers.bench.run;
 
 import glomers.bench.network.Partition;
-import glomers.bench.node.ClockError;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A planned fault: its kind, its targets and its duration.
@@ -11,10 +11,10 @@ import java.util.List;
  * @param kind the kind of fault
  * @param startNanos when, since the start of the run
  * @param stopNanos when it is healed, unless the run ends first
- * @param nodes the killed or paused nodes; empty for a partition
+ * @param nodes the affected nodes; empty for a partition
  * @param partition the blocked links; none unless the fault is a partition
- * @param label the partition's name, or whether a disk is full or failing; otherwise empty
- * @param clockError what is wrong with the clocks of its nodes, if it is a clock fault
+ * @param label the name of the partition's form or the fault's variant; may be empty
+ * @param parameters the values that the fault's {@link NodeFault} defines, by name
  */
 public record FaultSpan(
     NemesisKind kind,
@@ -23,9 +23,9 @@ public record FaultSpan(
     List<String> nodes,
     Partition partition,
     String label,
-    ClockError clockError) {
+    Map<String, Double> parameters) {
 
-  /** Creates a fault that leaves clocks alone. */
+  /** Creates a fault without parameters. */
   public FaultSpan(
       NemesisKind kind,
       long startNanos,
@@ -33,7 +33,7 @@ public record FaultSpan(
       List<String> nodes,
       Partition partition,
       String label) {
-    this(kind, startNanos, stopNanos, nodes, partition, label, ClockError.NONE);
+    this(kind, startNanos, stopNanos, nodes, partition, label, Map.of());
   }
 
   /** Creates a fault of nodes, such as a kill or a pause. */
@@ -47,7 +47,7 @@ public record FaultSpan(
   }
 
   public FaultSpan at(long start, long stop) {
-    return new FaultSpan(kind, start, stop, nodes, partition, label, clockError);
+    return new FaultSpan(kind, start, stop, nodes, partition, label, parameters);
   }
 
   /** Returns a copy restricted to the given nodes. */
@@ -59,7 +59,7 @@ public record FaultSpan(
         nodes.stream().filter(some::contains).toList(),
         partition.among(some),
         label,
-        clockError);
+        parameters);
   }
 
   /** Returns whether the fault affects no node. */

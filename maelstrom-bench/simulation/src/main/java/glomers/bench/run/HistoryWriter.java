@@ -79,9 +79,11 @@ public final class HistoryWriter {
     for (FaultEvent event : events) {
       ObjectNode json = Json.object();
       json.put("timeNanos", event.timeNanos());
-      json.put("fault", event.fault());
+      json.put("fault", event.name());
+      json.put("kind", label(event.kind()));
       json.put("phase", event.isStart() ? "start" : "stop");
       json.put("description", event.description());
+      json.put("effect", event.effect());
       event.nodes().forEach(json.putArray("nodes")::add);
       writeLine(json, out);
     }

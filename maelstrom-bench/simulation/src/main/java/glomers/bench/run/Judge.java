@@ -3,8 +3,11 @@ package glomers.bench.run;
 import static java.util.Comparator.naturalOrder;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AnomalyList;
+import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.AvailabilityChecker;
 import glomers.bench.checker.Checker;
+import glomers.bench.checker.ContentChecker;
 import glomers.bench.checker.ExceptionChecker;
 import glomers.bench.checker.PerformanceChecker;
 import glomers.bench.checker.ReplyFormatChecker;
@@ -19,10 +22,10 @@ import glomers.bench.checker.Verdict.Undecided;
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
-import glomers.bench.network.NetworkStatistics;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.network.Traffic;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -43,12 +46,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Runs all checkers on a run, and combines their verdicts. */
+/**
+ * Computes the verdict of a run from its record. Every command, the site and JUnit tests use this
+ * function, whether the run has just ended or was read from its files.
+ */
 public final class Judge {
 
   private final TestOptions options;
   private final Workload workload;
-  private final RunResult run;
+  private final RunRecord run;
   private final Consumer<String> progress;
   private final Map<String, Map<String, Object>> results = new LinkedHashMap<>();
   private final List<Remark> remarks = new ArrayList<>();
@@ -56,15 +62,15 @@ public final class Judge {
   private final Map<String, Long> anomalyCounts = new LinkedHashMap<>();
   private final Map<RuleSet, Validity> validities = new EnumMap<>(RuleSet.class);
 
-  private Judge(TestOptions options, RunResult run, Consumer<String> progress) {
-    this.options = options;
+  private Judge(RunRecord run, Consumer<String> progress) {
+    this.options = run.options();
     this.workload = Workloads.create(options);
     this.run = run;
     this.progress = progress;
   }
 
-  public static Judgement judge(TestOptions options, RunResult run) {
-    return judge(options, run, false, checker -> {});
+  public static Judgement judge(RunRecord run) {
+    return judge(run, false, checker -> {});
   }
 
   /**
@@ -73,9 +79,8 @@ public final class Judge {
    * @param isBrief whether to skip expensive metrics, as in a sweep of thousands of runs
    * @param progress receives each checker's name when it starts
    */
-  public static Judgement judge(
-      TestOptions options, RunResult run, boolean isBrief, Consumer<String> progress) {
-    return new Judge(options, run, progress).judge(isBrief);
+  public static Judgement judge(RunRecord run, boolean isBrief, Consumer<String> progress) {
+    return new Judge(run, progress).judge(isBrief);
   }
 
   private Judgement judge(boolean isBrief) {
@@ -84,13 +89,22 @@ public final class Judge {
     results.put("net", networkFigures((int) history.stream().filter(isMaelstroms).count()));
     remarkOnProtocolErrors();
     check("performance", new PerformanceChecker());
+    if (run.network().all().sendCount() == 0) {
+      check("content", new ContentChecker()); // an imported history may not be from a test at all
+    }
+    if (!run.violations().isEmpty()) {
+      check("observed", this::observedViolations);
+    }
+    Demands demands = options.demands();
     // List this check before those that report its consequences.
     boolean isQuiet = !options.adversity().isAdaptive() && !run.isDisturbed();
-    check("exceptions", new ExceptionChecker(run.exceptions(), isQuiet));
+    check(
+        "exceptions",
+        new ExceptionChecker(
+            run.exceptions(), isQuiet, demands.exceptions() == TestOptions.Severity.WARN));
     if (!run.logs().conflicts().isEmpty()) {
       check("invariants", new InvariantChecker(run.logs().conflicts()));
     }
-    Demands demands = options.demands();
     boolean mayAllFail =
         demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
     Set<String> mayFail =
@@ -118,6 +132,19 @@ public final class Judge {
     return summedUp(SmallMachine.remark(options.nodes().size(), run));
   }
 
+  private Verdict observedViolations(List<Operation> history) {
+    AnomalyList found = new AnomalyList();
+    for (RunRecord.Violation violation : run.violations()) {
+      found
+          .add(AnomalyType.ours(violation.type()), "%s", violation.description())
+          .shownBy(
+              history.stream()
+                  .filter(one -> violation.operations().contains(one.index()))
+                  .toList());
+    }
+    return found.toVerdict(Map.of());
+  }
+
   private void check(String name, Checker checker) {
     progress.accept(name);
     Verdict verdict;
@@ -138,6 +165,9 @@ public final class Judge {
     if (verdict.undecided().isPresent()) {
       remark(doubt, verdict.undecided().get().reason());
     }
+    verdict
+        .warnings()
+        .forEach((type, description) -> remarks.add(Remark.warning(type, description)));
     anomalies.addAll(verdict.anomalies());
     verdict.anomalyCounts().forEach((type, count) -> anomalyCounts.merge(type, count, Long::sum));
     for (RuleSet rules : RuleSet.values()) {
@@ -167,6 +197,12 @@ public final class Judge {
       remark(Remark.Kind.BROKEN_OFF, run.failure().get().sentence());
     }
     smallMachine.ifPresent(remarks::add);
+    List<String> harsh = HarshCondition.in(run).stream().map(HarshCondition::name).toList();
+    if (validities.get(options.demands().rules()).isFailure() && !harsh.isEmpty()) {
+      remark(
+          Remark.Kind.HARSHER_THAN_MAELSTROM,
+          "this run had conditions that Maelstrom never produces: " + String.join(", ", harsh));
+    }
     return new Judgement(
         options.demands().rules(),
         validities,
@@ -239,7 +275,7 @@ public final class Judge {
   }
 
   private Map<String, Object> networkFigures(int operations) {
-    NetworkStatistics network = run.network();
+    Traffic network = run.network();
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("valid", true);
     figures.put("all", counts(network.all(), operations));

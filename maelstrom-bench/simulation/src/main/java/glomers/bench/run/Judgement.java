@@ -5,7 +5,6 @@ import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,20 +53,6 @@ public record Judgement(
                     one.rule() == Rule.OURS && !one.type().equals("exception")
                         || one.rule() != Rule.MAELSTROM && rules == RuleSet.MAELSTROM))
             .toList();
-  }
-
-  /**
-   * Returns a copy with a violation that no checker could find, listed first. A valid run becomes
-   * invalid, and any other verdict is unchanged.
-   */
-  public Judgement with(Anomaly anomaly) {
-    List<Anomaly> allAnomalies = new ArrayList<>(anomalies);
-    allAnomalies.addFirst(anomaly);
-    Map<String, Long> allCounts = new LinkedHashMap<>(anomalyCounts);
-    allCounts.merge(anomaly.type(), 1L, Long::sum);
-    Map<RuleSet, Validity> both = new EnumMap<>(validities);
-    both.replace(RuleSet.ALL, Validity.VALID, Validity.INVALID);
-    return new Judgement(rules, both, remarks, allAnomalies, allCounts, results, evidence);
   }
 
   public Judgement withEvidence(List<String> lines) {
@@ -129,7 +114,7 @@ public record Judgement(
 
   /** Nondeterminism is always reported, because it is not a consequence of another anomaly. */
   private static boolean followsFromNothing(Anomaly anomaly) {
-    return anomaly.type().equals("not-repeatable");
+    return anomaly.type().equals(RunRecord.Violation.NOT_REPEATABLE);
   }
 
   /** Counts the anomalies that are not among the reasons, by type. */
@@ -147,6 +132,15 @@ public record Judgement(
 
   private List<String> sentences(Remark.Kind kind) {
     return remarks.stream().filter(remark -> remark.kind() == kind).map(Remark::sentence).toList();
+  }
+
+  /** Returns the sentence of each warning, by type. */
+  public Map<String, String> warnings() {
+    Map<String, String> warnings = new LinkedHashMap<>();
+    remarks.stream()
+        .filter(remark -> remark.kind() == Remark.Kind.WARNING)
+        .forEach(remark -> warnings.put(remark.type(), remark.sentence()));
+    return warnings;
   }
 
   /** Returns the hint, if the run shows a known bug. */

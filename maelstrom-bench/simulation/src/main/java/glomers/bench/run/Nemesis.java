@@ -5,16 +5,15 @@ import glomers.bench.engine.EventLoop;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.network.Network;
 import glomers.bench.network.Partition;
-import glomers.bench.node.ClockError;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -26,7 +25,7 @@ public final class Nemesis {
   private final EventLoop loop;
   private final LongSupplier elapsedNanos;
   private final Network network;
-  private final Map<NemesisKind, NodeFault> nodeFaults;
+  private final Function<String, NodeFault.Target> targets;
   private final Consumer<FaultEvent> observer;
   private final DownBudget budget;
   private final ConnectionWatch majorities;
@@ -43,7 +42,7 @@ public final class Nemesis {
    * Creates a nemesis.
    *
    * @param elapsedNanos the time since the start of the run
-   * @param nodeFaults the node faults; the network implements partitions
+   * @param targets returns the node with a given name; the network implements partitions
    * @param observer notified of each fault event
    */
   public Nemesis(
@@ -51,13 +50,13 @@ public final class Nemesis {
       EventLoop loop,
       LongSupplier elapsedNanos,
       Network network,
-      Map<NemesisKind, NodeFault> nodeFaults,
+      Function<String, NodeFault.Target> targets,
       Consumer<FaultEvent> observer) {
     this.options = options;
     this.loop = loop;
     this.elapsedNanos = elapsedNanos;
     this.network = network;
-    this.nodeFaults = nodeFaults;
+    this.targets = targets;
     this.observer = observer;
     // Adaptive faults drop messages outside partitions, so a restarted node may never have
     // recovered.
@@ -160,7 +159,7 @@ public final class Nemesis {
     if (kind.takesNodesDown()) {
       return nodeFault(kind, now, stop, budget.take(random), random);
     }
-    if (kind == NemesisKind.CLOCK) {
+    if (kind != NemesisKind.PARTITION) {
       int count = 1 + random.nextInt(Math.max(1, nodes.size() - 1));
       return nodeFault(
           kind, now, stop, PartitionKind.shuffled(nodes, random).subList(0, count), random);
@@ -175,81 +174,104 @@ public final class Nemesis {
 
   private static FaultSpan nodeFault(
       NemesisKind kind, long now, long stop, List<String> nodes, RandomGenerator random) {
-    String how = kind != NemesisKind.DISK ? "" : random.nextBoolean() ? "full" : "failing";
-    ClockError error = kind == NemesisKind.CLOCK ? ClockError.sample(random) : ClockError.NONE;
-    return new FaultSpan(kind, now, stop, List.copyOf(nodes), Partition.NONE, how, error);
+    NodeFault definition = NodeFaults.of(kind);
+    String label = definition.sampleLabel(random);
+    return new FaultSpan(
+        kind,
+        now,
+        stop,
+        List.copyOf(nodes),
+        Partition.NONE,
+        label,
+        definition.sampleParameters(random));
   }
 
   /** Injects a fault into those of its target nodes that the limit allows. */
   private void start(FaultSpan span, List<String> harmed) {
     spans.add(span);
-    String what = span.kind() == NemesisKind.PARTITION ? cut(span) : harm(span, harmed);
+    FaultEvent event = span.kind() == NemesisKind.PARTITION ? partition(span) : apply(span, harmed);
     budget.disturbed();
-    present.put(span, note(span.kind(), true, what, harmed));
+    present.put(span, event);
+    note(event);
     later(span.stopNanos() - span.startNanos(), () -> stop(span));
   }
 
-  private String cut(FaultSpan span) {
-    if (!span.partition().cutsAnything()) {
-      return "no nodes to partition";
+  private FaultEvent partition(FaultSpan span) {
+    long now = elapsedNanos.getAsLong();
+    Partition partition = span.partition();
+    if (!partition.cutsAnything()) {
+      return FaultEvent.partition(now, NemesisKind.PARTITION, "", "no nodes to partition");
     }
-    network.setPartition(span.partition());
-    if (options.adversity().isAdaptive() && !span.partition().isSplit(options.nodes())) {
-      return span.partition().describeLinks(options.nodes());
+    network.setPartition(partition);
+    if (options.adversity().isAdaptive()) {
+      return FaultEvent.partition(
+          now, NemesisKind.PARTITION, "", partition.describeBriefly(options.nodes()));
     }
-    return (span.label() + " " + span.partition().describe(options.nodes())).strip();
+    boolean isOneWay = span.label().equals(PartitionKind.ONE_WAY.label());
+    return FaultEvent.partition(
+        now,
+        isOneWay ? NemesisKind.ONE_WAY : NemesisKind.PARTITION,
+        span.label(),
+        partition.describe(options.nodes()));
   }
 
-  private String harm(FaultSpan span, List<String> nodes) {
-    String how = span.label().isEmpty() ? "" : " " + span.label() + ":";
-    String whom =
+  private FaultEvent apply(FaultSpan span, List<String> nodes) {
+    NodeFault definition = NodeFaults.of(span.kind());
+    StringBuilder sideEffects = new StringBuilder();
+    for (String node : nodes) {
+      String more = definition.apply(targets.apply(node), span);
+      sideEffects.append(more.isEmpty() ? "" : "; " + node + more);
+    }
+    String names =
         nodes.isEmpty()
             ? "no node, because too many are down or recovering"
             : String.join(" ", nodes);
-    StringBuilder words =
-        new StringBuilder(
-            span.kind() == NemesisKind.CLOCK
-                ? "clock of " + whom + " " + span.clockError().describe()
-                : PlainText.label(span.kind()) + how + " " + whom);
-    for (String node : nodes) {
-      String more = nodeFaults.get(span.kind()).harm().apply(node, span);
-      words.append(more.isEmpty() ? "" : "; " + node + more);
-    }
-    return words.toString();
+    FaultEvent event =
+        FaultEvent.described(
+            elapsedNanos.getAsLong(),
+            span.kind(),
+            true,
+            nodes,
+            definition.describeStart(names, span));
+    return new FaultEvent(
+        event.timeNanos(),
+        span.kind(),
+        true,
+        nodes,
+        event.description() + sideEffects,
+        event.effect() + sideEffects);
   }
 
   private void stop(FaultSpan span) {
-    NemesisKind kind = span.kind();
-    List<String> nodes = present.remove(span).nodes();
-    if (kind == NemesisKind.PARTITION) {
+    FaultEvent start = present.remove(span);
+    NemesisKind kind = start.kind();
+    if (start.isPartition()) {
       network.setPartition(Partition.NONE);
       budget.disturbed();
-      note(kind, false, "healed", nodes);
+      note(FaultEvent.healing(elapsedNanos.getAsLong(), kind));
       return;
     }
-    for (String node : nodes) {
+    NodeFault definition = NodeFaults.of(kind);
+    for (String node : start.nodes()) {
       Runnable onReady =
           kind.takesNodesDown() ? () -> budget.giveBack(node, kind.takesMemory()) : () -> {};
-      nodeFaults.get(kind).undo().accept(node, onReady);
+      definition.undo(targets.apply(node), onReady);
     }
-    String what =
-        switch (kind) {
-          case KILL -> "restarted ";
-          case PAUSE -> "resumed ";
-          case DISK -> "disk recovered: ";
-          case CLOCK -> "clock corrected: ";
-          default -> PlainText.label(kind) + " ended: ";
-        };
-    note(kind, false, what + (nodes.isEmpty() ? "no node" : String.join(" ", nodes)), nodes);
+    String names = start.nodes().isEmpty() ? "no node" : String.join(" ", start.nodes());
+    note(
+        FaultEvent.described(
+            elapsedNanos.getAsLong(), kind, false, start.nodes(), definition.describeEnd(names)));
   }
 
   /** Records a fault event. A later effect of a fault also counts as a start. */
-  public FaultEvent note(NemesisKind kind, boolean isStart, String what, List<String> nodes) {
-    var event =
-        new FaultEvent(elapsedNanos.getAsLong(), PlainText.label(kind), isStart, what, nodes);
+  void note(FaultEvent event) {
     events.add(event);
     observer.accept(event);
-    return event;
+  }
+
+  /** Returns the time since the start of the run. */
+  long elapsedNanos() {
+    return elapsedNanos.getAsLong();
   }
 
   /** Stops injecting faults, and leaves the active ones in place. */

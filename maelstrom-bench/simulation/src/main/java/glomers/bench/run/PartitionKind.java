@@ -81,13 +81,6 @@ enum PartitionKind {
     return PlainText.label(this);
   }
 
-  /** Removes the kind's name from the start of a partition's description. */
-  static String withoutLabel(String description) {
-    String[] words = description.split(" ", 2);
-    boolean isNamed = Stream.of(values()).anyMatch(kind -> kind.label().equals(words[0]));
-    return isNamed ? words[words.length - 1] : description;
-  }
-
   static <T> List<T> shuffled(List<T> items, RandomGenerator random) {
     List<T> shuffled = new ArrayList<>(items);
     Collections.shuffle(shuffled, random);

@@ -48,6 +48,12 @@ public record Plan(
     faults = List.copyOf(faults);
   }
 
+  /** Returns whether the plan's losses stand for messages that adaptive partitions dropped. */
+  public boolean hasAdaptiveDrops() {
+    return options.adversity().isAdaptive()
+        && options.adversity().linkFaults().lossProbability() == 0;
+  }
+
   /** Returns the planned decisions, with defaults for the rest. They use no randomness. */
   public Decisions toDecisions() {
     Map<DecisionName, Long> planned = new HashMap<>(decisions);

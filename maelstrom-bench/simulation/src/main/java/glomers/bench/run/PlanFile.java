@@ -13,11 +13,9 @@ import glomers.bench.json.Json;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Partition;
 import glomers.bench.network.Services;
-import glomers.bench.node.ClockError;
+import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Generator;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.options.TestOptions.NemesisTiming;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
 import java.math.BigDecimal;
@@ -45,7 +43,6 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes plans as editable JSON, with one event per line. Errors report their location.
@@ -83,7 +80,10 @@ public final class PlanFile {
 
   private record Asked(Seconds atSeconds, Integer client, String ask, Optional<JsonNode> with) {}
 
-  /** A partition lists its blocked links; any other fault lists its nodes. Some have a label. */
+  /**
+   * A partition lists its blocked links; any other fault lists its nodes. Some have a label or
+   * parameters.
+   */
   private record Fault(
       NemesisKind fault,
       Seconds fromSeconds,
@@ -91,8 +91,7 @@ public final class PlanFile {
       Optional<String> called,
       Optional<Map<String, ? extends Collection<String>>> unheard,
       Optional<List<String>> nodes,
-      Optional<Long> clockOffsetMillis,
-      Optional<Double> clockRate) {}
+      @JsonAnySetter @JsonAnyGetter Map<String, JsonNode> parameters) {}
 
   /** All decisions about one message, timer or request. */
   private record Decided(
@@ -178,8 +177,13 @@ public final class PlanFile {
 
   private static Fault fault(FaultSpan fault) {
     Optional<FaultSpan> cut = Optional.of(fault).filter(one -> one.partition().cutsAnything());
-    Optional<ClockError> clock =
-        Optional.of(fault.clockError()).filter(_ -> fault.kind() == NemesisKind.CLOCK);
+    Map<String, JsonNode> parameters = new TreeMap<>();
+    fault
+        .parameters()
+        .forEach((name, value) ->
+            parameters.put(
+                name,
+                value == Math.rint(value) ? Json.number(value.longValue()) : Json.tree(value)));
     boolean isNamed = cut.isPresent() || !fault.label().isEmpty();
     return new Fault(
         fault.kind(),
@@ -188,8 +192,7 @@ public final class PlanFile {
         isNamed ? Optional.of(fault.label()) : Optional.empty(),
         cut.map(one -> one.partition().unheard()),
         cut.isPresent() ? Optional.empty() : Optional.of(fault.nodes()),
-        clock.map(ClockError::offsetMillis),
-        clock.map(ClockError::rate));
+        parameters);
   }
 
   private static Collection<Decided> decided(SortedMap<DecisionName, Long> decisions) {
@@ -280,8 +283,7 @@ public final class PlanFile {
   /** Reads and validates the test options. */
   private static TestOptions options(JsonNode json) {
     try {
-      addDefault(json.path("adversity"), "timing", NemesisTiming.RANDOM);
-      addDefault(json.path("data"), "generator", Generator.MAELSTROM);
+      StoredOptions.upgrade(json);
       TestOptions options = Json.convert(json, TestOptions.class);
       requireFreeNames(options.nodes());
       requireWithin("load.recoverySeconds", options.load().recoverySeconds(), 1e6);
@@ -297,13 +299,6 @@ public final class PlanFile {
       throw new PlanFormatException("options: " + Json.flaw(e, json));
     } catch (RuntimeException e) {
       throw new PlanFormatException("options: invalid value: " + e.getMessage());
-    }
-  }
-
-  /** Fills in an option that plans of earlier releases do not have. */
-  private static void addDefault(JsonNode options, String key, Enum<?> value) {
-    if (options instanceof ObjectNode object) {
-      object.putIfAbsent(key, Json.text(value.name()));
     }
   }
 
@@ -351,16 +346,29 @@ public final class PlanFile {
       requireNodes(place, options, unheard.keySet());
       unheard.values().forEach(senders -> requireNodes(place, options, senders));
       String label = fault.called().orElse("");
-      var clock =
-          new ClockError(fault.clockOffsetMillis().orElse(0L), fault.clockRate().orElse(1.0));
-      require(
-          clock.isPlausible(),
-          "%s: clockRate must be from 0.001 to 1000, and clockOffsetMillis within 50 years",
-          place);
-      spans.add(new FaultSpan(kind, start, stop, victims, new Partition(unheard), label, clock));
+      spans.add(
+          new FaultSpan(
+              kind, start, stop, victims, new Partition(unheard), label, parameters(fault, place)));
     }
     spans.sort(Comparator.comparingLong(FaultSpan::startNanos));
     return spans;
+  }
+
+  private static Map<String, Double> parameters(Fault fault, String place) {
+    Optional<NodeFault> definition =
+        Optional.of(fault.fault()).filter(NodeFaults.kinds()::contains).map(NodeFaults::of);
+    Map<String, Double> parameters =
+        new TreeMap<>(definition.map(NodeFault::defaultParameters).orElse(Map.of()));
+    fault
+        .parameters()
+        .forEach((key, value) -> {
+          require(parameters.containsKey(key), "%s.%s: unknown key '%s'", place, key, key);
+          require(value.isNumber(), "%s.%s must not be %s", place, key, value);
+          parameters.put(key, value.doubleValue());
+        });
+    Optional<String> flaw = definition.flatMap(known -> known.flaw(parameters));
+    require(flaw.isEmpty(), "%s: %s", place, flaw.orElse(""));
+    return parameters;
   }
 
   private static void read(Decided line, String place, Map<DecisionName, Long> decisions) {

@@ -6,12 +6,21 @@ import glomers.bench.text.PlainText;
  * A finding about a run that is not an anomaly.
  *
  * @param sentence the text to show
+ * @param type the name of a warning, such as {@code null-for-list}; empty for other kinds
  */
-public record Remark(Kind kind, String sentence) {
+public record Remark(Kind kind, String sentence, String type) {
 
   /** Makes the text printable, because it may quote a node's output. */
   public Remark {
     sentence = PlainText.lines(sentence);
+  }
+
+  public Remark(Kind kind, String sentence) {
+    this(kind, sentence, "");
+  }
+
+  static Remark warning(String type, String description) {
+    return new Remark(Kind.WARNING, type + " (warning): " + PlainText.line(description), type);
   }
 
   public enum Kind {
@@ -23,11 +32,15 @@ public record Remark(Kind kind, String sentence) {
     UNDECIDED,
     /** A checker crashed, which is a bug in the bench. */
     CHECKER_BROKE_DOWN,
+    /** The failed run had conditions that Maelstrom never produces. */
+    HARSHER_THAN_MAELSTROM,
     /** The nodes did something that this bench tolerates, but Maelstrom may not. */
     RISKY_ON_MAELSTROM,
     /** The machine was overloaded, so the nodes are not to blame for late replies. */
     SMALL_MACHINE,
     /** In a run on Maelstrom, one of its checkers failed. */
-    MAELSTROMS_CHECKER
+    MAELSTROMS_CHECKER,
+    /** The nodes did something questionable that breaks no guarantee. */
+    WARNING
   }
 }

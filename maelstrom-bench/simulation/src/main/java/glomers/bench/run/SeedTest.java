@@ -63,12 +63,12 @@ public record SeedTest(
   }
 
   /** Runs the test to completion without keeping its messages. */
-  public RunResult run(RunObserver observer) {
+  public RunRecord run(RunObserver observer) {
     return run(observer, new MessageJournal(0));
   }
 
   /** Runs the test to completion, and keeps as many messages as fit in the journal. */
-  public RunResult run(RunObserver observer, MessageJournal journal) {
+  public RunRecord run(RunObserver observer, MessageJournal journal) {
     return new TestRun(this, !isSimulated(), observer, journal).execute();
   }
 

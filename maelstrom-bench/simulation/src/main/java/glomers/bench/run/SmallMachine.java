@@ -27,7 +27,7 @@ final class SmallMachine {
    * Returns a remark if the machine was overloaded; empty if nothing was late or the reason is
    * unknown.
    */
-  static Optional<Remark> remark(int nodes, RunResult run) {
+  static Optional<Remark> remark(int nodes, RunRecord run) {
     double busyPart = run.busyPart().orElse(0);
     double startSeconds = run.beganNanos() / 1e9;
     boolean hasEnded = run.failure().filter(failure -> !failure.ended().isEmpty()).isPresent();

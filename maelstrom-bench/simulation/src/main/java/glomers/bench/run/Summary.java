@@ -47,6 +47,8 @@ public final class Summary {
       judgement.evidence().forEach(line -> lines.add("  " + line));
       lines.add("");
     }
+    CheckedModels.of(judgement)
+        .ifPresent(models -> lines.add("  model         " + models.describe()));
     Map<String, Map<String, Object>> results = judgement.results();
     messages(results.get("net")).ifPresent(lines::add);
     if (results.get("performance").get("latency-millis") instanceof Map<?, ?> quantiles) {

@@ -68,7 +68,7 @@ public final class TestRun {
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
   private Map<String, String> waiting = Map.of();
   private OptionalDouble busyPart = OptionalDouble.empty();
-  private Optional<RunResult.Failure> failure = Optional.empty();
+  private Optional<RunRecord.Failure> failure = Optional.empty();
 
   /** A description of the current phase; empty while clients send requests. */
   private String phase = "starting the nodes";
@@ -103,6 +103,9 @@ public final class TestRun {
             plan.isPresent() ? LinkFaults.AS_PLANNED : options.adversity().linkFaults(),
             test.isSimulated(),
             decisions);
+    if (plan.filter(Plan::hasAdaptiveDrops).isPresent()) {
+      network.attributeLossesToPartitions();
+    }
     Services.attachAll(network, decisions);
     this.workload = Workloads.create(options);
     network.observe(observer);
@@ -110,11 +113,11 @@ public final class TestRun {
     this.cluster = new Cluster(this);
     this.clients = new Clients(this);
     this.nemesis =
-        new Nemesis(options, loop, this::elapsedNanos, network, cluster.faults(), observer::fault);
+        new Nemesis(options, loop, this::elapsedNanos, network, cluster::target, observer::fault);
   }
 
   /** Runs the test to completion. Call it only once. */
-  public RunResult execute() {
+  public RunRecord execute() {
     loop.busyPart(); // counts from here on
     observer.starts(this);
     loop.post(() -> cluster.start(this::begin));
@@ -131,7 +134,8 @@ public final class TestRun {
       cluster.stop();
     }
     long beganNanos = loop.nowNanos() - elapsedNanos();
-    return new RunResult(
+    return new RunRecord(
+        options,
         history(),
         nemesis.events(),
         journal.messages(beganNanos),
@@ -140,14 +144,15 @@ public final class TestRun {
         nemesis.sides(),
         List.copyOf(cluster.memoryLosses),
         waiting,
-        network.statistics(),
+        network.statistics().toTraffic(),
         failure,
         beganNanos,
         loop.nowNanos(),
         exceptions,
         busyPart,
         test.plan().or(() -> isRecorded ? Optional.of(plan()) : Optional.empty()),
-        cluster.logs(beganNanos));
+        cluster.logs(beganNanos),
+        List.of());
   }
 
   /**
@@ -158,13 +163,13 @@ public final class TestRun {
     if (fate != Fate.PENDING || ++messages % STORM_CHECK_MESSAGES != 0) {
       return;
     }
-    long count = network.statistics().servers().sendCount();
+    long count = network.statistics().toTraffic().servers().sendCount();
     double nodeSeconds = options.nodes().size() * elapsedNanos() / 1e9;
     if (count >= MIN_STORM
         && count >= MIN_STORM_PER_OPERATION * completed
         && count >= MIN_STORM_PER_SECOND * nodeSeconds) {
       failed(
-          new RunResult.Failure(
+          new RunRecord.Failure(
               false,
               format(
                   "the simulation was aborted at %s, after %,d messages among nodes and services",
@@ -173,7 +178,7 @@ public final class TestRun {
   }
 
   /** Aborts the run. */
-  void failed(RunResult.Failure first) {
+  void failed(RunRecord.Failure first) {
     failure = failure.or(() -> Optional.of(first));
     loop.stop();
   }
@@ -209,6 +214,7 @@ public final class TestRun {
 
   private void endFaults() {
     adaptive.ifPresent(AdaptiveNemesis::end);
+    adaptive.ifPresent(AdaptiveNemesis::heal);
     nemesis.heal();
     network.setLinkFaults(LinkFaults.NONE);
   }

@@ -26,6 +26,11 @@ public enum Validity {
     return valueOf(outcome.name());
   }
 
+  /** Returns whether the verdict blames the nodes. */
+  public boolean isFailure() {
+    return this == INVALID || this == CRASHED;
+  }
+
   /** Returns the verdict's name in files. */
   @JsonValue
   public String label() {

@@ -1,7 +1,11 @@
 package glomers.bench.search;
 
 import glomers.bench.engine.Chance;
+import glomers.bench.flag.Flags;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions.Adversity;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.HarshCondition;
 import glomers.bench.workload.Workloads;
 import glomers.core.node.Hardship;
 import glomers.core.node.Journal;
@@ -17,7 +21,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +65,9 @@ public record ConfigurationSource(
   /** The node option that limits the size of a message between nodes. */
   private static final String MAX_MESSAGE = "--max-message-bytes";
 
+  /** What challenge 6c, the course's last one with transactions, requires. */
+  private static final String MODEL_OF_COURSE = "read-committed";
+
   private static final long KILOBYTE = 1_000;
   private static final long MEGABYTE = 1_000 * KILOBYTE;
 
@@ -91,12 +100,60 @@ public record ConfigurationSource(
   private static final int OBSERVATION_SECONDS = 6;
 
   /** Returns how many nodes of a cluster may be down at once. */
-  static int maxDown(Promises promises, int nodes) {
+  int maxDown(Promises promises, int nodes) {
+    if (workload.equals("echo")) {
+      return 0; // its checker requires a reply to every request, which a stopped node cannot send
+    }
     return switch (promises.down()) {
       case MINORITY -> (nodes - 1) / 2;
       case ALL_BUT_ONE -> nodes - 1;
       case ALL -> nodes;
     };
+  }
+
+  /** Returns the size of the smallest cluster in which a given number of nodes may be down. */
+  long smallestCluster(Promises promises) {
+    String maxDown = given.getOrDefault("--max-down", "");
+    long down = maxDown.matches("\\d{1,6}") ? Long.parseLong(maxDown) : 0;
+    return switch (promises.down()) {
+      case MINORITY -> 2 * down + 1;
+      case ALL_BUT_ONE -> down + 1;
+      case ALL -> down;
+    };
+  }
+
+  /** Returns whether the workload has transactions for which nobody chose a consistency model. */
+  public boolean assumesModel() {
+    return workload.startsWith("txn-")
+        && !given.containsKey("--consistency-models")
+        && program.promises(givenArguments).consistencyModels().isEmpty();
+  }
+
+  /** Adds the checks that all runs of a search share. Options that are already set stay. */
+  void addCommonChecks(Map<String, String> options, Promises promises) {
+    boolean isTotal =
+        promises.isTotallyAvailable() && !hasFault(options, NemesisKind::takesNodesDown);
+    options.putIfAbsent("--availability", isTotal ? "total" : "0");
+    options.putIfAbsent("--exceptions", "warn");
+    List<String> models =
+        hasFault(options, NemesisKind::takesMemory)
+            ? promises.consistencyModelsAfterKills()
+            : promises.consistencyModels();
+    if (!models.isEmpty()) {
+      options.putIfAbsent("--consistency-models", String.join(",", models));
+    } else if (workload.startsWith("txn-")) {
+      options.putIfAbsent("--consistency-models", MODEL_OF_COURSE);
+    }
+  }
+
+  /** Returns whether options ask for a fault with some property. */
+  static boolean hasFault(Map<String, String> options, Predicate<NemesisKind> property) {
+    return faultsOf(options).stream().anyMatch(property);
+  }
+
+  private static Set<NemesisKind> faultsOf(Map<String, String> options) {
+    return Flags.with(Adversity.NONE, Map.of("--nemesis", options.getOrDefault("--nemesis", "")))
+        .nemeses();
   }
 
   /** Returns a guaranteed time span, with an allowance for latency. */
@@ -150,9 +207,13 @@ public record ConfigurationSource(
     Configuration draw() {
       if (needsLinkedRegisters && scenario == Scenario.SUSTAINED_WRITES) {
         // Two nodes mostly read their own writes, and many nodes each receive too few writes.
-        set("--node-count", count("nodes under sustained writes", 3, 5));
+        set(
+            "--node-count",
+            Math.max(count("nodes under sustained writes", 3, 5), smallestCluster(promises)));
       }
-      nodes = (int) set("--node-count", oneOf("nodes", NODE_COUNTS));
+      nodes =
+          (int)
+              set("--node-count", Math.max(oneOf("nodes", NODE_COUNTS), smallestCluster(promises)));
       data();
       network();
       double seconds = load();
@@ -167,7 +228,7 @@ public record ConfigurationSource(
       if (guaranteed.tolerates(Hardship.KILL) && happens("the dead are heard late", 0.1)) {
         return Scenario.LATE_MESSAGES;
       }
-      if (hasValues() && smallestMessageBytes() > 0 && happens("sustained writes", 0.04)) {
+      if (takesLongValues() && smallestMessageBytes() > 0 && happens("sustained writes", 0.04)) {
         return Scenario.SUSTAINED_WRITES;
       }
       if (highestLatencyMillis(guaranteed) > Promises.DEFAULTS.longestLatency().toMillis()
@@ -180,8 +241,15 @@ public record ConfigurationSource(
       return Scenario.NONE;
     }
 
-    private boolean hasValues() {
-      return !workload.contains("counter") && !workload.equals("unique-ids");
+    /**
+     * Returns whether clients may send long strings as values. The course sends small integers, so
+     * only a program that declares guarantees of its own must accept more.
+     */
+    private boolean takesLongValues() {
+      boolean declaresSomething =
+          !program.promises(givenArguments).equals(Promises.DEFAULTS)
+              || !program.tunables().isEmpty();
+      return declaresSomething && !workload.contains("counter") && !workload.equals("unique-ids");
     }
 
     /** Returns the lowest message size that the node supports, or 0 if it has no such option. */
@@ -303,7 +371,7 @@ public record ConfigurationSource(
       if (isSet) {
         drawnBytes = fittingGivenLoad(drawnBytes);
       }
-      if (drawnBytes > 0 && hasValues()) {
+      if (drawnBytes > 0 && takesLongValues()) {
         set("--value-bytes", drawnBytes);
       }
       valueBytes = Long.parseLong(options.getOrDefault("--value-bytes", "0"));
@@ -499,7 +567,7 @@ public record ConfigurationSource(
       if (!isDrawn.isEmpty()) {
         set("--nemesis", String.join(",", isDrawn.keySet()));
       }
-      if (!nemeses().isEmpty()) {
+      if (!faultsOf(options).isEmpty()) {
         schedule(seconds);
       }
       if (takesNodesDown()) {
@@ -525,16 +593,12 @@ public record ConfigurationSource(
       return promises.tolerates(hardship) && happens(hardship.name(), probability);
     }
 
-    private String nemeses() {
-      return options.getOrDefault("--nemesis", "");
-    }
-
     private boolean hasKills() {
-      return nemeses().contains("kill") || nemeses().contains("disk");
+      return hasFault(options, NemesisKind::takesMemory);
     }
 
     private boolean takesNodesDown() {
-      return hasKills() || nemeses().contains("pause");
+      return hasFault(options, NemesisKind::takesNodesDown);
     }
 
     private void schedule(double seconds) {
@@ -558,13 +622,7 @@ public record ConfigurationSource(
 
     /** Sets the checks beyond the workload's own rules. */
     private void demands() {
-      boolean isTotal = promises.isTotallyAvailable() && !takesNodesDown();
-      set("--availability", isTotal ? "total" : "0");
-      List<String> models =
-          hasKills() ? promises.consistencyModelsAfterKills() : promises.consistencyModels();
-      if (!models.isEmpty()) {
-        set("--consistency-models", String.join(",", models));
-      }
+      addCommonChecks(options, promises);
       if ("adaptive".equals(given.get("--nemesis-timing"))) {
         return; // such faults leave no stable periods
       }
@@ -586,6 +644,21 @@ public record ConfigurationSource(
    * @param nodeArguments the node's own options, each followed by its value
    */
   public record Configuration(long seed, Map<String, String> options, List<String> nodeArguments) {
+
+    /** Returns a copy that cannot produce a condition. */
+    public Configuration without(HarshCondition condition) {
+      Map<String, String> milder = new LinkedHashMap<>(options);
+      List<NemesisKind> otherFaults =
+          faultsOf(options).stream()
+              .filter(kind -> !condition.fault().equals(Optional.of(kind)))
+              .toList();
+      if (condition.fault().isPresent() && !otherFaults.isEmpty()) {
+        milder.put(condition.option(), Flags.text(otherFaults));
+      } else {
+        milder.remove(condition.option());
+      }
+      return new Configuration(seed, milder, nodeArguments);
+    }
 
     /** Returns its features for the coverage table, such as {@code --node-count 2 to 9}. */
     public List<String> features() {

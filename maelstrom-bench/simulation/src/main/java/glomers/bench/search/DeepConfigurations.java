@@ -2,6 +2,7 @@ package glomers.bench.search;
 
 import glomers.bench.engine.Chance;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.search.ConfigurationSource.Configuration;
 import glomers.core.node.Hardship;
 import glomers.core.node.Journal;
@@ -103,7 +104,7 @@ public final class DeepConfigurations {
       this.promises = promises;
       options.put("--workload", broad.workload());
       options.putAll(broad.given());
-      nodes = (int) set("--node-count", oneOf(3, 5));
+      nodes = (int) set("--node-count", Math.max(oneOf(3, 5), broad.smallestCluster(promises)));
       double guess = GUESSED_PACES.get(random.nextInt(GUESSED_PACES.size()));
       double interval =
           set(
@@ -143,7 +144,7 @@ public final class DeepConfigurations {
       if (promises.tolerates(Hardship.DUPLICATION) && random.nextInt(4) != 0) {
         set("--duplicate", oneOf(0.3, 1.0, 1.0));
       }
-      int maxDown = ConfigurationSource.maxDown(promises, nodes);
+      int maxDown = broad.maxDown(promises, nodes);
       List<String> kinds = new ArrayList<>();
       addIf(kinds, "partition", promises.tolerates(Hardship.PARTITION), 1);
       addIf(
@@ -168,13 +169,7 @@ public final class DeepConfigurations {
     }
 
     void demands() {
-      options.putIfAbsent(
-          "--availability", promises.isTotallyAvailable() && !takesNodesDown() ? "total" : "0");
-      List<String> models =
-          hasKills() ? promises.consistencyModelsAfterKills() : promises.consistencyModels();
-      if (!models.isEmpty()) {
-        options.putIfAbsent("--consistency-models", String.join(",", models));
-      }
+      broad.addCommonChecks(options, promises);
       if (hasKills() && promises.durability() == Durability.SURVIVORS) {
         options.putIfAbsent("--durability", "survivors");
       } else if (promises.tolerates(Hardship.REPETITION) && random.nextInt(4) == 0) {
@@ -183,12 +178,11 @@ public final class DeepConfigurations {
     }
 
     private boolean hasKills() {
-      String kinds = options.getOrDefault("--nemesis", "");
-      return kinds.contains("kill") || kinds.contains("disk");
+      return ConfigurationSource.hasFault(options, NemesisKind::takesMemory);
     }
 
     private boolean takesNodesDown() {
-      return hasKills() || options.getOrDefault("--nemesis", "").contains("pause");
+      return ConfigurationSource.hasFault(options, NemesisKind::takesNodesDown);
     }
 
     @SafeVarargs

@@ -2,13 +2,11 @@ package glomers.bench.search;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.checker.Anomaly;
-import glomers.bench.checker.AnomalyType;
 import glomers.bench.history.Operation;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.run.HistoryWriter;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +19,6 @@ import java.util.Optional;
  */
 public record Difference(String first, String second) {
 
-  public static final String NOT_REPEATABLE = "not-repeatable";
-
   private static final int MAX_TEXT_CHARS = 160;
 
   /** How many characters of two strings' common prefix are shown before they diverge. */
@@ -32,9 +28,9 @@ public record Difference(String first, String second) {
 
   /** Compares two runs and their recorded messages. */
   static Optional<Difference> between(
-      RunResult first,
+      RunRecord first,
       MessageJournal firstMessages,
-      RunResult second,
+      RunRecord second,
       MessageJournal secondMessages) {
     if (!firstMessages.isSame(secondMessages)) {
       int place = 0;
@@ -61,7 +57,7 @@ public record Difference(String first, String second) {
         .filter(_ -> !first.failure().equals(second.failure()));
   }
 
-  private static String words(RunResult run, MessageJournal messages, int place, int parting) {
+  private static String words(RunRecord run, MessageJournal messages, int place, int parting) {
     if (!(messages.event(place).orElse(null) instanceof TracedMessage event)) {
       return messages.omittedCount() == 0 ? NOTHING : "an unrecorded event";
     }
@@ -93,8 +89,8 @@ public record Difference(String first, String second) {
         : NOTHING;
   }
 
-  private static String end(RunResult run) {
-    return run.failure().map(RunResult.Failure::sentence).orElse("the run ended");
+  private static String end(RunRecord run) {
+    return run.failure().map(RunRecord.Failure::sentence).orElse("the run ended");
   }
 
   /** Returns the index of the first character that differs. */
@@ -120,7 +116,7 @@ public record Difference(String first, String second) {
         + second;
   }
 
-  Anomaly toAnomaly() {
-    return new Anomaly(AnomalyType.ours(NOT_REPEATABLE), sentence(), List.of());
+  RunRecord.Violation toViolation() {
+    return new RunRecord.Violation(RunRecord.Violation.NOT_REPEATABLE, sentence(), List.of());
   }
 }

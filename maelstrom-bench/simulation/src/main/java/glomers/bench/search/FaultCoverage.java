@@ -4,6 +4,7 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.run.FaultEvent;
+import glomers.bench.run.NodeFaults;
 import glomers.bench.run.RunObserver;
 import glomers.bench.text.PlainText;
 import java.util.HashSet;
@@ -109,11 +110,10 @@ public record FaultCoverage(
 
     @Override
     public void fault(FaultEvent event) {
-      if (event.isStart() && (event.fault().equals("partition") || !event.nodes().isEmpty())) {
-        count(
-            Set.of("disk", "clock").contains(event.fault())
-                ? event.fault() + " fault"
-                : event.fault());
+      if (event.isStart() && event.isPartition()) {
+        count("partition");
+      } else if (event.isStart() && !event.nodes().isEmpty()) {
+        count(NodeFaults.of(event.kind()).noun());
       }
     }
 

@@ -3,7 +3,6 @@ package glomers.bench.search;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.network.Partition;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.run.DecisionName;
 import glomers.bench.run.FaultSpan;
 import glomers.bench.run.Plan;
@@ -93,7 +92,7 @@ record MergedLosses(FaultSpan partition, List<DecisionName> losses) {
                     new DecisionName(Kind.HOLD, subject, number, message.isCopy() ? 1 : 0), 0L);
         var loss = new DecisionName(Kind.LOSS, subject, number, 0);
         events.add(
-            new Event(message.sentNanos() + heldNanos, link, loss, message.fate() == Fate.LOST));
+            new Event(message.sentNanos() + heldNanos, link, loss, message.fate().isMissed()));
       }
     }
     events.sort(Comparator.comparingLong(Event::nanos));

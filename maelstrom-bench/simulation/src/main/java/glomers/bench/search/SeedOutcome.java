@@ -1,31 +1,45 @@
 package glomers.bench.search;
 
+import static glomers.bench.run.RunRecord.Violation.NOT_REPEATABLE;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.history.Operation;
 import glomers.bench.node.Guest;
+import glomers.bench.run.CheckedModels;
+import glomers.bench.run.HarshCondition;
 import glomers.bench.run.Judgement;
 import glomers.bench.run.Remark;
 import glomers.bench.run.RunFigures;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.bench.text.PlainText;
-import java.util.ArrayList;
+import glomers.bench.workload.Workloads;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The compact result of a {@link SeedRun}, small enough to keep for thousands of seeds.
+ * The compact result of a {@link SeedRun}, small enough to keep for thousands of seeds. It has all
+ * that a {@link Tally} needs.
  *
  * @param validity the verdict under the deciding rule set
  * @param isValidByOtherRules whether the run is valid under the other rule set
  * @param findings the violations of the deciding rule set, by type
  * @param reason the first reason for failure, and whether the run is not reproducible; empty if
  *     there is none
+ * @param details empty if the seed did not finish, or if an earlier release wrote the outcome
  */
 public record SeedOutcome(
     long seed,
@@ -33,54 +47,112 @@ public record SeedOutcome(
     @JsonProperty("validByOtherRules") boolean isValidByOtherRules,
     Set<String> findings,
     String reason,
-    RunFigures figures) {
+    RunFigures figures,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Details> details) {
 
-  /** Runs a test without the expensive metrics. An exception fails the seed. */
-  public static SeedOutcome of(SeedTest test, Repetition repetition) {
-    return of(test, repetition, RunObserver.NONE);
+  /** The finding of a seed that took too much real time. */
+  public static final String OUT_OF_TIME = "out-of-time";
+
+  /** The finding of a seed that took too much memory. */
+  public static final String OUT_OF_MEMORY = "out-of-memory";
+
+  /** The finding of a seed in which the bench itself failed. */
+  public static final String BENCH_FAILED = "broke-down";
+
+  /**
+   * What a finished seed contributes to the verdict of many seeds.
+   *
+   * @param conditions the names of the {@link HarshCondition}s that occurred
+   * @param warnings the sentence of each warning, by type
+   * @param succeeded the functions of which an operation succeeded
+   * @param neverSucceeded the first failure of each other function that is expected to succeed
+   * @param models the consistency models, if the workload has transactions
+   */
+  public record Details(
+      List<String> conditions,
+      Map<String, String> warnings,
+      Set<String> succeeded,
+      Map<String, String> neverSucceeded,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<CheckedModels> models) {
+
+    private static Details of(SeedRun run) {
+      Set<String> succeeded = new TreeSet<>();
+      Map<String, Operation> firstFailures = new TreeMap<>();
+      for (Operation operation : run.record().history()) {
+        if (operation.isOk()) {
+          succeeded.add(operation.function());
+        } else {
+          firstFailures.putIfAbsent(operation.function(), operation);
+        }
+      }
+      firstFailures.keySet().removeAll(succeeded);
+      firstFailures
+          .keySet()
+          .removeAll(Workloads.create(run.options()).functionsThatMayAlwaysFail());
+      Map<String, String> neverSucceeded = new TreeMap<>();
+      firstFailures.forEach(
+          (function, first) -> neverSucceeded.put(function, PlainText.line(first.failure())));
+      return new Details(
+          HarshCondition.in(run.record()).stream().map(HarshCondition::name).toList(),
+          run.judgement().warnings(),
+          succeeded,
+          neverSucceeded,
+          CheckedModels.of(run.judgement()));
+    }
   }
 
-  /** Runs a test like {@link #of(SeedTest, Repetition)}, and lets an observer watch. */
-  public static SeedOutcome of(SeedTest test, Repetition repetition, RunObserver observer) {
-    long seed = test.options().seed();
+  /** Runs a test without the expensive metrics. */
+  public static SeedOutcome of(SeedTest test, Repetition repetition) {
+    return of(test.options().seed(), () -> SeedRun.briefly(test, repetition));
+  }
+
+  /** Performs a run. If it is cancelled, or if the bench fails, the outcome is unknown. */
+  public static SeedOutcome of(long seed, Supplier<SeedRun> simulation) {
     try {
-      return of(SeedRun.briefly(test, repetition, observer));
+      return of(simulation.get());
     } catch (CancellationException e) {
-      return unjudged(seed, "out-of-time", e.getMessage());
+      return unfinished(seed, OUT_OF_TIME, e.getMessage());
     } catch (Guest.Unsupported e) {
       throw e; // it concerns the program, not this seed
     } catch (RuntimeException e) {
-      return unjudged(seed, "broke-down", "the bench crashed: " + e);
+      return unfinished(seed, BENCH_FAILED, "the bench crashed: " + e);
     }
   }
 
-  private static SeedOutcome of(SeedRun run) {
-    Judgement checked = run.checked();
-    RuleSet rules = checked.rules();
-    RuleSet others = rules == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
-    Judgement whole = run.judgement();
+  /** Summarizes a checked run. */
+  public static SeedOutcome of(SeedRun run) {
+    Judgement judgement = run.judgement();
+    RuleSet others = judgement.rules() == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
     Set<String> findings = new LinkedHashSet<>();
-    if (run.result().failure().isPresent()) {
-      findings.add(run.result().failure().get().type());
-    } else if (checked.validity() == Validity.INVALID) {
-      checked.anomalies().stream().map(Anomaly::type).forEach(findings::add);
-    } else if (checked.validity() == Validity.UNKNOWN && !checked.has(Remark.Kind.UNDECIDED)) {
-      findings.add("broke-down");
+    if (run.record().failure().isPresent()) {
+      findings.add(run.record().failure().get().type());
+    } else if (judgement.validity() == Validity.INVALID) {
+      judgement.anomalies().stream()
+          .map(Anomaly::type)
+          .filter(type -> !type.equals(NOT_REPEATABLE))
+          .forEach(findings::add);
+    } else if (judgement.has(Remark.Kind.CHECKER_BROKE_DOWN)) {
+      findings.add(BENCH_FAILED);
     }
-    List<String> reasons = new ArrayList<>(checked.reasons().stream().limit(1).toList());
-    run.difference()
-        .map(Difference::toAnomaly)
-        .ifPresent(anomaly -> {
-          findings.add(anomaly.type());
-          reasons.add(anomaly.reason());
-        });
+    Optional<String> divergence =
+        judgement.anomalies().stream()
+            .filter(one -> one.type().equals(NOT_REPEATABLE))
+            .map(Anomaly::reason)
+            .findFirst();
+    divergence.ifPresent(_ -> findings.add(NOT_REPEATABLE));
+    Stream<String> firstReason =
+        judgement.reasons().stream()
+            .filter(reason ->
+                judgement.validity() != Validity.VALID && !divergence.equals(Optional.of(reason)))
+            .limit(findings.equals(Set.of(NOT_REPEATABLE)) ? 0 : 1);
     return new SeedOutcome(
         run.options().seed(),
-        whole.validity(),
-        whole.validity(others) == Validity.VALID,
+        judgement.validity(),
+        judgement.validity(others) == Validity.VALID,
         findings,
-        String.join("; ", reasons),
-        RunFigures.of(whole.validity() == Validity.VALID, checked.results()));
+        Stream.concat(firstReason, divergence.stream()).collect(Collectors.joining("; ")),
+        RunFigures.of(judgement.validity() == Validity.VALID, judgement.results()),
+        Optional.of(Details.of(run)));
   }
 
   /**
@@ -89,9 +161,15 @@ public record SeedOutcome(
    * @param finding why, as a type
    * @param reason why, in a sentence
    */
-  public static SeedOutcome unjudged(long seed, String finding, String reason) {
+  public static SeedOutcome unfinished(long seed, String finding, String reason) {
     return new SeedOutcome(
-        seed, Validity.UNKNOWN, false, Set.of(finding), PlainText.line(reason), RunFigures.NONE);
+        seed,
+        Validity.UNKNOWN,
+        false,
+        Set.of(finding),
+        PlainText.line(reason),
+        RunFigures.NONE,
+        Optional.empty());
   }
 
   /** Returns whether the run is valid under the deciding rule set. */
@@ -102,17 +180,22 @@ public record SeedOutcome(
 
   /** Returns whether the run is reproducible, as far as that was checked. */
   public boolean isRepeatable() {
-    return !findings.contains(Difference.NOT_REPEATABLE);
+    return !findings.contains(NOT_REPEATABLE);
   }
 
   /** Returns whether the run's only problem is that it is not reproducible. */
   @JsonIgnore
   public boolean isOnlyNotRepeatable() {
-    return findings.equals(Set.of(Difference.NOT_REPEATABLE));
+    return findings.equals(Set.of(NOT_REPEATABLE));
   }
 
   /** Returns whether too little happened in the run for a verdict. */
   public boolean isUndecided() {
     return validity == Validity.UNKNOWN && (findings.isEmpty() || isOnlyNotRepeatable());
+  }
+
+  /** Returns the conditions of the run that Maelstrom never produces. */
+  public List<String> harshConditions() {
+    return details.map(Details::conditions).orElse(List.of());
   }
 }

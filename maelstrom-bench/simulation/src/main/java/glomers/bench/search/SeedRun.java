@@ -9,22 +9,29 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.run.Judge;
 import glomers.bench.run.Judgement;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * The complete result of a test, on either clock. A sweep keeps only the {@link SeedOutcome}.
+ * A run's record with its verdict. A sweep keeps only the {@link SeedOutcome}.
  *
- * @param checked the checkers' verdict
- * @param difference where a second run diverged, if there was one and it did
+ * @param judgement the verdict that {@link Judge} computed from the record
  */
-public record SeedRun(
-    TestOptions options, RunResult result, Judgement checked, Optional<Difference> difference) {
+public record SeedRun(RunRecord record, Judgement judgement) {
 
-  /** Creates a run that was not repeated, with its hint. */
-  public SeedRun(TestOptions options, RunResult result, Judgement judgement) {
-    this(options, result, Hints.explained(judgement, result), Optional.empty());
+  /**
+   * Checks a run with all metrics, and explains its verdict.
+   *
+   * @param progress receives each checker's name when it starts
+   */
+  public static SeedRun check(RunRecord record, Consumer<String> progress) {
+    return new SeedRun(record, Hints.explained(Judge.judge(record, false, progress), record));
+  }
+
+  public TestOptions options() {
+    return record.options();
   }
 
   /** Runs and checks a test, and repeats it if the policy requires. */
@@ -37,9 +44,14 @@ public record SeedRun(
     return of(test, repetition, RunObserver.NONE, false, true);
   }
 
-  /** Runs a test like {@link #briefly(SeedTest, Repetition)}. The observer sees no repetition. */
-  static SeedRun briefly(SeedTest test, Repetition repetition, RunObserver observer) {
-    return of(test, repetition, observer, false, true);
+  /**
+   * Runs and checks a test without keeping its messages. The observer sees no repetition.
+   *
+   * @param isBrief whether to skip the expensive metrics
+   */
+  public static SeedRun withoutMessages(
+      SeedTest test, Repetition repetition, RunObserver observer, boolean isBrief) {
+    return of(test, repetition, observer, false, isBrief);
   }
 
   /** Runs a test once without the slow metrics, and keeps its messages if a hint needs them. */
@@ -59,24 +71,24 @@ public record SeedRun(
       boolean hasMessages,
       boolean isBrief) {
     MessageJournal messages = hasMessages ? new MessageJournal() : new MessageJournal(0);
-    RunResult result = test.run(observer, messages);
-    int operations = result.history().size();
+    RunRecord record = test.run(observer, messages);
+    int operations = record.history().size();
     Judgement judgement =
-        Judge.judge(
-            test.options(), result, isBrief, checker -> observer.checks(checker, operations));
-
+        Judge.judge(record, isBrief, checker -> observer.checks(checker, operations));
+    if (repetition.isDue(judgement, messages)
+        && repeat(test, record, messages).orElse(null) instanceof Difference difference) {
+      record = record.with(difference.toViolation());
+      judgement = Judge.judge(record, isBrief, _ -> {});
+    }
     return new SeedRun(
-        test.options(),
-        result,
-        hasMessages && !isBrief ? Hints.explained(judgement, result) : judgement,
-        repetition.isDue(judgement, messages) ? repeat(test, result, messages) : Optional.empty());
+        record, hasMessages && !isBrief ? Hints.explained(judgement, record) : judgement);
   }
 
   /** Simulates the test again with freshly loaded classes; empty if both runs are identical. */
   private static Optional<Difference> repeat(
-      SeedTest test, RunResult first, MessageJournal firstMessages) {
+      SeedTest test, RunRecord first, MessageJournal firstMessages) {
     MessageJournal secondMessages = new MessageJournal();
-    RunResult second = test.withFreshClasses().run(secondMessages::saw);
+    RunRecord second = test.withFreshClasses().run(secondMessages::saw);
     Optional<Difference> difference =
         Difference.between(first, firstMessages, second, secondMessages);
     if (difference.isEmpty()) {
@@ -89,19 +101,12 @@ public record SeedRun(
     }
     // The first run may have kept only a hash of its messages. A third shows where they differ.
     MessageJournal thirdMessages = new MessageJournal();
-    RunResult third = test.run(thirdMessages::saw);
+    RunRecord third = test.run(thirdMessages::saw);
     return Difference.between(third, thirdMessages, second, secondMessages).or(() -> difference);
-  }
-
-  /**
-   * Returns the verdict. A run that is not reproducible is never valid, whatever the checkers say.
-   */
-  public Judgement judgement() {
-    return difference.map(found -> checked.with(found.toAnomaly())).orElse(checked);
   }
 
   /** Returns the trace of the anomaly that decides the verdict, if any. */
   public Optional<Trace> trace() {
-    return judgement().decisiveAnomaly().map(anomaly -> Tracer.of(anomaly, result));
+    return judgement().decisiveAnomaly().map(anomaly -> Tracer.of(anomaly, record));
   }
 }

@@ -138,7 +138,7 @@ public final class Shrinker {
    */
   private boolean target(SeedRun whole) {
     Optional<AnomalyType> decisive = decisive(whole);
-    if (decisive.isEmpty() || whole.result().isAbortedStorm()) {
+    if (decisive.isEmpty() || whole.record().isAbortedStorm()) {
       return false;
     }
     shown = whole;
@@ -197,7 +197,7 @@ public final class Shrinker {
       return isSimulated
           && !calm.equals(plan)
           && !isTimeUp()
-          && runBriefly(calm).checked().validity() == Validity.VALID;
+          && runBriefly(calm).judgement().validity() == Validity.VALID;
     } catch (CancellationException e) {
       return false;
     }
@@ -262,7 +262,7 @@ public final class Shrinker {
 
   private boolean isShownBy(Plan candidate) {
     // Without operations, a run can fail only if a node crashes by itself.
-    boolean isHopeless = candidate.operations().isEmpty() && shown.result().failure().isEmpty();
+    boolean isHopeless = candidate.operations().isEmpty() && shown.record().failure().isEmpty();
     if (candidate.equals(plan) || !isSimulated && isHopeless) {
       return false;
     }
@@ -423,7 +423,7 @@ public final class Shrinker {
     keepFewer(Simplifications.heldMessages(plan), Simplifications::holdingOnly);
     if (plan.faults().stream().noneMatch(fault -> fault.kind() == NemesisKind.PARTITION)
         && !isTimeUp()) {
-      List<TracedMessage> messages = run(plan, RunObserver.NONE).result().messages();
+      List<TracedMessage> messages = run(plan, RunObserver.NONE).record().messages();
       for (MergedLosses merged : MergedLosses.in(plan, messages)) {
         accept(merged.applyTo(plan));
       }
@@ -518,23 +518,23 @@ public final class Shrinker {
   // ------------------------------------------------------------------------------ what a run shows
 
   private static FailedRun failed(SeedRun run) {
-    return new FailedRun(run.result(), run.checked().anomalies());
+    return new FailedRun(run.record(), run.judgement().anomalies());
   }
 
   /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
   private static List<Anomaly> anomalies(SeedRun run) {
-    return run.result()
+    return run.record()
         .failure()
         .map(failure -> {
           var type = AnomalyType.ofMaelstrom(failure.type());
           return List.of(new Anomaly(type, failure.sentence(), List.of()));
         })
-        .orElse(run.checked().anomalies());
+        .orElse(run.judgement().anomalies());
   }
 
   /** Returns the decisive anomaly's type; empty if the run is valid or the failure cannot recur. */
   static Optional<AnomalyType> decisive(SeedRun run) {
-    boolean countsAll = run.checked().rules() == RuleSet.ALL;
+    boolean countsAll = run.judgement().rules() == RuleSet.ALL;
     return anomalies(run).stream()
         .map(Anomaly::kind)
         .filter(kind -> countsAll || kind.rule() == Rule.MAELSTROM)
@@ -552,7 +552,7 @@ public final class Shrinker {
    * time to receive it.
    */
   private boolean showsAtTheEnd() {
-    return shown.result().failure().isEmpty()
+    return shown.record().failure().isEmpty()
         && anomalies(shown).stream()
             .filter(found -> found.kind().equals(wanted))
             .map(Anomaly::operations)

@@ -9,7 +9,7 @@ import glomers.bench.explain.Tracer;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.run.DecisionName;
 import glomers.bench.run.Plan;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ public record Shrunk(
 
   /** Returns the trace. For an aborted run, it has only the last messages between nodes. */
   Trace trace() {
-    RunResult result = run.result();
+    RunRecord result = run.record();
     if (result.failure().isEmpty()) {
       return Tracer.of(anomaly, result);
     }
@@ -58,7 +58,9 @@ public record Shrunk(
     List<TracedMessage> last =
         among.subList(Math.max(0, among.size() - MAX_LAST_MESSAGES), among.size());
     return Tracer.of(
-        anomaly, RunResult.written(result.history(), result.faults(), last, result.failure()));
+        anomaly,
+        RunRecord.ofEvents(
+            result.options(), result.history(), result.faults(), last, result.failure()));
   }
 
   /** Returns the report: the size of the run, its anomaly and trace, and the evidence. */
@@ -146,7 +148,7 @@ public record Shrunk(
   private int finalOperations() {
     List<OptionalInt> told = trace().lines().stream().map(Trace.Line::operation).toList();
     return (int)
-        run.result().history().stream()
+        run.record().history().stream()
             .filter(one -> one.isFinal() && told.contains(OptionalInt.of(one.index())))
             .count();
   }

@@ -8,7 +8,7 @@ import glomers.bench.network.MessageJournal;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,7 +73,7 @@ final class DigestTest {
 
   private static String digest(Consumer<SmallNode> node, MessageJournal journal) {
     TestOptions options = TestOptions.defaults("echo", 1).withSeed(1).with("--time-limit 20");
-    RunResult result =
+    RunRecord result =
         new SeedTest(options, SmallNode.program(node), List.of()).run(RunObserver.NONE, journal);
     return String.join("\n", Digest.of(new RecordedRun(result), List.of()));
   }

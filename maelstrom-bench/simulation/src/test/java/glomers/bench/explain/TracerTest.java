@@ -193,7 +193,7 @@ final class TracerTest {
   void a_stale_transaction_is_told_with_the_partition_in_which_it_ran() {
     Scenes scenes =
         new Scenes()
-            .fault(0, "partition", true, "one n0 | n1")
+            .fault(0, "partition", true, "n0 | n1")
             .asked(1, 0, "n0", "txn", "[[\"w\",8,2]]", "[[\"w\",8,2]]")
             .asked(5, 1, "n1", "txn", "[[\"r\",8,null]]", "[[\"r\",8,null]]")
             .fault(9, "partition", false, "healed")

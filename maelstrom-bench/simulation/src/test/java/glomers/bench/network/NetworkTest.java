@@ -134,7 +134,7 @@ final class NetworkTest {
     runFor(500);
     assertThat(arrivals)
         .containsExactly("taken before@100", "another way@110", "the other direction@110");
-    assertThat(network.statistics().missedCount(Fate.CUT)).isEqualTo(2);
+    assertThat(network.statistics().toTraffic().missedCount(Fate.CUT)).isEqualTo(2);
   }
 
   @Test
@@ -163,7 +163,7 @@ final class NetworkTest {
     network.send("n0", "c0", bytes("reply"));
     network.send("n0", "c99", bytes("to a client that is gone"));
     runFor(1);
-    NetworkStatistics statistics = network.statistics();
+    Traffic statistics = network.statistics().toTraffic();
     assertThat(statistics.servers()).isEqualTo(new NetworkStatistics.Counts(3, 2, 27));
     assertThat(statistics.clients()).isEqualTo(new NetworkStatistics.Counts(3, 2, 36));
     assertThat(statistics.all()).isEqualTo(new NetworkStatistics.Counts(6, 4, 63));
@@ -179,9 +179,9 @@ final class NetworkTest {
       network.send("n0", "lin-kv", bytes("service"));
     }
     runFor(1);
-    assertThat(network.statistics().missedCount(Fate.LOST)).isBetween(2_300L, 2_700L);
+    assertThat(network.statistics().toTraffic().missedCount(Fate.LOST)).isBetween(2_300L, 2_700L);
     assertThat(arrivals)
-        .hasSize((int) (30_000 - network.statistics().missedCount(Fate.LOST)))
+        .hasSize((int) (30_000 - network.statistics().toTraffic().missedCount(Fate.LOST)))
         .filteredOn(arrival -> !arrival.startsWith("peer"))
         .hasSize(20_000);
   }
@@ -193,7 +193,8 @@ final class NetworkTest {
     network.send("c0", "n1", bytes("request"));
     runFor(1);
     assertThat(arrivals).containsExactlyInAnyOrder("peer@0", "peer@0", "request@0");
-    assertThat(network.statistics().servers()).isEqualTo(new NetworkStatistics.Counts(1, 2, 4));
+    assertThat(network.statistics().toTraffic().servers())
+        .isEqualTo(new NetworkStatistics.Counts(1, 2, 4));
   }
 
   @Test
@@ -256,8 +257,8 @@ final class NetworkTest {
     assertThat(journal.messages(0))
         .extracting(TracedMessage::fate)
         .containsExactly(Fate.GONE, Fate.DELIVERED);
-    assertThat(network.statistics().servers().receiveCount()).isEqualTo(1);
-    assertThat(network.statistics().missedCount(Fate.GONE)).isEqualTo(1);
+    assertThat(network.statistics().toTraffic().servers().receiveCount()).isEqualTo(1);
+    assertThat(network.statistics().toTraffic().missedCount(Fate.GONE)).isEqualTo(1);
   }
 
   @Test

@@ -199,8 +199,8 @@ final class SimulatedDiskTest {
     assertThat(plan.named(Set.of(Kind.SYNC, Kind.UNSYNCED, Kind.TORN)))
         .extracting(DecisionName::kind)
         .contains(Kind.SYNC, Kind.UNSYNCED, Kind.TORN);
-    assertThat(SeedRun.of(SeedTest.of(plan, drawn.program()), Repetition.NEVER).result().history())
-        .isEqualTo(SeedRun.of(drawn, Repetition.NEVER).result().history());
+    assertThat(SeedRun.of(SeedTest.of(plan, drawn.program()), Repetition.NEVER).record().history())
+        .isEqualTo(SeedRun.of(drawn, Repetition.NEVER).record().history());
   }
 
   @ParameterizedTest

@@ -122,7 +122,7 @@ final class BroadcastFixturesTest {
                 5,
                 OptionalInt.empty()));
     var journal = new MessageJournal();
-    RunResult result =
+    RunRecord result =
         new SeedTest(lossy, ProgramSource.of(BroadcastFixtures.GOOD), List.of())
             .run(RunObserver.NONE, journal);
     long healedNanos =

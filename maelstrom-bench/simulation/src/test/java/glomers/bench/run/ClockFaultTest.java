@@ -38,7 +38,7 @@ final class ClockFaultTest {
             List.of("n0"),
             Partition.NONE,
             "",
-            error);
+            Map.of("clockOffsetMillis", (double) error.offsetMillis(), "clockRate", error.rate()));
     return new Plan(
         Clock.VIRTUAL,
         options,
@@ -97,7 +97,6 @@ final class ClockFaultTest {
   }
 
   private static List<Anomaly> anomalies(TestOptions options, ProgramSource program) {
-    return Judge.judge(options, new SeedTest(options, program, List.of()).run(RunObserver.NONE))
-        .anomalies();
+    return Judge.judge(new SeedTest(options, program, List.of()).run(RunObserver.NONE)).anomalies();
   }
 }

@@ -91,7 +91,7 @@ final class IndependenceTest {
 
   private static List<TracedMessage> messages(Plan plan) {
     MessageJournal journal = new MessageJournal();
-    RunResult run =
+    RunRecord run =
         new SeedTest(
                 plan.options(), ProgramSource.of(CHATTERBOX), plan.arguments(), Optional.of(plan))
             .run(RunObserver.NONE, journal);

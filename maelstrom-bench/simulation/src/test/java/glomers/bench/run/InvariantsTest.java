@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class InvariantsTest {
 
@@ -28,7 +29,7 @@ final class InvariantsTest {
                 node.after(isFirst ? 1_000 : 2_000, () -> node.log(isFirst ? first : second));
               });
         });
-    return Judge.judge(OPTIONS, new SeedTest(OPTIONS, program, List.of()).run(RunObserver.NONE));
+    return Judge.judge(new SeedTest(OPTIONS, program, List.of()).run(RunObserver.NONE));
   }
 
   @Test
@@ -56,5 +57,24 @@ final class InvariantsTest {
       })
   void equal_reports_different_keys_and_other_lines_pass(String first, String second) {
     assertThat(logging(first, second).validity()).isEqualTo(Validity.VALID);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"level\":\"INFO\",\"msg\":\"@invariant size = VALUE\",\"node\":\"NODE\"}",
+        "{\"fields\":{\"message\":\"@invariant size = \\\"VALUE\\\"\",\"node\":\"NODE\"}}",
+        "time=2026-01-01T00:00:00Z level=INFO msg=\"@invariant size = VALUE\" node=NODE",
+        "2026/01/01 00:00:00 INFO @invariant size = VALUE node=NODE peer=\"a b\"",
+        "2026-01-01T00:00:00Z\tINFO\tmain.go:7\t@invariant size = VALUE\t{\"node\": \"NODE\"}",
+        "\u001b[32m INFO\u001b[0m raft: @invariant size = VALUE \u001b[3mnode\u001b[0m=NODE",
+        "NODE: @invariant size = put key=1 value=VALUE"
+      })
+  void the_fields_of_a_structured_logger_are_not_part_of_the_value(String format) {
+    String first = format.replace("NODE", "n0").replace("VALUE", "2");
+    String second = format.replace("NODE", "n1");
+    assertThat(logging(first, second.replace("VALUE", "2")).validity()).isEqualTo(Validity.VALID);
+    assertThat(logging(first, second.replace("VALUE", "3")).anomalyCounts())
+        .containsOnlyKeys("invariant");
   }
 }

@@ -6,10 +6,14 @@ import glomers.bench.engine.Chance;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.engine.VirtualEventLoop;
+import glomers.bench.fixture.SmallNode;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.Network;
 import glomers.bench.network.Partition;
+import glomers.bench.node.LogSink;
+import glomers.bench.node.NodeOutput;
+import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.ArrayList;
@@ -36,23 +40,43 @@ final class NemesisTest {
   private static Nemesis nemesis(EventLoop loop, double delaySeconds, NemesisKind... kinds) {
     TestOptions.Adversity adversity =
         TestOptions.Adversity.NONE.withNemeses(Set.of(kinds)).withNemesisDelay(delaySeconds);
-    NodeFault harmless = new NodeFault((node, span) -> "", (node, onUp) -> onUp.run());
+    Network network =
+        new Network(
+            loop, NODES, Latency.NONE, LinkFaults.NONE, true, Decisions.drawnFrom(new Chance(1)));
     return new Nemesis(
         TestOptions.defaults("echo", 5).withAdversity(adversity),
         loop,
         loop::nowNanos,
-        new Network(
-            loop, NODES, Latency.NONE, LinkFaults.NONE, true, Decisions.drawnFrom(new Chance(1))),
-        Map.of(
-            NemesisKind.KILL,
-            harmless,
-            NemesisKind.PAUSE,
-            harmless,
-            NemesisKind.DISK,
-            harmless,
-            NemesisKind.CLOCK,
-            harmless),
+        network,
+        name -> new UnstartedNode(name, loop, network),
         event -> {});
+  }
+
+  /** A node that accepts every fault, and recovers at once. */
+  private record UnstartedNode(String name, EventLoop loop, Network network)
+      implements NodeFault.Target {
+
+    @Override
+    public ServerNode node() {
+      var output = new NodeOutput(name, loop, network, LogSink.NONE, (_, _) -> {});
+      Chance chance = new Chance(1);
+      return SmallNode.program(_ -> {})
+          .nodes(0, List.of())
+          .create(output, chance, Decisions.drawnFrom(chance));
+    }
+
+    @Override
+    public String kill() {
+      return "";
+    }
+
+    @Override
+    public void exit(NemesisKind cause, String reason) {}
+
+    @Override
+    public void restart(Runnable onReady) {
+      onReady.run();
+    }
   }
 
   private static List<FaultSpan> drawn(double delaySeconds, NemesisKind... kinds) {

@@ -63,11 +63,11 @@ final class PlanTest {
         Arguments.of("txn-rw-register", RegisterFixtures.values()[0]));
   }
 
-  private static RunResult drawn(TestOptions options, NodeProgram<?, ?> program) {
+  private static RunRecord drawn(TestOptions options, NodeProgram<?, ?> program) {
     return new SeedTest(options, ProgramSource.of(program), List.of()).run(RunObserver.NONE);
   }
 
-  private static RunResult replayed(Plan plan, NodeProgram<?, ?> program) {
+  private static RunRecord replayed(Plan plan, NodeProgram<?, ?> program) {
     return new SeedTest(
             plan.options(), ProgramSource.of(program), plan.arguments(), Optional.of(plan))
         .run(RunObserver.NONE);
@@ -152,8 +152,8 @@ final class PlanTest {
         Plan plan = new SeedTest(options, ProgramSource.of(program), List.of()).toPlan();
         Plan read = PlanFile.read(PlanFile.write(plan));
         assertThat(read).isEqualTo(plan);
-        RunResult first = drawn(options, program);
-        RunResult again = replayed(read, program);
+        RunRecord first = drawn(options, program);
+        RunRecord again = replayed(read, program);
         assertThat(again.history()).isEqualTo(first.history());
         assertThat(again.faults()).isEqualTo(first.faults());
         assertThat(again.network().all()).isEqualTo(first.network().all());

@@ -35,12 +35,12 @@ final class SimulationTest {
                   2,
                   OptionalInt.empty()));
 
-  private static RunResult run(TestOptions options) {
+  private static RunRecord run(TestOptions options) {
     return new SeedTest(options, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
         .run(RunObserver.NONE);
   }
 
-  private static String hash(RunResult result) throws IOException {
+  private static String hash(RunRecord result) throws IOException {
     return HistoryWriter.write(result.history(), OutputStream.nullOutputStream());
   }
 
@@ -107,7 +107,7 @@ final class SimulationTest {
                     Set.of(NemesisKind.KILL),
                     3,
                     OptionalInt.empty()));
-    RunResult result = run(options);
+    RunRecord result = run(options);
     assertThat(result.failure()).isEmpty();
     long kills =
         result.faults().stream().filter(event -> event.description().startsWith("kill n")).count();
@@ -149,7 +149,7 @@ final class SimulationTest {
                     Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 1, OptionalInt.of(1)));
     int asked = 0;
     for (int seed = 0; seed < 10; seed++) {
-      RunResult result =
+      RunRecord result =
           new SeedTest(
                   options.withSeed(seed),
                   ProgramSource.of(Fixtures.idsThatRepeatAfterRestart()),
@@ -157,7 +157,7 @@ final class SimulationTest {
               .run(RunObserver.NONE);
       asked += result.history().getLast().isFinal() ? 1 : 0;
       if (!result.memoryLosses().isEmpty()) {
-        assertThat(Judge.judge(options, result).anomalyCounts())
+        assertThat(Judge.judge(result).anomalyCounts())
             .as("seed " + seed)
             .containsKey("duplicate-id");
       }
@@ -178,7 +178,7 @@ final class SimulationTest {
                     1,
                     OptionalInt.empty()));
     for (int seed = 0; seed < 10; seed++) {
-      RunResult result = run(options.withSeed(seed));
+      RunRecord result = run(options.withSeed(seed));
       assertThat(result.memoryLosses()).hasSizeGreaterThan(options.nodes().size());
       assertThat(result.memoryLosses())
           .as("seed " + seed)
@@ -197,7 +197,7 @@ final class SimulationTest {
   void a_time_out_leaves_the_outcome_open_and_a_definite_error_does_not() {
     TestOptions options =
         TestOptions.defaults("unique-ids", 3).withLoad(new TestOptions.Load(3, 30, 10, 10));
-    RunResult result =
+    RunRecord result =
         new SeedTest(options, ProgramSource.of(Fixtures.moodyUniqueIds()), List.of())
             .run(RunObserver.NONE);
     assertThat(result.history())
@@ -213,7 +213,7 @@ final class SimulationTest {
             }
           }
         });
-    Judgement judgement = Judge.judge(options, result);
+    Judgement judgement = Judge.judge(result);
     assertThat(judgement.validity(RuleSet.MAELSTROM)).isEqualTo(Validity.VALID);
     assertThat(judgement.reasons())
         .as("an error that is meant is none of ours")
@@ -229,7 +229,7 @@ final class SimulationTest {
   void a_node_that_fails_in_a_timer_breaks_the_run_off_at_the_same_moment_every_time() {
     Set<String> sentences = new HashSet<>();
     for (int i = 0; i < 3; i++) {
-      RunResult result =
+      RunRecord result =
           new SeedTest(
                   UNIQUE_IDS.withSeed(42),
                   ProgramSource.of(Fixtures.idsOfANodeThatBreaks()),

@@ -6,7 +6,8 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
-import glomers.bench.network.NetworkStatistics;
+import glomers.bench.network.Traffic;
+import glomers.bench.options.TestOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +37,9 @@ final class SmallMachineTest {
                     i < unanswered ? "no answer within 5 s" : "",
                     0))
             .toList();
-    RunResult run =
-        new RunResult(
+    RunRecord run =
+        new RunRecord(
+            TestOptions.defaults("echo", nodes),
             history,
             List.of(),
             List.of(),
@@ -46,14 +48,15 @@ final class SmallMachineTest {
             List.of(),
             List.of(),
             Map.of(),
-            new NetworkStatistics(),
+            Traffic.NONE,
             Optional.empty(),
             (long) (startSeconds * 1e9),
             (long) 20e9,
             Map.of(),
             OptionalDouble.of(busyPart),
             Optional.empty(),
-            NodeLogs.NONE);
+            NodeLogs.NONE,
+            List.of());
     return SmallMachine.remark(nodes, run).map(Remark::sentence);
   }
 

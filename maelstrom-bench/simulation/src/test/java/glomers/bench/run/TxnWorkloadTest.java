@@ -57,9 +57,9 @@ final class TxnWorkloadTest {
               .withConsistencyModels(List.of("causal-cerone"))
               .withSeed(seed);
       SeedTest test = new SeedTest(options, ProgramSource.of(RegisterFixtures.LOCAL), List.of());
-      assertThat(SeedRun.briefly(test, Repetition.NEVER).checked().anomalies())
+      assertThat(SeedRun.briefly(test, Repetition.NEVER).judgement().anomalies())
           .isNotEmpty()
-          .isEqualTo(SeedRun.of(test, Repetition.NEVER).checked().anomalies());
+          .isEqualTo(SeedRun.of(test, Repetition.NEVER).judgement().anomalies());
     }
   }
 

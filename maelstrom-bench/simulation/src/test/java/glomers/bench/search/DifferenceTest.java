@@ -9,9 +9,8 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.NodeLogs;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ final class DifferenceTest {
   private static final TestOptions OPTIONS =
       TestOptions.defaults("unique-ids", 1).withLoad(new TestOptions.Load(1, 2, 5, 0));
 
-  private static final RunResult RESULT =
+  private static final RunRecord RESULT =
       new SeedTest(OPTIONS, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
           .run(RunObserver.NONE);
 
@@ -149,24 +148,8 @@ final class DifferenceTest {
             StringNode.valueOf("another"),
             last.error(),
             last.isFinal()));
-    RunResult second =
-        new RunResult(
-            changed,
-            RESULT.faults(),
-            RESULT.messages(),
-            RESULT.omittedMessages(),
-            RESULT.majorities(),
-            RESULT.sides(),
-            RESULT.memoryLosses(),
-            RESULT.waiting(),
-            RESULT.network(),
-            RESULT.failure(),
-            RESULT.beganNanos(),
-            RESULT.elapsedNanos(),
-            RESULT.exceptions(),
-            RESULT.busyPart(),
-            RESULT.plan(),
-            NodeLogs.NONE);
+    RunRecord second =
+        RESULT.withEvents(changed, RESULT.faults(), RESULT.messages(), List.of(), RESULT.plan());
     MessageJournal none = trace(1, trace -> {});
     assertThat(Difference.between(RESULT, none, second, none).orElseThrow().second())
         .contains("\"output\":\"another\"");

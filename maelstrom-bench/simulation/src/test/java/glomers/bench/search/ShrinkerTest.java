@@ -80,7 +80,7 @@ final class ShrinkerTest {
     SeedTest storm = test("broadcast", BroadcastFixtures.PASSES_ON_FOR_EVER);
     SeedRun run = SeedRun.of(storm, Repetition.NEVER, RunObserver.NONE);
     assertThat(run.judgement().reasons().getFirst()).contains("Message storm", "in the cycle");
-    assertThat(run.result().failure().orElseThrow().sentence())
+    assertThat(run.record().failure().orElseThrow().sentence())
         .startsWith("the simulation was aborted");
     assertThat(Shrinker.shrink(storm, MAX_SECONDS, tried -> {})).isEmpty();
   }

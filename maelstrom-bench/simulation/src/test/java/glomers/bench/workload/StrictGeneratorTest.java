@@ -9,7 +9,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.Judge;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunResult;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import java.util.ArrayList;
@@ -51,8 +51,8 @@ final class StrictGeneratorTest {
           node.on("read", request -> request.reply("messages", Json.tree(positions)));
         });
     TestOptions options = options("broadcast", generator);
-    RunResult run = new SeedTest(options, program, List.of()).run(RunObserver.NONE);
-    assertThat(Judge.judge(options, run).validity()).isEqualTo(expected);
+    RunRecord run = new SeedTest(options, program, List.of()).run(RunObserver.NONE);
+    assertThat(Judge.judge(run).validity()).isEqualTo(expected);
   }
 
   @Test

@@ -2,14 +2,11 @@ package glomers.bench.checker.kafka;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyList;
-import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Checker;
-import glomers.bench.checker.NullLists;
 import glomers.bench.checker.Verdict;
 import glomers.bench.checker.kafka.KeyLog.Message;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,10 +43,8 @@ public final class KafkaChecker implements Checker {
   @Override
   public Verdict check(List<Operation> history) {
     boolean hasFinalPhase = history.reversed().stream().anyMatch(Operation::isFinal);
-    List<AnomalyType> order =
-        new ArrayList<>(Arrays.stream(LogAnomaly.values()).map(kind -> kind.type).toList());
-    order.add(NullLists.NULL_FOR_LIST);
-    AnomalyList anomalies = new AnomalyList(order);
+    AnomalyList anomalies =
+        new AnomalyList(Arrays.stream(LogAnomaly.values()).map(kind -> kind.type).toList());
     KafkaHistory read = new KafkaHistory(history, anomalies);
     long polled = 0;
     long unseen = 0;

@@ -1,9 +1,7 @@
 package glomers.bench.checker.kafka;
 
-import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyList;
 import glomers.bench.checker.NullLists;
-import glomers.bench.checker.Subject;
 import glomers.bench.checker.kafka.KeyLog.Assignment;
 import glomers.bench.checker.kafka.KeyLog.Batch;
 import glomers.bench.checker.kafka.KeyLog.Position;
@@ -102,7 +100,8 @@ final class KafkaHistory {
       String key = answer.getKey();
       KeyLog log = log(key);
       if (answer.getValue().isNull()) {
-        anomalies.add(NullLists.NULL_FOR_LIST, poll, () -> nullForList(poll, key));
+        String field = "\"msgs\": {\"%s\": null}".formatted(key);
+        NullLists.warn(anomalies, poll, field, "msgs[key] = [][2]int{}, not a nil slice");
       } else if (!answer.getValue().isEmpty()) {
         JsonNode position = positions.path(key);
         OptionalLong from =
@@ -110,13 +109,6 @@ final class KafkaHistory {
         last.put(key, log.poll(poll, from, answer.getValue(), Optional.ofNullable(last.get(key))));
       }
     }
-  }
-
-  private static Anomaly nullForList(Operation poll, String key) {
-    String answer = "\"msgs\": {\"%s\": null}".formatted(key);
-    String words = NullLists.describe(poll, answer, "msgs[key] = [][2]int{}, not a nil slice");
-    return new Anomaly(NullLists.NULL_FOR_LIST, words, List.of(poll))
-        .about(Subject.ofKey(Json.text(key)).at(poll.node()));
   }
 
   private void assign(Operation assign) {

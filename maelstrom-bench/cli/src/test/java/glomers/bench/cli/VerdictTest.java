@@ -1,0 +1,121 @@
+package glomers.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.broadcast.BroadcastProgram;
+import glomers.core.message.EchoVerbs;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.UniqueIdsVerbs;
+import glomers.core.node.RequestFailed;
+import glomers.core.runtime.Nodes;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Different commands reach the same verdict on the same runs. */
+final class VerdictTest {
+
+  @TempDir Path directory;
+
+  /** An echo node that claims to be the leader. */
+  public static final class TwoLeaders {
+    public static void main(String[] options) {
+      Nodes.run(
+          options,
+          EchoVerbs.Request.class,
+          context ->
+              request -> {
+                context.invariant("leader", context.self());
+                context.reply(
+                    request, new EchoVerbs.EchoOk(((EchoVerbs.Echo) request.body()).echo()));
+              });
+    }
+  }
+
+  /** A node that refuses every request. */
+  public static final class Refuser {
+    public static void main(String[] options) {
+      Nodes.run(
+          options,
+          UniqueIdsVerbs.Request.class,
+          _ ->
+              _ -> {
+                throw new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader");
+              });
+    }
+  }
+
+  private String bin(Class<?> program) throws IOException {
+    return " --bin " + ProgramFolder.naming(program, directory.resolve("program"));
+  }
+
+  private static void assertVerdict(BenchCli bench, int status, String... parts) {
+    assertThat(bench.status()).as(bench.toString()).isEqualTo(status);
+    assertThat(bench.out()).contains(parts);
+  }
+
+  @Test
+  void analyze_keeps_a_violated_invariant() throws IOException {
+    String store = " --store " + directory.resolve("store");
+    String test = "test -w echo --node-count 2 --time-limit 2 --simulate --seed 1 --no-shrink";
+    assertVerdict(BenchCli.run(test + store + bin(TwoLeaders.class)), 1, "- invariant ");
+    assertVerdict(BenchCli.run("analyze" + store), 1, "- invariant ");
+  }
+
+  @Test
+  void a_search_without_any_success_is_invalid_and_so_are_its_merged_shards() throws IOException {
+    String swarm =
+        "swarm -w unique-ids --mode deep --runs 12 --seed 1 --time-limit 2 --no-shrink --no-store"
+            + bin(Refuser.class);
+    assertVerdict(
+        BenchCli.run(swarm), 1, "INVALID  ", "no generate operation succeeded in any seed");
+    for (int shard = 1; shard <= 2; shard++) {
+      assertVerdict(
+          BenchCli.run(
+              swarm + " --shard " + shard + "/2 --results " + directory.resolve("" + shard)),
+          2,
+          "UNKNOWN  ");
+    }
+    assertVerdict(
+        BenchCli.run("merge " + directory.resolve("1") + " " + directory.resolve("2")),
+        1,
+        "INVALID  ",
+        "no generate operation succeeded in any seed");
+  }
+
+  @Test
+  void a_valid_search_prints_at_most_five_lines_and_accepts_any_number_of_nodes_down()
+      throws IOException {
+    BenchCli swarm =
+        BenchCli.run(
+            "swarm -w broadcast --max-down 6 --mode deep --runs 2 --seed 1 --time-limit 2 --no-store"
+                + bin(BroadcastProgram.class));
+    assertVerdict(swarm, 0, "VALID  2 of 2 seeds valid");
+    assertThat(swarm.out().lines()).hasSizeLessThanOrEqualTo(5);
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_bug_that_needs_a_duplicate_is_invalid_and_the_verdict_says_what_it_needs()
+      throws IOException {
+    BenchCli swarm =
+        BenchCli.run(
+            "swarm -w lin-kv --mode deep --runs 300 --seed 1 --no-shrink --no-store"
+                + bin(TextbookRaft.class)
+                + " -- --bug vote-twice --invariants yes");
+    assertVerdict(swarm, 1, "only with duplicated messages (harsher than Maelstrom)");
+  }
+
+  @Test
+  void a_failure_that_needs_no_duplicate_is_reported_without_one() throws IOException {
+    BenchCli swarm =
+        BenchCli.run(
+            "swarm -w broadcast --mode deep --runs 4 --seed 1 --no-shrink --no-store"
+                + bin(BroadcastProgram.class)
+                + " -- --step flood");
+    assertVerdict(swarm, 1, "INVALID  ", " --nemesis partition");
+    assertThat(swarm.out()).doesNotContain("harsher", "--duplicate");
+  }
+}

@@ -1,0 +1,41 @@
+package glomers.bench.network;
+
+import glomers.bench.network.NetworkStatistics.Counts;
+import glomers.bench.network.NetworkStatistics.ProtocolError;
+import glomers.bench.network.TracedMessage.Fate;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The totals of a run's messages, including those that were not kept.
+ *
+ * @param clients the messages to or from clients
+ * @param servers the messages among nodes and services
+ * @param missed how many messages, including duplicates, had each fate instead of arriving
+ * @param duplicates how many duplicates of messages between nodes were delivered
+ * @param retries how many duplicates of client requests were delivered
+ * @param errors the first protocol error of each kind
+ */
+public record Traffic(
+    Counts clients,
+    Counts servers,
+    Map<Fate, Long> missed,
+    long duplicates,
+    long retries,
+    Map<ProtocolError.Kind, ProtocolError> errors) {
+
+  /** The traffic of an imported history, which is unknown. */
+  public static final Traffic NONE = new NetworkStatistics().toTraffic();
+
+  public Counts all() {
+    return clients.and(servers);
+  }
+
+  public long missedCount(Fate fate) {
+    return missed.getOrDefault(fate, 0L);
+  }
+
+  public Optional<ProtocolError> error(ProtocolError.Kind kind) {
+    return Optional.ofNullable(errors.get(kind));
+  }
+}

@@ -1,0 +1,73 @@
+package glomers.bench.node;
+
+import glomers.bench.json.Json;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+
+/** Separates a message from the fields that a structured logger writes around it. */
+final class LogMessages {
+
+  private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
+
+  /** A log level in the prefix shows that a logger wrote the line, and may have appended fields. */
+  private static final Pattern LEVEL =
+      Pattern.compile(
+          "(?i)\\b(?:trace|debug|info|warn|warning|error|trc|dbg|inf|wrn|err|debu|erro)\\b");
+
+  /**
+   * The first field, as in {@code node=n1}, or an object of fields, as in {@code {"node":"n1"}}.
+   */
+  private static final Pattern FIELDS = Pattern.compile("\\s(?:[\\w.]+=|\\{\")");
+
+  private LogMessages() {}
+
+  /**
+   * Returns the part of a line's message that begins with a marker. It understands JSON and logfmt,
+   * which quote the message, and console formats, which append the fields.
+   */
+  static String from(String marker, String written) {
+    String line = written.indexOf('\u001b') < 0 ? written : COLOR.matcher(written).replaceAll("");
+    int start = line.indexOf(marker);
+    if (start < 0) {
+      return "";
+    }
+    if (isQuoted(line, start)) {
+      return unescaped(line.substring(start, nextQuote(line, start)));
+    }
+    String message = line.substring(start);
+    int assignment = message.indexOf(" = ");
+    Matcher fields = FIELDS.matcher(message);
+    // The search starts within the value, whose first word is never a field.
+    boolean hasFields =
+        assignment >= 0
+            && LEVEL.matcher(line.substring(0, start)).find()
+            && fields.find(assignment + " = ".length());
+    return hasFields ? message.substring(0, fields.start()) : message;
+  }
+
+  private static boolean isQuoted(String line, int index) {
+    boolean isQuoted = false;
+    for (int quote = nextQuote(line, 0); quote < index; quote = nextQuote(line, quote + 1)) {
+      isQuoted = !isQuoted;
+    }
+    return isQuoted;
+  }
+
+  /** Returns the index of the next unescaped quote, or the line's length if there is none. */
+  private static int nextQuote(String line, int from) {
+    int index = from;
+    while (index < line.length() && line.charAt(index) != '"') {
+      index += line.charAt(index) == '\\' ? 2 : 1;
+    }
+    return Math.min(index, line.length());
+  }
+
+  private static String unescaped(String quoted) {
+    try {
+      return quoted.indexOf('\\') < 0 ? quoted : Json.parse('"' + quoted + '"').asString();
+    } catch (JacksonException e) {
+      return quoted; // Go and Rust have escapes that JSON lacks
+    }
+  }
+}

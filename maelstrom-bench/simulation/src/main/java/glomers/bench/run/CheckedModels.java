@@ -1,0 +1,65 @@
+package glomers.bench.run;
+
+import glomers.bench.checker.txn.ConsistencyModel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The consistency models that one or more runs of transactions had to satisfy, and those that they
+ * did satisfy.
+ *
+ * @param required the names of the required models
+ * @param held the names of the well-known models that were checked and held, weakest first
+ */
+public record CheckedModels(List<String> required, List<String> held) {
+
+  private static final List<ConsistencyModel> WELL_KNOWN =
+      List.of(
+          ConsistencyModel.READ_UNCOMMITTED,
+          ConsistencyModel.READ_COMMITTED,
+          ConsistencyModel.MONOTONIC_ATOMIC_VIEW,
+          ConsistencyModel.READ_ATOMIC,
+          ConsistencyModel.CAUSAL,
+          ConsistencyModel.SNAPSHOT_ISOLATION,
+          ConsistencyModel.SERIALIZABLE,
+          ConsistencyModel.STRICT_SERIALIZABLE);
+
+  /** Extracts the models from a verdict; empty if its workload has no transactions. */
+  public static Optional<CheckedModels> of(Judgement judgement) {
+    Map<String, Object> metrics = judgement.results().getOrDefault("workload", Map.of());
+    if (metrics.get("demanded") instanceof List<?> required
+        && metrics.get("levels") instanceof Map<?, ?> levels) {
+      return Optional.of(
+          new CheckedModels(
+              required.stream().map(String::valueOf).toList(),
+              WELL_KNOWN.stream()
+                  .map(ConsistencyModel::modelName)
+                  .filter(name -> "ok".equals(levels.get(name)))
+                  .toList()));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the models of these runs together with others. */
+  public CheckedModels and(CheckedModels other) {
+    return new CheckedModels(
+        Stream.concat(required.stream(), other.required.stream()).distinct().toList(),
+        held.stream().filter(other.held::contains).toList());
+  }
+
+  /** Names the required models, and the strongest that held. */
+  public String describe() {
+    List<ConsistencyModel> models = held.stream().map(ConsistencyModel::named).toList();
+    List<String> strongest =
+        models.stream()
+            .filter(
+                model -> models.stream().noneMatch(other -> other != model && other.implies(model)))
+            .map(ConsistencyModel::modelName)
+            .toList();
+    return String.join(", ", required)
+        + " required (--consistency-models)"
+        + (strongest.isEmpty() ? "" : "; strongest that held: " + String.join(", ", strongest));
+  }
+}

@@ -1,0 +1,210 @@
+package glomers.bench.run;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import glomers.bench.history.ConnectedPeriod;
+import glomers.bench.history.MemoryLoss;
+import glomers.bench.history.Operation;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.Traffic;
+import glomers.bench.node.LogLine;
+import glomers.bench.options.TestOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.deser.std.NullifyingDeserializer;
+
+/**
+ * Everything that is known about a run before it is checked. {@link Judge} computes the verdict
+ * from the record alone, and a run's folder stores every component, so a stored run has the same
+ * verdict as the original.
+ *
+ * @param options what was tested, and how it is checked
+ * @param history all operations that ended, in the order of their invocations
+ * @param messages the messages that were kept, in the order of sending
+ * @param omittedMessages how many more were sent, and not kept
+ * @param majorities when a majority of the nodes was up, recovered and connected
+ * @param sides when the nodes of one side of a partition, or all nodes, were up and connected
+ * @param waiting what each node was still waiting for after all faults were healed and the recovery
+ *     time had passed, by node name
+ * @param beganNanos when clients began, on the loop's clock, which is the origin of the history's
+ *     times; the end of the run if they never began
+ * @param elapsedNanos how long the run took on the loop's clock, including its setup
+ * @param exceptions the first exception that each node logged, by node name
+ * @param busyPart the processor utilization during the load, from 0 to 1; empty if irrelevant, as
+ *     on virtual time
+ * @param plan the run's decisions, if they were planned or recorded. Only {@link PlanFile} reads
+ *     them
+ * @param logs what the nodes wrote to STDERR
+ * @param violations the violations that the other components do not show
+ */
+public record RunRecord(
+    TestOptions options,
+    List<Operation> history,
+    List<FaultEvent> faults,
+    List<TracedMessage> messages,
+    long omittedMessages,
+    List<ConnectedPeriod> majorities,
+    List<ConnectedPeriod> sides,
+    List<MemoryLoss> memoryLosses,
+    Map<String, String> waiting,
+    Traffic network,
+    Optional<Failure> failure,
+    long beganNanos,
+    long elapsedNanos,
+    Map<String, String> exceptions,
+    OptionalDouble busyPart,
+    @JsonDeserialize(contentUsing = NullifyingDeserializer.class) Optional<Plan> plan,
+    NodeLogs logs,
+    List<Violation> violations) {
+
+  /**
+   * Creates the record of a run of which only the events are known, such as an imported history.
+   */
+  public static RunRecord ofEvents(
+      TestOptions options,
+      List<Operation> history,
+      List<FaultEvent> faults,
+      List<TracedMessage> messages,
+      Optional<Failure> failure) {
+    long endNanos =
+        LongStream.concat(
+                history.stream().mapToLong(Operation::completedNanos),
+                faults.stream().mapToLong(FaultEvent::timeNanos))
+            .max()
+            .orElse(0);
+    List<MemoryLoss> memoryLosses =
+        faults.stream()
+            .filter(fault -> fault.isStart() && fault.kind().takesMemory())
+            .flatMap(fault ->
+                fault.nodes().stream().map(node -> new MemoryLoss(node, fault.timeNanos())))
+            .toList();
+    return new RunRecord(
+        options,
+        history,
+        faults,
+        messages,
+        0,
+        List.of(),
+        List.of(),
+        memoryLosses,
+        Map.of(),
+        Traffic.NONE,
+        failure,
+        0,
+        endNanos,
+        Map.of(),
+        OptionalDouble.empty(),
+        Optional.empty(),
+        NodeLogs.NONE,
+        List.of());
+  }
+
+  /** Returns a copy with other values for the components that have files of their own. */
+  public RunRecord withEvents(
+      List<Operation> otherHistory,
+      List<FaultEvent> otherFaults,
+      List<TracedMessage> otherMessages,
+      List<LogLine> otherLines,
+      Optional<Plan> otherPlan) {
+    return new RunRecord(
+        options,
+        otherHistory,
+        otherFaults,
+        otherMessages,
+        omittedMessages,
+        majorities,
+        sides,
+        memoryLosses,
+        waiting,
+        network,
+        failure,
+        beganNanos,
+        elapsedNanos,
+        exceptions,
+        busyPart,
+        otherPlan,
+        new NodeLogs(otherLines, logs.count(), logs.conflicts()),
+        violations);
+  }
+
+  /** Returns a copy with one more violation. */
+  public RunRecord with(Violation violation) {
+    return new RunRecord(
+        options,
+        history,
+        faults,
+        messages,
+        omittedMessages,
+        majorities,
+        sides,
+        memoryLosses,
+        waiting,
+        network,
+        failure,
+        beganNanos,
+        elapsedNanos,
+        exceptions,
+        busyPart,
+        plan,
+        logs,
+        Stream.concat(violations.stream(), Stream.of(violation)).toList());
+  }
+
+  /** Returns whether the run had a fault or lost a message. */
+  @JsonIgnore
+  public boolean isDisturbed() {
+    return !faults.isEmpty()
+        || network.missedCount(TracedMessage.Fate.LOST) > 0
+        || network.missedCount(TracedMessage.Fate.CUT) > 0;
+  }
+
+  /** Returns whether the run was aborted in the middle of a message storm. */
+  @JsonIgnore
+  public boolean isAbortedStorm() {
+    long count = messages.size() + omittedMessages;
+    return failure.filter(one -> !one.isCrash()).isPresent()
+        && count >= TestRun.MIN_STORM
+        && count >= TestRun.MIN_STORM_PER_OPERATION * history.size();
+  }
+
+  /** Returns whether the run is reproducible, as far as that was checked. */
+  @JsonIgnore
+  public boolean isRepeatable() {
+    return violations.stream().noneMatch(one -> one.type().equals(Violation.NOT_REPEATABLE));
+  }
+
+  /**
+   * The reason why a run was aborted.
+   *
+   * @param isCrash whether a node died or never started, rather than misbehaved
+   * @param ended the node that ended by itself, if that is why; else empty
+   */
+  public record Failure(boolean isCrash, String sentence, String ended) {
+
+    /** A failure in which no node ended by itself. */
+    public Failure(boolean isCrash, String sentence) {
+      this(isCrash, sentence, "");
+    }
+
+    /** Returns the failure's type as a finding. */
+    public String type() {
+      return isCrash ? "crashed" : "misbehaved";
+    }
+  }
+
+  /**
+   * A violation of the bench's own rules that no checker can derive: a second run of the seed
+   * diverged, or an earlier release stored an anomaly without the data that showed it.
+   *
+   * @param operations the indexes of the operations that show it
+   */
+  public record Violation(String type, String description, List<Integer> operations) {
+
+    /** The type for two runs of one seed that differ. */
+    public static final String NOT_REPEATABLE = "not-repeatable";
+  }
+}
