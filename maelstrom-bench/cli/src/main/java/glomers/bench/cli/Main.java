@@ -102,6 +102,7 @@ public final class Main implements Runnable {
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {
     return new CommandLine(new Main(terminal, arguments))
         .setResourceBundle(ResourceBundle.getBundle("glomers.bench.cli.help"))
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true) // the last one counts, as on Maelstrom
         .setExecutionStrategy(parsed -> {
           noteOverwrittenOptions(parsed, terminal);

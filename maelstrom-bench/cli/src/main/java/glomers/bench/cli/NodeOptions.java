@@ -2,10 +2,12 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.require;
 
+import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.wasm.WasmProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The options of simulated nodes that are not built on maelstrom-core. */
@@ -20,6 +22,9 @@ final class NodeOptions {
   @Option(names = "--trace")
   boolean trace;
 
+  @Option(names = "--preempt", paramLabel = "WHEN")
+  PreemptionPolicy preemption = PreemptionPolicy.SOMETIMES;
+
   /** The options as words of a command line, without those that have their default. */
   List<String> words() {
     List<String> words = new ArrayList<>();
@@ -31,6 +36,9 @@ final class NodeOptions {
     }
     if (trace) {
       words.add("--trace");
+    }
+    if (preemption != PreemptionPolicy.SOMETIMES) {
+      words.addAll(List.of("--preempt", preemption.name().toLowerCase(Locale.ROOT)));
     }
     return words;
   }

@@ -187,7 +187,7 @@ final class Programs {
         "--trace needs an executable. Build %s for this machine, or leave out --trace.",
         bin);
     requireExecutable(bin);
-    return TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles);
+    return TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
   }
 
   /**
@@ -201,7 +201,8 @@ final class Programs {
     }
     Guest.Unsupported refusal = null;
     try {
-      TracedProgram traced = TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles);
+      TracedProgram traced =
+          TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
       if (ProgramFile.obstacle(bin).isEmpty()
           && !traced.executes(arguments, LockstepProgram::isKnownInterpreter)) {
         return traced;

@@ -240,7 +240,7 @@ final class NativeProgramTest {
   })
   void a_race_is_found_and_shrinks_to_a_source_line_and_replays_from_its_plan(
       String program, String mode, String finding) throws Exception {
-    BenchCli sweep = run(CONCURRENT + "--runs 8 --store " + folder + " ", program, mode);
+    BenchCli sweep = run(CONCURRENT + "--runs 10 --store " + folder + " ", program, mode);
     assertThat(sweep.out())
         .contains(finding)
         .containsPattern("preemption: a thread of n0/1 at " + program + ":\\d+ pauses");
@@ -251,13 +251,24 @@ final class NativeProgramTest {
         .contains(finding);
   }
 
+  @Test
+  void only_every_fourth_seed_preempts_unless_an_option_says_otherwise() throws Exception {
+    String test = CONCURRENT + "--time-limit 1 --rate 100 --no-store --no-shrink ";
+    assertThat(run(test, "threads.c", "split").out()).contains("duplicate-id");
+    assertThat(run(test + "--preempt never ", "threads.c", "split").status()).isZero();
+    assertThat(run(test + "--seed 2 ", "threads.c", "split").status()).isZero();
+    assertThat(run(test + "--seed 2 --preempt always ", "threads.c", "split").out())
+        .contains("duplicate-id", "--preempt always");
+  }
+
   @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"threads.c", "node.go"})
   void the_corrected_node_passes_under_preemption_and_pauses(String program) throws Exception {
     assertThat(
             run(
-                    CONCURRENT + "--runs 10 --no-store --nemesis pause --nemesis-interval 0.3 ",
+                    CONCURRENT
+                        + "--runs 10 --preempt always --no-store --nemesis pause --nemesis-interval 0.3 ",
                     program)
                 .out())
         .contains("10 of 10 seeds valid");

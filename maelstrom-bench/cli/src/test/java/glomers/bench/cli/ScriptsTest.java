@@ -77,6 +77,40 @@ final class ScriptsTest {
   }
 
   @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "time.time(); time.sleep(0.001), 20, 200",
+    "time.time(), 20, 500",
+    "time.sleep(0.001), 300, 1000"
+  })
+  void an_idle_polling_loop_is_slowed_down_only_if_it_reads_the_clock(
+      String idle, int fewest, int most) throws IOException {
+    String node =
+        """
+        import json, select, sys, time
+        rounds = 0
+        def poll():
+            global rounds
+            rounds += 1
+            return select.select([sys.stdin], [], [], 0)[0]
+        while not poll():
+            pass
+        body = json.loads(sys.stdin.readline())
+        rounds, start = 0, time.time()
+        def reply(m):
+            body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
+            print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+        while rounds %% 50 or time.time() < start + 1:
+            poll(); %s
+        assert %d <= rounds <= %d, rounds
+        reply(body)
+        for line in sys.stdin:
+            reply(json.loads(line))
+        """;
+    assertThat(outputOf("node.py", node.formatted(idle, fewest, most))).contains("\nVALID");
+  }
+
+  @Tag("thorough")
   @Test
   void an_interpreter_that_starts_slowly_the_second_time_is_waited_for() throws IOException {
     Path node = Files.copy(NODES.resolve("gossip.py"), folder.resolve("gossip.py"));

@@ -31,6 +31,14 @@ final class Descriptor {
    */
   Queue<FileOverlay.Entry> unlisted;
 
+  /** The file's inode number; 0 until it is needed. */
+  long inode;
+
+  /**
+   * Whether the file was opened with {@code O_DSYNC}, which cannot change; null until it is needed.
+   */
+  Boolean syncsEachWrite;
+
   Descriptor(Kind kind, String name) {
     this.kind = kind;
     this.name = name;

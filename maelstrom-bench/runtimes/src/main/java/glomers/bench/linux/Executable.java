@@ -17,6 +17,7 @@ import java.util.SortedMap;
  * @param entryAddress where the program starts, according to the file
  * @param lines the program's own source lines; none if the file has no line table
  * @param isGo whether it is a Go program
+ * @param goProcessorCountAddress where Go keeps {@code GOMAXPROCS}; 0 if that is unknown
  * @param usesRandomDevice whether it uses {@code std::random_device} of C++
  * @param mayUseTimestampCounter whether its behavior may depend on {@code rdtsc}. Trapping that
  *     instruction makes every turn slower
@@ -25,10 +26,11 @@ record Executable(
     long entryAddress,
     List<SourceLine> lines,
     boolean isGo,
+    long goProcessorCountAddress,
     boolean usesRandomDevice,
     boolean mayUseTimestampCounter) {
 
-  static final Executable UNKNOWN = new Executable(0, List.of(), false, false, true);
+  static final Executable UNKNOWN = new Executable(0, List.of(), false, 0, false, true);
 
   /** A file with more is an interpreter or a database, whose lines mean nothing to a learner. */
   private static final int MAX_LINES = 30_000;
@@ -55,6 +57,7 @@ record Executable(
           elf.entryAddress(),
           List.copyOf(lines),
           go.isPresent(),
+          go.isPresent() ? elf.symbol("runtime.gomaxprocs").orElse(0) : 0,
           elf.mentions(RandomDevice.SYMBOL),
           go.map(GoLineTable::seedsFromTimestampCounter).orElse(true));
     } catch (IOException

@@ -72,15 +72,26 @@ final class FileCalls {
     SimulatedDisk.State disk = node.world.disk().onChange();
     if (disk != SimulatedDisk.State.WELL) {
       thread.setResult(-disk.number());
-    } else if ((node.readiness.flags(thread, fd) & O_DSYNC) != 0) {
+    } else if (syncsEachWrite(thread, fd)) {
       sync(thread, fd, thread.substitute(call, thread.arguments()));
     }
   }
 
+  private boolean syncsEachWrite(TracedThread thread, int fd) {
+    Descriptor file = node.descriptor(thread, fd);
+    if (file.syncsEachWrite == null) {
+      file.syncsEachWrite = (node.readiness.flags(thread, fd) & O_DSYNC) != 0;
+    }
+    return file.syncsEachWrite;
+  }
+
   private void sync(TracedThread thread, int fd, long result) {
-    if (node.descriptor(thread, fd).kind() == Kind.OWN_FILE) {
-      long inode = NodeFiles.inode(thread.process.proc("fd/" + fd));
-      awaitSync(thread, () -> files.synced(inode), result);
+    Descriptor file = node.descriptor(thread, fd);
+    if (file.kind() == Kind.OWN_FILE) {
+      if (file.inode == 0) {
+        file.inode = NodeFiles.inode(thread.process.proc("fd/" + fd));
+      }
+      awaitSync(thread, () -> files.synced(file.inode), result);
     } else {
       thread.setResult(result);
     }

@@ -2,7 +2,11 @@ package glomers.bench.linux;
 
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +20,9 @@ import java.util.random.RandomGenerator;
  * shrinker removes operations. The points are the program's own source lines. For a program without
  * a line table, they are the first system calls after a message arrives.
  *
- * <p>A point fires the first time it is reached, and then at growing intervals. It therefore adds
- * little latency and cost to a long run, even inside a hot loop.
+ * <p>A point fires the first time it is reached, and then at growing intervals. A line's breakpoint
+ * is not set again once it has done its job. A point therefore adds little latency and cost to a
+ * long run, even inside a hot loop.
  */
 final class Preemptions {
 
@@ -25,8 +30,10 @@ final class Preemptions {
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final double INTERVAL_GROWTH = 2.5;
 
-  /** The largest share of a node's points that a seed samples. */
-  private static final double MAX_PROBABILITY = 0.5;
+  /** A line has done its job after so many pauses, or after fewer during which messages arrived. */
+  private static final int MAX_PAUSES = 6;
+
+  private static final int MAX_OVERLAPPED_PAUSES = 2;
 
   /** Of a program with more lines, a seed samples a smaller share. */
   private static final int MANY_LINES = 1_000;
@@ -43,8 +50,10 @@ final class Preemptions {
 
   private static final int CALLS = 24;
 
-  /** Each point is sampled about once in the cluster, so pauses add little to a message's path. */
+  /** The share of the points that a seed samples. */
   private final double probability;
+
+  private final boolean usesFirstScheduler;
 
   private final Decisions decisions;
   private final Scheduler scheduler;
@@ -61,6 +70,15 @@ final class Preemptions {
   private Call counted;
 
   private int callsLeft;
+
+  /** The lines whose pauses have begun since the last message arrived. */
+  private final List<Line> pausedLines = new ArrayList<>();
+
+  /**
+   * The instructions that paused threads have yet to execute before their pauses really begin.
+   * Single steps are expensive, and make no difference unless another thread runs in the pause.
+   */
+  private final Map<TracedThread, Long> deferredSteps = new LinkedHashMap<>();
 
   private abstract class Point {
     final long pauseNanos;
@@ -82,6 +100,9 @@ final class Preemptions {
     private final TracedProcess owner = process;
     private final long address;
     private final long steps;
+    private long pauseEndNanos;
+    private int pauses;
+    private int overlappedPauses;
 
     Line(long address, long pauseNanos, long steps) {
       super(pauseNanos);
@@ -90,11 +111,17 @@ final class Preemptions {
     }
 
     boolean fire(TracedThread thread) {
-      long stepsLeft = steps;
-      while (stepsLeft > 0 && thread.step()) {
-        stepsLeft--;
-      }
       scheduler.preempt(thread, pauseNanos);
+      pauses++;
+      pauseEndNanos = clock.nowNanos() + pauseNanos;
+      if (usesFirstScheduler) {
+        step(thread, steps);
+      } else {
+        pausedLines.add(this);
+        if (steps > 0) {
+          deferredSteps.put(thread, steps);
+        }
+      }
       backOff();
       if (steps > MAX_STEPS) {
         backOff(); // single steps are expensive
@@ -103,6 +130,11 @@ final class Preemptions {
         pendingLines.add(this);
       }
       return true;
+    }
+
+    boolean isRetired() {
+      return !usesFirstScheduler
+          && (pauses >= MAX_PAUSES || overlappedPauses >= MAX_OVERLAPPED_PAUSES);
     }
   }
 
@@ -115,11 +147,12 @@ final class Preemptions {
     }
   }
 
-  Preemptions(Decisions decisions, Scheduler scheduler, SharedMemory clock, int nodeCount) {
-    this.probability = Math.min(MAX_PROBABILITY, 1.0 / nodeCount);
-    this.decisions = decisions;
-    this.scheduler = scheduler;
-    this.clock = clock;
+  Preemptions(TracedNode node, double probability) {
+    this.probability = probability;
+    this.usesFirstScheduler = node.cluster.usesFirstScheduler();
+    this.decisions = node.world.decisions();
+    this.scheduler = node.scheduler;
+    this.clock = node.shared;
   }
 
   private static long samplePause(RandomGenerator random, double probability) {
@@ -172,11 +205,29 @@ final class Preemptions {
     }
   }
 
-  /** Sets the breakpoints of the lines that are due, before a thread's turn. */
+  private static void step(TracedThread thread, long steps) {
+    long stepsLeft = steps;
+    while (stepsLeft > 0 && thread.step()) {
+      stepsLeft--;
+    }
+  }
+
+  /**
+   * Before a thread's turn, catches up on deferred steps, and sets the breakpoints that are due.
+   */
   void beginTurn(TracedThread thread) {
+    GoMonitor monitor = thread.process.goMonitor;
+    if (!deferredSteps.isEmpty() && (monitor == null || !monitor.is(thread))) {
+      deferredSteps.remove(thread);
+      deferredSteps.keySet().retainAll(scheduler.threads);
+      deferredSteps.forEach(Preemptions::step);
+      deferredSteps.clear();
+    }
     while (thread.process == process && isDue(pendingLines)) {
       Line line = pendingLines.remove();
-      process.breakpoints.set(thread, line.address, line::fire);
+      if (!line.isRetired()) {
+        process.breakpoints.set(thread, line.address, line::fire);
+      }
     }
   }
 
@@ -184,8 +235,14 @@ final class Preemptions {
     return !pending.isEmpty() && pending.element().dueNanos <= clock.nowNanos();
   }
 
-  /** Starts to count system calls for a point that is due, when a message arrives. */
+  /**
+   * Records that a message has arrived, and starts to count system calls for a point that is due.
+   */
   void onMessage() {
+    for (Line line : pausedLines) {
+      line.overlappedPauses += clock.nowNanos() < line.pauseEndNanos ? 1 : 0;
+    }
+    pausedLines.clear();
     counted = scheduler.threads.size() > 1 && isDue(pendingCalls) ? pendingCalls.remove() : null;
     if (counted != null) {
       callsLeft = counted.position;

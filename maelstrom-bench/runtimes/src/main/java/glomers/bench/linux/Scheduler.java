@@ -45,6 +45,7 @@ final class Scheduler {
 
   private TracedThread current;
   private boolean isYielding;
+  private long turns;
   private long wakeUpNanos;
   private long preemptedUntilNanos;
 
@@ -66,6 +67,16 @@ final class Scheduler {
                 0,
                 random -> random.nextBoolean() ? 0 : random.nextInt(1, 1_000_000));
     order = seed == 0 ? null : new SplittableRandom(seed);
+  }
+
+  void beginTurn(TracedThread thread) {
+    turns++;
+    thread.turns++;
+  }
+
+  /** Returns how many turns all threads have had. */
+  long turns() {
+    return turns;
   }
 
   /** Lets another thread have the next turn, if one can run. */

@@ -26,11 +26,10 @@ final class TimeCalls {
   private static final long MAX_YIELD_NANOS = 10_000;
 
   /** Longer sleeps last at least this long, which makes polling loops affordable. */
-  private static final long MIN_SLEEP_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+  static final long MIN_SLEEP_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   /**
-   * In Go, only the runtime's monitor thread sleeps this way, for 20 µs at a time. It has nothing
-   * urgent to do unless another thread is preempted.
+   * How long the first scheduler lets any thread of a Go program sleep, unless one is preempted.
    */
   private static final long GO_MONITOR_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -39,8 +38,10 @@ final class TimeCalls {
 
   private final SharedMemory clock;
   private final Scheduler scheduler;
+  private final boolean usesFirstScheduler;
 
-  TimeCalls(SharedMemory clock, Scheduler scheduler) {
+  TimeCalls(SharedMemory clock, Scheduler scheduler, boolean usesFirstScheduler) {
+    this.usesFirstScheduler = usesFirstScheduler;
     this.clock = clock;
     this.scheduler = scheduler;
   }
@@ -114,12 +115,20 @@ final class TimeCalls {
         };
     long earliest = Math.max(deadlineNanos, clock.nowNanos() + MIN_SLEEP_NANOS);
     Runnable onEnd = () -> thread.setResult(0);
-    if (thread.process.executable.isGo()) {
+    TracedProcess process = thread.process;
+    if (process.executable.isGo()
+        && process.goMonitor == null
+        && deadlineNanos == clock.nowNanos() + GoMonitor.FIRST_SLEEP_NANOS) {
+      process.goMonitor = new GoMonitor(thread, clock, scheduler);
+    }
+    if (process.executable.isGo() && usesFirstScheduler) {
       long latest = Math.max(deadlineNanos, clock.nowNanos() + GO_MONITOR_SLEEP_NANOS);
       BooleanSupplier isNeeded = () -> clock.nowNanos() >= earliest && scheduler.isAnyPreempted();
       thread.wait =
           new Wait(
               isNeeded, scheduler.isAnyPreempted() ? earliest : latest, onEnd, onEnd, onSignal);
+    } else if (process.goMonitor != null && process.goMonitor.is(thread)) {
+      process.goMonitor.sleep(onEnd, onSignal);
     } else {
       thread.wait = Wait.sleep(earliest, onEnd, onSignal);
     }

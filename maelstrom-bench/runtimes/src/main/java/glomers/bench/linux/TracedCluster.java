@@ -3,8 +3,10 @@ package glomers.bench.linux;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.ServerNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -15,34 +17,51 @@ final class TracedCluster implements ProgramSource {
   private static final int FIRST_PROCESS_ID = 5_000_000;
 
   private final List<String> command;
-  private final int size;
+  private final PreemptionPolicy policy;
   private final Function<Path, Executable> onExecute;
   private final Supplier<NodeFiles> newFiles;
   private int nextProcessId = FIRST_PROCESS_ID;
+  private double preemptionShare;
+  private boolean usesFirstScheduler;
 
   TracedCluster(
       List<String> command,
-      int size,
+      PreemptionPolicy policy,
       Function<Path, Executable> onExecute,
       Supplier<NodeFiles> newFiles) {
     this.command = command;
-    this.size = size;
+    this.policy = policy;
     this.onExecute = onExecute;
     this.newFiles = newFiles;
   }
 
   @Override
+  public ServerNode.Factory nodes(int count, List<String> arguments) {
+    ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
+    return (output, chance, decisions) -> {
+      // Each point is sampled about once in the cluster, so pauses add little to a message's path.
+      preemptionShare = policy.preempts(chance.seed()) ? 1.0 / Math.max(1, count) : 0;
+      usesFirstScheduler = decisions.needFirstScheduler();
+      return nodes.create(output, chance, decisions);
+    };
+  }
+
+  @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
     FileOverlay overlay = new FileOverlay(newFiles.get());
-    return world -> new TracedGuest(this, overlay, world);
+    AtomicInteger starts = new AtomicInteger();
+    // Later incarnations sample fewer points, so that a run with many crashes stays affordable.
+    return world ->
+        new TracedGuest(this, overlay, world, preemptionShare / starts.incrementAndGet());
   }
 
   List<String> command() {
     return command;
   }
 
-  int size() {
-    return size;
+  /** See {@link glomers.bench.engine.Decisions#needFirstScheduler}. */
+  boolean usesFirstScheduler() {
+    return usesFirstScheduler;
   }
 
   /** Returns what is known about a file that a node has begun to execute. */

@@ -17,14 +17,16 @@ final class TracedGuest extends StreamGuest {
 
   private final TracedCluster cluster;
   private final FileOverlay overlay;
+  private final double preemptionShare;
 
   /** Null before the start and after the end. */
   private TracedNode node;
 
   private Tracer tracer;
 
-  TracedGuest(TracedCluster cluster, FileOverlay overlay, World world) {
+  TracedGuest(TracedCluster cluster, FileOverlay overlay, World world, double preemptionShare) {
     super(world);
+    this.preemptionShare = preemptionShare;
     this.cluster = cluster;
     this.overlay = overlay;
     this.wantsInput = true;
@@ -42,7 +44,7 @@ final class TracedGuest extends StreamGuest {
       node = new TracedNode(cluster, world, overlay, output, errors);
       CorePinning.ofThread().nodeStarts();
       node.shared.advanceTo(world.nanoTime());
-      tracer = new Tracer(node);
+      tracer = new Tracer(node, preemptionShare);
       tracer.launch();
     }
     node.shared.advanceTo(world.nanoTime());

@@ -57,7 +57,7 @@ final class TracedNode {
     entropy = new SplittableRandom(world.random().nextLong());
     scheduler = new Scheduler(shared, world.decisions(), this::hasSignal);
     readiness = new Readiness(this);
-    TimeCalls time = new TimeCalls(shared, scheduler);
+    TimeCalls time = new TimeCalls(shared, scheduler, cluster.usesFirstScheduler());
     wakeQueue = new WakeQueue(shared);
     futexes = new Futexes(time, wakeQueue);
     signals = new Signals(this, time);

@@ -38,6 +38,9 @@ final class TracedProcess {
 
   Executable executable = Executable.UNKNOWN;
 
+  /** Null unless this is a Go program whose monitor thread has started. */
+  GoMonitor goMonitor;
+
   /** What to add to an address in the executable file to get the address in memory. */
   long loadOffset;
 
@@ -74,6 +77,7 @@ final class TracedProcess {
     closeMemory();
     openMemory();
     descriptors.clear();
+    goMonitor = null;
     breakpoints = new Breakpoints();
     suspendsParent = false;
   }

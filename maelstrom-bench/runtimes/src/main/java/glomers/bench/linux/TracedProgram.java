@@ -35,9 +35,11 @@ public final class TracedProgram implements ProgramSource {
   private final Path file;
   private final Path folder;
   private final boolean keepsFiles;
+  private final PreemptionPolicy policy;
   private final Map<Path, Executable> executables = new ConcurrentHashMap<>();
 
-  private TracedProgram(Path file, Path folder, boolean keepsFiles) {
+  private TracedProgram(Path file, Path folder, boolean keepsFiles, PreemptionPolicy policy) {
+    this.policy = policy;
     this.file = file;
     this.folder = folder;
     this.keepsFiles = keepsFiles;
@@ -67,11 +69,13 @@ public final class TracedProgram implements ProgramSource {
    * @param keepsFiles whether a node that was killed finds its files again
    * @throws Guest.Unsupported if the machine cannot trace programs
    */
-  public static TracedProgram load(Path file, Path folder, boolean keepsFiles) throws IOException {
+  public static TracedProgram load(
+      Path file, Path folder, boolean keepsFiles, PreemptionPolicy policy) throws IOException {
     requireLinuxOnX86(System.getProperty("os.name"), System.getProperty("os.arch"));
     Path realFolder = folder.toRealPath();
-    new TracedProgram(Path.of(SHELL), realFolder, false).executes(List.of("-c", ":"), _ -> false);
-    return new TracedProgram(file.toRealPath(), realFolder, keepsFiles);
+    new TracedProgram(Path.of(SHELL), realFolder, false, PreemptionPolicy.NEVER)
+        .executes(List.of("-c", ":"), _ -> false);
+    return new TracedProgram(file.toRealPath(), realFolder, keepsFiles, policy);
   }
 
   static void requireLinuxOnX86(String system, String processor) {
@@ -101,7 +105,7 @@ public final class TracedProgram implements ProgramSource {
           return executable(path);
         };
     TestOptions options = Flags.with(TestOptions.defaults("echo", 1), Map.of("--time-limit", "1"));
-    new SeedTest(options, cluster(1, arguments, watch), arguments).run(RunObserver.NONE);
+    new SeedTest(options, cluster(arguments, watch), arguments).run(RunObserver.NONE);
     return isFound[0];
   }
 
@@ -131,17 +135,16 @@ public final class TracedProgram implements ProgramSource {
 
   @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
-    return cluster(1, arguments, this::executable).starter(arguments);
+    return cluster(arguments, this::executable).starter(arguments);
   }
 
   @Override
   public ServerNode.Factory nodes(int count, List<String> arguments) {
-    return cluster(count, arguments, this::executable).nodes(count, arguments);
+    return cluster(arguments, this::executable).nodes(count, arguments);
   }
 
-  private TracedCluster cluster(
-      int size, List<String> arguments, Function<Path, Executable> onExecute) {
+  private TracedCluster cluster(List<String> arguments, Function<Path, Executable> onExecute) {
     List<String> command = Stream.concat(Stream.of(file.toString()), arguments.stream()).toList();
-    return new TracedCluster(command, size, onExecute, () -> new NodeFiles(folder, keepsFiles));
+    return new TracedCluster(command, policy, onExecute, () -> new NodeFiles(folder, keepsFiles));
   }
 }

@@ -31,6 +31,9 @@ final class TracedThread {
   /** Until when the scheduler keeps the thread off the processor. */
   long preemptedUntilNanos;
 
+  /** The number of turns that it has had. */
+  long turns;
+
   /** The number of turns that it has had without blocking. */
   int busyTurns;
 

@@ -42,10 +42,9 @@ final class Tracer {
   /** Whether the running thread's next seccomp stop repeats a call that was already handled. */
   private boolean isRepeatingCall;
 
-  Tracer(TracedNode node) {
+  Tracer(TracedNode node, double preemptionShare) {
     this.node = node;
-    this.preemptions =
-        new Preemptions(node.world.decisions(), node.scheduler, node.shared, node.cluster.size());
+    this.preemptions = new Preemptions(node, preemptionShare);
     this.spinLoops = new SpinLoops(node.scheduler);
   }
 
@@ -108,6 +107,7 @@ final class Tracer {
     }
     node.shared.advanceTo(node.shared.nowNanos() + TURN_NANOS);
     node.shared.beginTurn();
+    node.scheduler.beginTurn(thread);
     monitor.beginTurn();
     fullPipes = 0;
     spinLoops.beginTurn();

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class LockstepGuest extends StreamGuest {
 
-  private static final String KINDS = "oepwcsx";
+  private static final String KINDS = "oepiwcsx";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
   private static final Pattern PLACE = Pattern.compile("File \"(.*)\", line (\\d+)");
 
@@ -34,14 +34,23 @@ final class LockstepGuest extends StreamGuest {
   private final NodeFiles files;
   private final int process;
   private final ByteArrayOutputStream input = new ByteArrayOutputStream();
+  private final PollingBackoff backoff = new PollingBackoff();
+  private final boolean backsOff;
 
   /** Null until it starts. */
   private SocketChannel channel;
 
   private DataInputStream in;
 
-  LockstepGuest(Interpreter interpreter, Path program, NodeFiles files, int process, World world) {
+  LockstepGuest(
+      Interpreter interpreter,
+      Path program,
+      NodeFiles files,
+      int process,
+      boolean backsOff,
+      World world) {
     super(world);
+    this.backsOff = backsOff;
     this.interpreter = interpreter;
     this.program = program;
     this.files = files;
@@ -55,7 +64,7 @@ final class LockstepGuest extends StreamGuest {
    */
   static boolean endsForWantOfProcess(SocketChannel life, Path folder) throws IOException {
     var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(life)));
-    byte[] surroundings = ("0 0 1 false " + folder).getBytes(StandardCharsets.UTF_8);
+    byte[] surroundings = ("0 0 1 false true " + folder).getBytes(StandardCharsets.UTF_8);
     life.write(turn(0, 0, surroundings));
     boolean wantsProcess = false;
     int kind;
@@ -90,7 +99,7 @@ final class LockstepGuest extends StreamGuest {
     long seed = world.random().nextLong(Long.MAX_VALUE);
     String surroundings =
         (wallClockOffsetNanos + " " + seed + " " + process + " ")
-            + (files.areKept() + " " + files.folder());
+            + (files.areKept() + " " + backsOff + " " + files.folder());
     input.writeBytes(surroundings.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -102,8 +111,9 @@ final class LockstepGuest extends StreamGuest {
       }
       long now = world.nanoTime();
       channel.write(turn(now, world.wallClockNanos() - now, input.toByteArray()));
+      boolean hasInput = input.size() > 0;
       input.reset();
-      return listen();
+      return listen(hasInput);
     } catch (EOFException e) {
       return "exited unexpectedly";
     } catch (IOException e) {
@@ -114,20 +124,25 @@ final class LockstepGuest extends StreamGuest {
   }
 
   /** Takes all that it says until it waits, or has ended. */
-  private String listen() throws IOException {
+  private String listen(boolean hasInput) throws IOException {
+    boolean isActive = hasInput;
+    boolean hasPolled = false;
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
         return death(kind + new String(in.readAllBytes(), StandardCharsets.UTF_8));
       }
       int length = in.readInt();
+      isActive |= kind != 'i' && kind != 'w';
       switch (kind) {
         case 'o' -> output.write(in.readNBytes(length), 0, length);
         case 'e' -> errors.write(in.readNBytes(length), 0, length);
         case 'p' -> {} // its error says so, too
+        case 'i' -> hasPolled = true;
         case 'w' -> {
-          wakeUpNanos = in.readLong();
-          wantsInput = in.readBoolean();
+          long dueNanos = in.readLong();
+          wakeUpNanos = backoff.wakeUpNanos(world.nanoTime(), dueNanos, hasPolled && !isActive);
+          wantsInput = in.readBoolean() || wakeUpNanos > dueNanos;
           return "";
         }
         case 'c' -> answer(world.disk().onChange().number());

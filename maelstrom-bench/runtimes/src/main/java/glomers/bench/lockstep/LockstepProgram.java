@@ -223,6 +223,16 @@ public final class LockstepProgram implements ProgramSource {
   private final class Run implements ProgramSource {
     private int started;
     private int firstSalt;
+    private boolean backsOff = true;
+
+    @Override
+    public ServerNode.Factory nodes(int count, List<String> arguments) {
+      ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
+      return (output, chance, decisions) -> {
+        backsOff = !decisions.needFirstScheduler();
+        return nodes.create(output, chance, decisions);
+      };
+    }
 
     @Override
     public Function<Guest.World, Guest> starter(List<String> arguments) {
@@ -233,7 +243,8 @@ public final class LockstepProgram implements ProgramSource {
         }
         try {
           Interpreter interpreter = interpreter(arguments, firstSalt + started);
-          return new LockstepGuest(interpreter, program, files, FIRST_PROCESS + started++, world);
+          return new LockstepGuest(
+              interpreter, program, files, FIRST_PROCESS + started++, backsOff, world);
         } catch (UncheckedIOException e) {
           throw new Guest.Breakdown("could not be started (" + e.getCause().getMessage() + ")");
         }

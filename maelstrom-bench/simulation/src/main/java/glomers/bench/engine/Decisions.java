@@ -10,6 +10,9 @@ import java.util.random.RandomGenerator;
 @FunctionalInterface
 public interface Decisions {
 
+  /** The subject of a decision that concerns the whole cluster. */
+  String ALL_NODES = "all nodes";
+
   enum Kind {
     /** Whether a message between nodes is lost: 1 or 0. */
     LOSS("isLost"),
@@ -49,7 +52,9 @@ public interface Decisions {
     /** For how many nanoseconds a thread of a traced node pauses at a point in its program. */
     PREEMPTION("preemptedMillis"),
     /** How many instructions after that point the pause begins. */
-    PREEMPTION_STEPS("afterInstructions");
+    PREEMPTION_STEPS("afterInstructions"),
+    /** Which version of the rules for scheduling a node's threads and sleeps applies. */
+    SCHEDULER_VERSION("schedulerVersion");
 
     /** The key in a plan file, where times are in milliseconds. */
     public final String key;
@@ -81,6 +86,14 @@ public interface Decisions {
 
   /** Returns the subject with the given name. Call it once per name, and keep the result. */
   Subject about(String name);
+
+  /**
+   * Returns whether these are the decisions of a plan of version 1. Such a plan replays only with
+   * the scheduler that recorded it, which wakes idle threads more often.
+   */
+  default boolean needFirstScheduler() {
+    return about(ALL_NODES).decide(Kind.SCHEDULER_VERSION, 0, 0, 2, _ -> 2) == 1;
+  }
 
   /** Returns random decisions. Each has its own generator, derived from its name. */
   static Decisions drawnFrom(Chance chance) {

@@ -28,6 +28,9 @@ public final class NodeFiles {
   /** The durable contents of each file, by inode, because files can be renamed. */
   private final Map<Long, byte[]> safe = new HashMap<>();
 
+  /** Where each inode was at its last sync, which saves a search of the folder. */
+  private final Map<Long, Path> syncedPaths = new HashMap<>();
+
   /**
    * Creates an empty set of files.
    *
@@ -50,14 +53,20 @@ public final class NodeFiles {
   /** Records that a file's present contents are durable. */
   public void synced(long inode) {
     try {
-      for (Path file : all()) {
-        if (isPlainFile(file) && inode(file) == inode) {
-          safe.put(inode, Files.readAllBytes(file));
-        }
+      if (!hasInode(syncedPaths.get(inode), inode)) {
+        syncedPaths.put(
+            inode, all().stream().filter(file -> hasInode(file, inode)).findFirst().orElse(null));
+      }
+      if (syncedPaths.get(inode) instanceof Path file) {
+        safe.put(inode, Files.readAllBytes(file));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static boolean hasInode(Path file, long inode) {
+    return file != null && isPlainFile(file) && inode(file) == inode;
   }
 
   /** Records that the present contents of all files are durable. */

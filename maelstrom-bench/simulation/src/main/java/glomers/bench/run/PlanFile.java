@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
+import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
@@ -49,7 +50,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class PlanFile {
 
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   /**
    * Strict, because plans are also written by hand: rejects strings as numbers, and unknown keys.
@@ -248,7 +249,10 @@ public final class PlanFile {
   }
 
   private static Plan plan(Content content) {
-    require(content.version() == VERSION, "version: only version %s is supported", VERSION);
+    require(
+        content.version() >= 1 && content.version() <= VERSION,
+        "version: only versions 1 to %s are supported",
+        VERSION);
     TestOptions options = options(content.options());
     requireNodes("nodesByClient", options, content.nodesByClient().values());
     List<PlannedOperation> operations = new ArrayList<>();
@@ -264,6 +268,9 @@ public final class PlanFile {
     }
     operations.sort(Comparator.comparingLong(PlannedOperation::atNanos)); // stable
     SortedMap<DecisionName, Long> decisions = new TreeMap<>();
+    if (content.version() == 1) {
+      decisions.put(new DecisionName(Kind.SCHEDULER_VERSION, Decisions.ALL_NODES, 0, 0), 1L);
+    }
     int line = 0;
     for (Decided decided : content.decisions()) {
       read(decided, "decisions[" + line++ + "].", decisions);

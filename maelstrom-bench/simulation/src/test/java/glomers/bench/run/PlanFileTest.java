@@ -53,12 +53,19 @@ final class PlanFileTest {
     assertThat(PlanFile.write(PlanFile.read(text()))).isEqualTo(text());
   }
 
+  @Test
+  void a_plan_of_version_1_keeps_its_scheduler_when_it_is_written_again() {
+    assertThat(PlanFile.read(text()).toDecisions().needFirstScheduler()).isFalse();
+    Plan old = PlanFile.read(text().replace("\"version\": 2", "\"version\": 1"));
+    assertThat(PlanFile.read(PlanFile.write(old)).toDecisions().needFirstScheduler()).isTrue();
+  }
+
   @ParameterizedTest(name = "{2}")
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"version\": 1         | \"version\": 2       | version: only version 1 is supported",
+        "\"version\": 2         | \"version\": 3       | version: only versions 1 to 2 are supported",
         "\"endSeconds\": 5       | \"endSeconds\": -1   | endSeconds must not be -1",
         "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known keys:"
             + " [ask, atSeconds, client, with]",

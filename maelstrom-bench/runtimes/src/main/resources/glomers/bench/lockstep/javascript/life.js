@@ -70,7 +70,7 @@ const untouched = [globalThis, process, process.env, console, JSON, Math, ...kin
 ]);
 
 parentPort.on('message', descriptor => {
-  const [offset, seed, pid, keepsFiles, ...folder] = bench.begin(descriptor).split(' ');
+  const [offset, seed, pid, keepsFiles, , ...folder] = bench.begin(descriptor).split(' ');
   own(process, { pid: Number(pid), ppid: 1, argv: [process.execPath, program, ...argv] });
   clock.begin(Number(offset));
   chance.begin(BigInt(seed));

@@ -20,6 +20,7 @@ now = 0  # in nanoseconds, on a clock that only the bench sets
 turns = 0  # how often the bench has let the node go on
 is_waiting = False  # for the next turn
 looks = 0  # how often the program has looked at the clock since it last heard anything
+polls = 0  # how often the program has polled for input in vain in this turn; each poll also counts as a look
 wall_offset = 0  # what has to be added for the nanoseconds since 1970
 seed = 0
 number = 0  # that of the process, once it is a node
@@ -31,6 +32,8 @@ direct = {}  # descriptors that bypass their pipes, for speed, with the kinds of
 at_begin = []  # what a node has to do first
 
 _said = bytearray()
+_earlier_looks = 0
+_reports_polling = False
 _is_ending = False
 _address = os.environ.pop("LOCKSTEP")
 starts_here = os.getcwd() == os.path.realpath(os.path.dirname(_address) + "/../start")  # rather than where a script has gone
@@ -61,7 +64,7 @@ def refuse(what):
 
 def begin():
     """Stops the program where it first asks something of the world. From there it goes on in every node."""
-    global _channel, wall_offset, seed, number, keeps_files, folder
+    global _channel, wall_offset, seed, number, keeps_files, folder, _reports_polling
     if number:
         return
     _setitimer(_signal.ITIMER_PROF, 0)
@@ -73,8 +76,9 @@ def begin():
     direct.update({0: b"", 1: b"o", 2: b"e"})
     faulthandler.enable(_channel)
     faulthandler.register(_signal.SIGPROF, _channel, chain=True)
-    words = _listen().decode().split(" ", 4)
-    wall_offset, seed, number, keeps_files, folder = *map(int, words[:3]), words[3] == "true", words[4]
+    words = _listen().decode().split(" ", 5)
+    wall_offset, seed, number, keeps_files, folder = *map(int, words[:3]), words[3] == "true", words[5]
+    _reports_polling = words[4] == "true"
     _setitimer(_signal.ITIMER_PROF, MAX_STEP_SECONDS)
     for action in at_begin:
         action()
@@ -179,15 +183,24 @@ def due_in(seconds):
     return NEVER if seconds is None or seconds < 0 else min(NEVER, now + int(seconds * 1e9))
 
 
+def is_polling() -> bool:
+    """Returns whether the program has polled in vain and read the clock in this turn."""
+    return _reports_polling and 0 < polls < looks - _earlier_looks
+
+
 def wait(for_input, due):
     """Says that nothing can go on before there is input, or it is late enough."""
-    global looks
+    global looks, polls, _earlier_looks
+    if is_polling():
+        say(b"i", b"")
+        looks = 0
     _said.extend(WAIT.pack(b"w", 9, due, for_input))
     flush()
     text = _listen()
     if text:
         looks = 0
         unread.extend(text)
+    polls, _earlier_looks = 0, looks
 
 
 def ask(kind, content=b""):

@@ -225,7 +225,12 @@ def until_input(check, seconds=None):
     forget(0)  # it may wait for the pipe
     if seconds == 0:
         clock.nanos()  # who asks again and again lets time pass
-    return until(lambda: bench.feed() or check(), due_in(seconds), True)
+    answer = until(lambda: bench.feed() or check(), due_in(seconds), True)
+    if seconds == 0:
+        bench.polls = 0 if answer else bench.polls + 1
+        if bench.polls > 2 and bench.is_polling():
+            until(due=bench.now + 1)  # the loop does not sleep, so end its turn here
+    return answer
 
 
 def await_input(descriptor):

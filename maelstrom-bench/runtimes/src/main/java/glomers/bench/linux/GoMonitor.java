@@ -1,0 +1,100 @@
+package glomers.bench.linux;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides how long the monitor thread of a Go program (sysmon) sleeps.
+ *
+ * <p>Go runs goroutines on a fixed number of logical processors. A thread keeps its processor while
+ * it is blocked in a system call, until the monitor has seen it there twice and hands the processor
+ * to another thread. The monitor asks to wake every 20 µs, which would cause most of a run's stops.
+ * But it has nothing to do while a processor is free.
+ */
+final class GoMonitor {
+
+  /** The monitor is the thread that first sleeps for exactly this long. */
+  static final long FIRST_SLEEP_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
+
+  /** While goroutines may be waiting for the processor of a thread that is paused or syncs. */
+  private static final long URGENT_NANOS = TimeCalls.MIN_SLEEP_NANOS;
+
+  /** While all processors may be held by blocked threads. */
+  private static final long NORMAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** While a processor is free. */
+  private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private static final int ROUNDS_TO_HAND_OFF = 2;
+
+  private final TracedThread monitor;
+  private final SharedMemory clock;
+  private final Scheduler scheduler;
+
+  /** The number of processors; 1, the safe assumption, if the program has no symbols. */
+  private int processors;
+
+  private long othersTurns;
+
+  /** How often the monitor has woken since another thread last ran. */
+  private int rounds;
+
+  GoMonitor(TracedThread monitor, SharedMemory clock, Scheduler scheduler) {
+    this.monitor = monitor;
+    this.clock = clock;
+    this.scheduler = scheduler;
+  }
+
+  boolean is(TracedThread thread) {
+    return thread == monitor;
+  }
+
+  /** Makes the monitor sleep. The sleep gets shorter if the monitor is needed meanwhile. */
+  void sleep(Runnable onEnd, Runnable onSignal) {
+    TracedProcess process = monitor.process;
+    long address = process.executable.goProcessorCountAddress();
+    processors = address == 0 ? 1 : process.readInt(address + process.loadOffset);
+    rounds = othersTurns == othersTurns() ? rounds + 1 : 0;
+    othersTurns = othersTurns();
+    sleepFrom(clock.nowNanos(), onEnd, onSignal);
+  }
+
+  private void sleepFrom(long startNanos, Runnable onEnd, Runnable onSignal) {
+    long nanos = sleepNanos();
+    monitor.wait =
+        new Wait(
+            () -> sleepNanos() < nanos,
+            startNanos + nanos,
+            () -> sleepFrom(startNanos, onEnd, onSignal),
+            onEnd,
+            onSignal);
+  }
+
+  private long othersTurns() {
+    return scheduler.turns() - monitor.turns;
+  }
+
+  private long sleepNanos() {
+    int held = 0;
+    for (TracedThread thread : scheduler.threads) {
+      held +=
+          thread != monitor && thread.process == monitor.process && holdsProcessor(thread) ? 1 : 0;
+    }
+    if (held < processors) {
+      return IDLE_NANOS;
+    }
+    boolean hasHandedOff = othersTurns == othersTurns() && rounds >= ROUNDS_TO_HAND_OFF;
+    return scheduler.isAnyPreempted() && !hasHandedOff ? URGENT_NANOS : NORMAL_NANOS;
+  }
+
+  /** Returns whether a thread cannot run, and may hold a processor. */
+  private boolean holdsProcessor(TracedThread thread) {
+    if (thread.preemptedUntilNanos > clock.nowNanos()) {
+      return true;
+    }
+    // The runtime's idle threads wait in these two calls.
+    long call = thread.registers.syscallNumber();
+    return thread.wait != null
+        && call != Syscall.FUTEX.number
+        && call != Syscall.EPOLL_PWAIT.number;
+  }
+}
