@@ -71,7 +71,9 @@ final class LockstepGuest extends StreamGuest {
     while (KINDS.indexOf(kind = in.read()) >= 0 && kind != 'x') {
       ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
       wantsProcess |= kind == 'p';
-      if (kind == 'w') {
+      if (kind == 'i') {
+        return false; // it polls for input
+      } else if (kind == 'w') {
         long dueNanos = content.getLong();
         if (content.get() != 0 || dueNanos > MAX_TRIAL_NANOS) {
           return false;
