@@ -1,13 +1,20 @@
 package glomers.broadcast;
 
 import glomers.core.message.BroadcastVerbs.Request;
+import glomers.core.message.PeerMessage;
+import glomers.core.node.Context;
 import glomers.core.node.Hardship;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Promises;
 import glomers.core.node.Promises.Down;
 import glomers.core.node.Promises.Durability;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
+import java.util.SequencedSet;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Challenge 3. Its steps lead from the obvious solution to the one with the fewest messages. */
 public final class BroadcastProgram {
@@ -18,18 +25,30 @@ public final class BroadcastProgram {
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        new Step("list", NodeProgram.of(Request.class, ListNode::new)),
-        new Step("flood", NodeProgram.of(Request.class, FloodNode.Forward.class, FloodNode::new)),
-        new Step("retry", NodeProgram.of(Request.class, RetryNode.Forward.class, RetryNode::new)),
+        new Step("list", limited(PeerMessage.class, ListNode::new, node -> node.values)),
+        new Step("flood", limited(FloodNode.Forward.class, FloodNode::new, node -> node.values)),
+        new Step("retry", limited(RetryNode.Forward.class, RetryNode::new, node -> node.values)),
         new Step(
             "gossip",
-            NodeProgram.of(Request.class, GossipNode.Gossip.class, GossipNode::new)
+            limited(Gossip.class, GossipNode::new, node -> node.values)
                 .promising(faultTolerance())),
         new Step(
             "star",
-            NodeProgram.of(Request.class, GossipNode.Gossip.class, StarNode::new)
-                .promising(faultTolerance())),
+            limited(Gossip.class, StarNode::new, node -> node.values).promising(faultTolerance())),
         new Step("hub", new HubProgram()));
+  }
+
+  /** Returns a program whose nodes refuse values instead of running out of memory. */
+  private static <P extends PeerMessage, N extends Node<Request, P>>
+      NodeProgram<Request, P> limited(
+          Class<P> peerMessageType,
+          Function<Context, N> create,
+          Function<N, SequencedSet<JsonNode>> valuesOf) {
+    return NodeProgram.of(
+        Request.class,
+        peerMessageType,
+        MemoryLimit.around(
+            (context, _) -> create.apply(context), valuesOf.andThen(ValueMeter::new)));
   }
 
   /** Returns the guarantees of {@code gossip} and all later steps. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
+import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
@@ -12,8 +13,10 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -29,8 +32,8 @@ public final class FloodNode implements Node<Request, FloodNode.Forward> {
   @JsonTypeName("forward")
   public record Forward(@JsonProperty(required = true) JsonNode value) implements PeerMessage {}
 
+  final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
-  private final ValueSet values = new ValueSet();
   private List<String> neighbors;
 
   /** Creates a node. All other nodes are its neighbors until it receives a topology. */
@@ -47,19 +50,15 @@ public final class FloodNode implements Node<Request, FloodNode.Forward> {
         context.reply(request, new TopologyOk());
       }
       case Broadcast(JsonNode value) -> {
-        values.requireRoomFor(value);
         deliver(value, request.src());
         context.reply(request, new BroadcastOk());
       }
-      case Read() -> context.reply(request, values.read());
+      case Read() -> context.reply(request, new ReadOk(values));
     }
   }
 
   @Override
   public void onPeerMessage(Message<Forward> message) {
-    if (values.isOverfull()) {
-      return; // stay behind instead of running out of memory
-    }
     deliver(message.body().value(), message.src());
   }
 

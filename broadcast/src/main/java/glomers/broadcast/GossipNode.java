@@ -1,24 +1,24 @@
 package glomers.broadcast;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-import glomers.core.gossip.OriginLogs;
-import glomers.core.gossip.Segment;
+import glomers.core.gossip.LogPrefixes;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
+import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
 import glomers.core.message.Message;
-import glomers.core.message.PeerMessage;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -31,26 +31,15 @@ import tools.jackson.databind.JsonNode;
  * node once the network has healed, unless its node crashed before replicating it. A value needs
  * several intervals to spread through random peers, which is too slow for 3d.
  */
-public final class GossipNode implements Node<Request, GossipNode.Gossip> {
+public final class GossipNode implements Node<Request, Gossip> {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  /**
-   * One half of an anti-entropy exchange.
-   *
-   * @param known the sender's version vector
-   * @param segments the values that the sender believes the receiver is missing
-   * @param wantsReply whether the receiver should send its own gossip in return
-   */
-  @JsonTypeName("gossip")
-  public record Gossip(VersionVector known, List<Segment<JsonNode>> segments, boolean wantsReply)
-      implements PeerMessage {}
-
+  final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
-  private final ValueSet values = new ValueSet();
 
   /** The same values, in one log per incarnation of the node that received them from a client. */
-  private final OriginLogs<JsonNode> logs = new OriginLogs<>(WireSize::of);
+  private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(WireSize::of);
 
   /** The version vector in the latest message from each peer. */
   private final Map<String, VersionVector> knownByPeer = new HashMap<>();
@@ -66,13 +55,12 @@ public final class GossipNode implements Node<Request, GossipNode.Gossip> {
     switch (request.body()) {
       case Topology topology -> context.reply(request, new TopologyOk()); // any peer will do
       case Broadcast(JsonNode value) -> {
-        values.requireRoomFor(value);
         if (values.add(value)) {
           logs.append(context.incarnation(), value);
         }
         context.reply(request, new BroadcastOk());
       }
-      case Read() -> context.reply(request, values.read());
+      case Read() -> context.reply(request, new ReadOk(values));
     }
   }
 
@@ -80,9 +68,7 @@ public final class GossipNode implements Node<Request, GossipNode.Gossip> {
   public void onPeerMessage(Message<Gossip> message) {
     // Replace the vector instead of merging it: a restarted peer has fewer values than before.
     knownByPeer.put(message.src(), message.body().known());
-    if (!values.isOverfull()) {
-      message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
-    }
+    message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
     if (message.body().wantsReply()) {
       sendGossip(message.src(), false);
     }

@@ -5,6 +5,7 @@ import glomers.broadcast.hub.HubNode;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
+import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
@@ -29,7 +30,8 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
   @Override
   public Node<Request, Gossip> create(Context context, Options options) {
     long maxMessageBytes = options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
-    return new HubNode(context, roundMillis(options), maxMessageBytes);
+    HubNode node = new HubNode(context, roundMillis(options), maxMessageBytes);
+    return new MemoryLimit<>(context, options, node, new ValueMeter(node.values()));
   }
 
   private static long roundMillis(Options options) {

@@ -3,6 +3,7 @@ package glomers.broadcast;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
+import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
@@ -10,6 +11,8 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,8 +23,8 @@ import tools.jackson.databind.JsonNode;
  */
 public final class ListNode implements Node<Request, PeerMessage> {
 
+  final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
-  private final ValueSet values = new ValueSet();
 
   /** Creates a node without values. */
   public ListNode(Context context) {
@@ -33,11 +36,10 @@ public final class ListNode implements Node<Request, PeerMessage> {
     switch (request.body()) {
       case Topology topology -> context.reply(request, new TopologyOk());
       case Broadcast(JsonNode value) -> {
-        values.requireRoomFor(value);
         values.add(value);
         context.reply(request, new BroadcastOk());
       }
-      case Read() -> context.reply(request, values.read());
+      case Read() -> context.reply(request, new ReadOk(values));
     }
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
+import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
@@ -14,8 +15,10 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,11 +43,8 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(2));
 
-  /** The memory of a pending call, which lasts for as long as the neighbor is unreachable. */
-  private static final int CALL_BYTES = 400;
-
+  final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
-  private final ValueSet values = new ValueSet();
   private List<String> neighbors;
 
   /** Creates a node. All other nodes are its neighbors until it receives a topology. */
@@ -61,19 +61,15 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
         context.reply(request, new TopologyOk());
       }
       case Broadcast(JsonNode value) -> {
-        values.requireRoomFor(value);
         deliver(value, request.src());
         context.reply(request, new BroadcastOk());
       }
-      case Read() -> context.reply(request, values.read());
+      case Read() -> context.reply(request, new ReadOk(values));
     }
   }
 
   @Override
   public void onPeerMessage(Message<Forward> message) {
-    if (values.isOverfull()) {
-      return; // stay behind instead of running out of memory
-    }
     deliver(message.body().value(), message.src());
     context.reply(message, new ForwardOk());
   }
@@ -81,19 +77,12 @@ public final class RetryNode implements Node<Request, RetryNode.Forward> {
   private void deliver(JsonNode value, String sender) {
     boolean isNew = values.add(value);
     if (isNew) {
-      neighbors.stream()
-          .filter(neighbor -> !neighbor.equals(sender))
-          .forEach(neighbor -> forward(neighbor, value));
+      Forward forward = new Forward(value);
+      for (String neighbor : neighbors) {
+        if (!neighbor.equals(sender)) {
+          context.call(neighbor, forward, ForwardOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
+        }
+      }
     }
-  }
-
-  private void forward(String neighbor, JsonNode value) {
-    values.reserve(CALL_BYTES);
-    context.call(
-        neighbor,
-        new Forward(value),
-        ForwardOk.class,
-        UNTIL_ACKNOWLEDGED,
-        acknowledged -> values.reserve(-CALL_BYTES));
   }
 }

@@ -1,11 +1,11 @@
 package glomers.broadcast;
 
-import glomers.broadcast.GossipNode.Gossip;
-import glomers.core.gossip.OriginLogs;
+import glomers.core.gossip.LogPrefixes;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
+import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
@@ -15,8 +15,10 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -42,10 +44,10 @@ public final class StarNode implements Node<Request, Gossip> {
    */
   private static final Duration REPAIR = Duration.ofSeconds(1);
 
+  final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
   private final String hub;
-  private final ValueSet values = new ValueSet();
-  private final OriginLogs<JsonNode> logs = new OriginLogs<>(WireSize::of);
+  private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(WireSize::of);
   private final Map<String, VersionVector> knownByPeer = new HashMap<>();
 
   /** Creates a node without values. */
@@ -64,7 +66,6 @@ public final class StarNode implements Node<Request, Gossip> {
     switch (request.body()) {
       case Topology topology -> context.reply(request, new TopologyOk()); // the star ignores it
       case Broadcast(JsonNode value) -> {
-        values.requireRoomFor(value);
         if (values.add(value)) {
           logs.append(context.incarnation(), value);
           if (!context.self().equals(hub)) {
@@ -73,16 +74,14 @@ public final class StarNode implements Node<Request, Gossip> {
         }
         context.reply(request, new BroadcastOk());
       }
-      case Read() -> context.reply(request, values.read());
+      case Read() -> context.reply(request, new ReadOk(values));
     }
   }
 
   @Override
   public void onPeerMessage(Message<Gossip> message) {
     knownByPeer.put(message.src(), message.body().known()); // replaces our estimate
-    if (!values.isOverfull()) {
-      message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
-    }
+    message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
     if (message.body().wantsReply()) {
       sendGossip(message.src(), false);
     }

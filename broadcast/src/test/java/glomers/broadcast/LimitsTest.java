@@ -11,7 +11,7 @@ import glomers.core.message.BroadcastVerbs.Read;
 import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.ErrorCode;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,6 @@ import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Neither a peer's values nor the retries to an unreachable peer exhaust a node's memory. */
-@Tag("thorough")
 final class LimitsTest {
 
   private static final int MIB = 1 << 20;
@@ -37,28 +36,25 @@ final class LimitsTest {
   @ParameterizedTest
   @ValueSource(strings = {"flood", "retry", "gossip", "star", "hub"})
   void an_overfull_node_ignores_its_peers_and_still_serves_reads(String step) {
-    ScriptedCluster cluster = ScriptedCluster.of(step(step), 2, 1);
-    // Both nodes accept 95 MiB before any message arrives, and then merge the other's values.
+    ScriptedCluster cluster = ScriptedCluster.of(step(step), 3, 1, "--max-memory-mib", "1");
+    // Every node accepts 0.8 MiB before any message arrives, and n0 then merges the others' values.
     cluster.latency(Duration.ofMillis(10));
-    for (int i = 0; i < 10; i++) {
-      cluster.askNow("n" + i % 2, bulky(i, 19 * MIB), BroadcastOk.class);
+    cluster.partition(List.of("n1"), List.of("n2"));
+    for (int i = 0; i < 6; i++) {
+      cluster.askNow("n" + i % 3, bulky(i, 4 * MIB / 10), BroadcastOk.class);
     }
-    cluster.run(Duration.ofSeconds(1));
+    cluster.run(Duration.ofSeconds(3));
 
-    assertThat(cluster.askNow("n0", new Read(), ReadOk.class).messages()).hasSizeBetween(8, 9);
+    assertThat(cluster.askNow("n0", new Read(), ReadOk.class).messages()).hasSizeBetween(3, 4);
   }
 
   @Test
   void retry_refuses_values_while_its_pending_calls_fill_the_memory() {
-    ScriptedCluster cluster = ScriptedCluster.of(step("retry"), 2, 1);
-    for (int i = 0; i < 5; i++) {
-      cluster.askNow("n0", bulky(i, 19 * MIB), BroadcastOk.class);
-    }
-    cluster.run(Duration.ofMillis(100));
+    ScriptedCluster cluster = ScriptedCluster.of(step("retry"), 2, 1, "--max-memory-mib", "1");
     cluster.isolate("n1");
 
-    // The remaining 1 MiB holds about 10,000 integers, but only 2,000 with their pending calls.
-    for (int i = 0; i < 3_000; i++) {
+    // 1 MiB holds about 10,000 integers, but only 1,000 pending calls.
+    for (int i = 0; i < 1_500; i++) {
       cluster.ask("n0", new Broadcast(IntNode.valueOf(i)), BroadcastOk.class);
     }
     var refused = cluster.ask("n0", new Broadcast(IntNode.valueOf(-1)), BroadcastOk.class);

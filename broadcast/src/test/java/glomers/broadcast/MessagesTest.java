@@ -12,7 +12,7 @@ class MessagesTest {
         FloodNode.Forward.class,
         RetryNode.Forward.class,
         RetryNode.ForwardOk.class,
-        GossipNode.Gossip.class,
+        glomers.broadcast.Gossip.class,
         glomers.broadcast.hub.Gossip.class);
   }
 

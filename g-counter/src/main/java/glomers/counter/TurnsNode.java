@@ -38,7 +38,7 @@ public final class TurnsNode implements Node<Request, State> {
   /** Creates a node whose counter is 0. */
   public TurnsNode(Context context) {
     this.context = context;
-    this.replies = new ReplyCache(context, 256); // more than a client has in flight at once
+    this.replies = new ReplyCache(context);
     context.after(ROUND, this::gossip);
   }
 

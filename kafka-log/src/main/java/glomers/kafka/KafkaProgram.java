@@ -3,7 +3,9 @@ package glomers.kafka;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.WireSize;
+import glomers.core.node.Context;
 import glomers.core.node.Hardship;
+import glomers.core.node.MemoryLimit;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
@@ -14,6 +16,7 @@ import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
 import glomers.kafka.raft.RaftMessage;
 import glomers.kafka.raft.RaftNode;
+import glomers.kafka.topics.Topics;
 import java.time.Duration;
 
 /** Challenges 5a, 5b and 5c, from the simplest solution to one that survives every fault. */
@@ -32,7 +35,12 @@ public final class KafkaProgram {
     Promises allButKills = Promises.DEFAULTS.toleratingStandardFaultsExcept(Hardship.KILL);
     Nodes.run(
         commandLine,
-        new Step("list", NodeProgram.of(Request.class, PeerMessage.class, ListNode::new)),
+        new Step(
+            "list",
+            NodeProgram.of(
+                Request.class,
+                PeerMessage.class,
+                MemoryLimit.around(KafkaProgram::newList, MemoryLogMeter::ofList))),
         new Step(
             "lin-kv",
             NodeProgram.of(Request.class, LinKvNode::new)
@@ -43,22 +51,54 @@ public final class KafkaProgram {
                         .underKills(Down.ALL, Durability.CLUSTER))),
         new Step(
             "clocks",
-            NodeProgram.of(Request.class, ClocksNode.Update.class, ClocksNode::new)
+            NodeProgram.of(
+                    Request.class,
+                    ClocksNode.Update.class,
+                    MemoryLimit.around(KafkaProgram::newClocks, MemoryLogMeter::ofClocks))
                 .promising(
                     Promises.DEFAULTS.toleratingStandardFaultsExcept(
                         Hardship.KILL, Hardship.REPETITION_ELSEWHERE))),
         new Step(
                 "leader",
-                NodeProgram.of(Request.class, LeaderNode.Protocol.class, LeaderNode::new)
+                NodeProgram.of(
+                        Request.class,
+                        LeaderNode.Protocol.class,
+                        MemoryLimit.around(KafkaProgram::newLeader, ReplicaMeter::ofLeader))
                     .promising(allButKills)
                     .tunedBy(LINGER, MAX_POLL))
             .formerly("linger"),
         new Step("raft", raft()).formerly("elections", "pre-vote", "recovery"));
   }
 
+  private static ListNode newList(Context context, Options options) {
+    ignore(options, "--segment-entries");
+    return new ListNode(context, Topics.maxPollRecords(options));
+  }
+
+  private static ClocksNode newClocks(Context context, Options options) {
+    ignore(options, "--segment-entries");
+    return new ClocksNode(context, Topics.maxPollRecords(options));
+  }
+
+  private static LeaderNode newLeader(Context context, Options options) {
+    ignore(options, "--segment-entries", "--heartbeat-millis", "--election-timeout-millis");
+    Duration linger = Duration.ofMillis(Math.max(1, options.number("--linger-millis", 6, 0)));
+    return new LeaderNode(context, Topics.maxPollRecords(options), linger);
+  }
+
+  /** Accepts options that only {@code raft} uses, because earlier releases accepted them. */
+  private static void ignore(Options options, String... names) {
+    for (String name : names) {
+      options.text(name, "");
+    }
+  }
+
   /** Returns the last step. */
   static NodeProgram<Request, RaftMessage> raft() {
-    return NodeProgram.of(Request.class, RaftMessage.class, RaftNode::new)
+    return NodeProgram.of(
+            Request.class,
+            RaftMessage.class,
+            MemoryLimit.around(RaftNode::new, ReplicaMeter::ofRaft))
         .promising(KafkaProgram::raftGuarantees)
         .tunedBy(LINGER, MAX_POLL, MAX_MESSAGE, SEGMENT);
   }

@@ -1,8 +1,9 @@
 package glomers.kafka;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import glomers.core.log.Log;
 import glomers.core.log.LogView;
+import glomers.core.log.MemoryLog;
+import glomers.core.log.ReplicatedLog;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
@@ -10,12 +11,10 @@ import glomers.core.message.Reply;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
-import glomers.core.node.Options;
 import glomers.core.node.RetryPolicy;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Command.FromClient;
 import glomers.kafka.topics.Entry;
-import glomers.kafka.topics.ReplicatedLog;
 import glomers.kafka.topics.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,9 +64,10 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
   private static final Duration FIRST_RETRY = Duration.ofMillis(300);
   private static final Duration MAX_RETRY = Duration.ofSeconds(1);
 
+  final Topics topics;
+  final Clients clients;
   private final Context context;
-  private final Clients clients;
-  private final ReplicatedLog log;
+  private final ReplicatedLog<Entry> log;
   private final Duration linger;
   private final String leader;
 
@@ -77,14 +77,12 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
   /** On the leader: the last index that each follower is known to have stored. */
   private final Map<String, Long> matchIndex = new HashMap<>();
 
-  LeaderNode(Context context, Options options) {
+  LeaderNode(Context context, int maxPollRecords, Duration linger) {
     this.context = context;
-    Topics topics = new Topics(context, options);
+    this.linger = linger;
+    topics = new Topics(new MemoryLog<>(Entry::message, maxPollRecords));
     clients = new Clients(context, topics);
-    log = new ReplicatedLog(topics, clients);
-    linger = Duration.ofMillis(Math.max(1, options.number("--linger-millis", 6, 0)));
-    options.text("--heartbeat-millis", ""); // accepted for compatibility; only raft uses these
-    options.text("--election-timeout-millis", "");
+    log = topics.log();
     leader = context.members().getFirst();
     if (isLeader()) {
       context.peers().forEach(follower -> replicate(follower, 0));
@@ -107,7 +105,7 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
     switch (message.body()) {
       case Forward(List<FromClient> commands, long lastApplied) -> {
         // If the follower lags too far behind, duplicates could go unnoticed.
-        if (log.remembersRequestsAfter(lastApplied)) {
+        if (topics.recentRequests().isCompleteAfter(lastApplied)) {
           commands.forEach(this::append);
         }
         context.reply(message, new ForwardOk());
@@ -133,7 +131,7 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
 
   /** Appends a command, unless it is a retry of one that is already in the log. */
   private void append(FromClient command) {
-    if (!log.contains(command)) {
+    if (!topics.recentRequests().contains(command)) {
       log.append(Entry.of(command));
       applyUpTo(commitIndexIf(leader, log.lastIndex()));
     }
@@ -145,7 +143,7 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
     for (String follower : context.peers()) {
       stored.add(follower.equals(node) ? storedIndex : matchIndex.getOrDefault(follower, 0L));
     }
-    return Math.max(log.lastApplied(), Log.reachedByMajority(stored.build()));
+    return Math.max(log.lastApplied(), ReplicatedLog.reachedByMajority(stored.build()));
   }
 
   /** Sends a follower the entries that it lacks, and lingers before the next batch. */
@@ -154,7 +152,8 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
     if (prevIndex > log.lastIndex()) {
       throw new IllegalStateException(follower + " has entries that the leader has lost");
     }
-    List<Entry> entries = log.entriesFrom(prevIndex + 1, WireSize.MAX_MESSAGE_BYTES);
+    List<Entry> entries =
+        log.entriesFrom(prevIndex + 1, WireSize.MAX_MESSAGE_BYTES, Entry::wireBytes);
     long commitIndex = commitIndexIf(follower, prevIndex + entries.size());
     Runnable next = () -> context.after(linger, () -> replicate(follower, commitIndex));
     if (entries.isEmpty() && commitIndex == sentCommitIndex) {
@@ -165,7 +164,7 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
         follower,
         new Replicate(prevIndex, entries, commitIndex),
         ReplicateOk.class,
-        untilAcknowledged(entries.stream().mapToLong(entry -> entry.command().wireBytes())),
+        untilAcknowledged(entries.stream().mapToLong(Entry::wireBytes)),
         result ->
             result.ifAnswered(ok -> {
               matchIndex.put(follower, ok.lastIndex());
@@ -208,7 +207,7 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
 
   @Override
   public List<StoredMessage> uncommittedMessages() {
-    return log.unappliedMessages();
+    return topics.unappliedMessages();
   }
 
   @Override

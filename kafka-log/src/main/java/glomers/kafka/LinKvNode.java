@@ -61,10 +61,12 @@ final class LinKvNode implements Node<Request, PeerMessage> {
   private final KeyValueStore<JsonNode> store;
 
   /** Messages that have been read from the store, by {@link #slot}. */
-  private final LruCache<String, JsonNode> messages = new LruCache<>(CACHE_BYTES);
+  private final LruCache<String, JsonNode> messages =
+      new LruCache<>(CACHE_BYTES, LinKvNode::heapBytes);
 
   /** For each key, an offset below which every offset is taken. */
-  private final LruCache<String, Long> firstFree = new LruCache<>(CACHE_BYTES);
+  private final LruCache<String, Long> firstFree =
+      new LruCache<>(CACHE_BYTES, (key, _) -> HeapSize.CONTAINER_BYTES + HeapSize.of(key));
 
   LinKvNode(Context context) {
     this.context = context;
@@ -151,8 +153,11 @@ final class LinKvNode implements Node<Request, PeerMessage> {
   }
 
   private void markTaken(String key, long offset) {
-    long next = Math.max(offset + 1, firstFree.get(key).orElse(0L));
-    firstFree.put(key, next, HeapSize.CONTAINER_BYTES + HeapSize.of(key));
+    firstFree.put(key, Math.max(offset + 1, firstFree.get(key).orElse(0L)));
+  }
+
+  private static long heapBytes(String slot, JsonNode message) {
+    return HeapSize.CONTAINER_BYTES + HeapSize.of(slot) + HeapSize.of(message);
   }
 
   /**
@@ -179,11 +184,11 @@ final class LinKvNode implements Node<Request, PeerMessage> {
           if (outcome instanceof Known<Optional<JsonNode>>(Optional<JsonNode> message)
               && message.isPresent()
               && messages.get(slot).isEmpty()) { // otherwise another poll is already reading on
-            long bytes = HeapSize.CONTAINER_BYTES + HeapSize.of(slot) + HeapSize.of(message.get());
-            messages.put(slot, message.get(), bytes);
+            messages.put(slot, message.get());
             markTaken(key, offset);
             // Reading too far ahead would evict messages before they are polled.
-            prefetch(key, offset + 1, (int) Math.min(rest, CACHE_BYTES / 4 / bytes), () -> {});
+            long maxAhead = CACHE_BYTES / 4 / heapBytes(slot, message.get());
+            prefetch(key, offset + 1, (int) Math.min(rest, maxAhead), () -> {});
           }
           done.run();
         });

@@ -22,7 +22,7 @@ import javax.tools.ToolProvider;
 enum BrokenRule {
 
   /** The leader commits an entry as soon as it has stored the entry itself. */
-  COMMITS_EARLY("membership.indexOnQuorum(log.lastIndex(), match)", "log.lastIndex()"),
+  COMMITS_EARLY("quorum.highestStoredIndex(stored)", "log.lastIndex()"),
 
   /** The leader commits an entry of an earlier term by counting its copies (Figure 8). */
   COMMITS_EARLIER_TERMS("log.termAt(n) == currentTerm", "true"),
@@ -31,14 +31,13 @@ enum BrokenRule {
   APPLIES_UNCOMMITTED_ENTRIES("Math.min(request.leaderCommit(), lastNewIndex)", "lastNewIndex"),
 
   /** The leader appends a command without checking whether the log already contains it. */
-  STORES_RETRIES("each -> !log.contains(each)", "each -> true"),
+  STORES_RETRIES("each -> !requests.contains(each)", "each -> true"),
 
   /** One vote less than a majority elects a leader. */
-  LEADS_BY_A_MINORITY(
-      "isUnanimous || 2 * counted > clusterSize", "isUnanimous || 2 * counted + 2 > clusterSize"),
+  LEADS_BY_A_MINORITY("majority.elects(counted)", "2 * counted.size() + 2 > clusterSize"),
 
   /** A voter ignores how up-to-date the candidate's log is. */
-  VOTES_FOR_ANY_LOG("return lastLogTerm > log.lastTerm()", "return true"),
+  VOTES_FOR_ANY_LOG("new Position(lastLogTerm, lastLogIndex).compareTo(log.end()) >= 0", "true"),
 
   /** A voter votes for several candidates in one term. */
   VOTES_TWICE("boolean canVote = ", "boolean canVote = true || "),
@@ -70,12 +69,10 @@ enum BrokenRule {
   COUNTS_UNCOMMITTED_ADMISSIONS("Math.min(clusterSize + 1, log.lastIndex())", "log.lastIndex()"),
 
   /** A majority of blank nodes founds a new log. */
-  FOUNDS_WITH_A_MAJORITY(
-      "voters.size() == clusterSize && (isBlank()",
-      "2 * voters.size() > clusterSize && (isBlank()"),
+  FOUNDS_WITH_A_MAJORITY("voters.size() == clusterSize", "2 * voters.size() > clusterSize"),
 
   /** A unanimous vote elects a leader although most voters have lost the log. */
-  ELECTS_THOUGH_MOST_FORGOT("2 * counted == clusterSize", "counted > 0"),
+  ELECTS_THOUGH_MOST_FORGOT("2 * counted.size() == clusterSize", "!counted.isEmpty()"),
 
   /** A node with a disk does not restore its vote after a crash. */
   FORGETS_ITS_VOTE("votedFor = storage.votedFor();", "votedFor = Optional.empty();");
@@ -108,7 +105,7 @@ enum BrokenRule {
 
   private NodeProgram<?, ?> compile() throws IOException, ReflectiveOperationException {
     List<Path> matches = new ArrayList<>();
-    for (String name : List.of("Raft.java", "Membership.java", "Forwarding.java")) {
+    for (String name : List.of("Raft.java", "VoterAdmission.java", "Forwarding.java")) {
       Path file = SOURCES.resolve(name);
       Pattern.compile(right, Pattern.LITERAL)
           .matcher(Files.readString(file))

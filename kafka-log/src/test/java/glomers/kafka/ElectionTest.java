@@ -16,10 +16,19 @@ class ElectionTest {
   private static final int SEEDS = 100;
 
   @Test
+  void the_default_election_timeout_grows_with_the_heartbeat() {
+    Scenario log = Scenario.of(Scenario.step("raft"), 3, 1, "--heartbeat-millis", "400");
+    var send = log.send("n1", "k", 7);
+    log.run(1_000);
+    assertThat(send.isOk()).isTrue();
+  }
+
+  @Test
   void the_election_timeout_must_span_two_heartbeats() {
     assertThat(Scenario.of(timeout("200")).send("n0", "k", 7).isDone()).isTrue();
     assertThatThrownBy(() -> timeout("199"))
-        .hasMessageContaining("--election-timeout-millis must be an integer of at least 200");
+        .hasMessageContaining(
+            "--election-timeout-millis 199 is less than two heartbeats of 100 ms");
   }
 
   private static ScriptedCluster timeout(String millis) {

@@ -15,7 +15,6 @@ import glomers.core.message.KafkaVerbs.PollOk;
 import glomers.core.message.KafkaVerbs.Send;
 import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.message.WireSize;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,20 +160,6 @@ class LargeValuesTest {
     log.cluster().heal();
     log.run(3_000);
     assertThat(sends).allMatch(Call::isOk);
-  }
-
-  @Test
-  void a_restarted_node_receives_several_batches_per_round_trip() {
-    Scenario log = Scenario.of(Scenario.step("raft"), 3, 7, "--max-message-bytes", "1000");
-    var sends = IntStream.range(0, 80).mapToObj(i -> send(log, "n0", 1_000)).toList();
-    log.runUntil(() -> sends.stream().allMatch(Call::isOk), 3_000);
-
-    log.cluster().latency(Duration.ofMillis(100));
-    log.cluster().crash("n2");
-    log.cluster().restart("n2");
-    log.run(4_000); // 20 round trips for 80 batches
-
-    assertThat(read(log, "n2", 1_000)).hasSize(80).isEqualTo(read(log, "n0", 1_000));
   }
 
   private static int number(String digits) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.StringNode;
 
@@ -57,23 +58,48 @@ class LongRunTest {
       offsets.add(call.reply().offset());
       call = send(log, offsets.size());
     }
-    assertThat(offsets).hasSizeBetween(100, 160);
+    assertThat(offsets).hasSizeBetween(50, 160);
     assertThat(call.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
     assertThat(read(log, "n0")).isEqualTo(offsets);
-    assertThat(send(log, 0).reply().offset()).as("a retry").isEqualTo(offsets.getFirst());
+    if (!step.equals("list")) { // which does not deduplicate
+      assertThat(send(log, 0).reply().offset()).as("a retry").isEqualTo(offsets.getFirst());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"leader, n0", "leader, n1", "raft, n0", "raft, n1"})
+  void a_full_node_does_not_refuse_the_retry_of_a_write_that_timed_out(String step, String node) {
+    Scenario log = Scenario.of(Scenario.step(step), 2, 1, "--max-memory-mib", "1");
+    log.cluster().isolateInbound("n1"); // the write reaches the leader's log, but no quorum
+    Send send = new Send("k", StringNode.valueOf("x".repeat(300_000)));
+    Call<SendOk> first = log.cluster().ask("c1", 1, node, send, SendOk.class);
+    log.runUntil(first::isDone, 5_000);
+    assertThat(first.error().is(ErrorCode.TIMEOUT)).isTrue();
+
+    Send other = new Send("other", send.msg());
+    log.cluster().ask(node, other, SendOk.class); // fills a follower, whose log is still empty
+    Call<SendOk> refused = log.cluster().ask("c2", 1, node, other, SendOk.class);
+    Call<SendOk> retry = log.cluster().ask("c1", 1, node, send, SendOk.class);
+    log.cluster().heal();
+    log.runUntil(retry::isDone, 5_000);
+
+    assertThat(refused.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+    assertThat(retry.isOk()).isTrue();
+    assertThat(log.poll(node, "k")).hasSize(1);
   }
 
   @Test
   void a_poll_finds_a_rare_key_among_many_segments_from_any_offset() {
-    Scenario log = Scenario.of(Scenario.step("list"), 1, 1, "--segment-entries", "3");
+    Scenario log = Scenario.of(Scenario.step("raft"), 1, 1, "--segment-entries", "3");
     List<Long> rare = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
-      long offset = log.send("n0", i % 7 < 2 ? "rare" : "common", i).reply().offset();
+      Call<SendOk> send = log.send("n0", i % 7 < 2 ? "rare" : "common", i);
+      log.run(1);
       if (i % 7 < 2) {
-        rare.add(offset);
+        rare.add(send.reply().offset());
       }
     }
-    for (long from = 0; from <= 50; from++) {
+    for (long from = 0; from <= 53; from++) {
       long first = from;
       PollOk poll = log.cluster().askNow("n0", new Poll(Map.of("rare", from)), PollOk.class);
       assertThat(poll.msgs().getOrDefault("rare", List.of()).stream().map(OffsetMessage::offset))

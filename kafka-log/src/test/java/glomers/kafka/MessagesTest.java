@@ -4,7 +4,7 @@ import glomers.core.runtime.CodecAgreement;
 import glomers.core.runtime.Nodes;
 import glomers.kafka.raft.JournalRecord;
 import glomers.kafka.raft.RaftMessage;
-import glomers.kafka.topics.SegmentedLog;
+import glomers.kafka.segments.Block;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
@@ -19,7 +19,7 @@ class MessagesTest {
         LeaderNode.ReplicateOk.class,
         RaftMessage.class,
         JournalRecord.class,
-        SegmentedLog.Segment.class);
+        Block.class);
   }
 
   @Test

@@ -1,8 +1,12 @@
 package glomers.kafka;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import glomers.core.testing.ReleasedJournals;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,5 +18,15 @@ class ReleasedJournalsTest {
   void what_a_released_node_stored_is_answered(String node, @TempDir Path folder)
       throws IOException, InterruptedException {
     ReleasedJournals.assertAnswers(KafkaProgram::main, node, folder);
+  }
+
+  @Test
+  void a_released_snapshot_and_archive_open_before_and_after_their_conversion(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    ReleasedJournals.assertAnswers(KafkaProgram::main, "n4", folder);
+    assertThat(folder.resolve("n4.journal"))
+        .content(StandardCharsets.UTF_8)
+        .contains("\ncheckpoint ");
+    ReleasedJournals.assertAnswersAgain(KafkaProgram::main, "n4", folder);
   }
 }

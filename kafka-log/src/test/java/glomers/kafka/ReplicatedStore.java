@@ -22,6 +22,7 @@ import glomers.kafka.raft.RaftMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -44,6 +45,9 @@ final class ReplicatedStore<P extends PeerMessage> implements Node<Request, P> {
 
   /** The results of the executed messages, by offset. */
   private final Map<Long, Body> results = new HashMap<>();
+
+  /** The requests whose messages have been committed but not yet executed, by offset. */
+  private final TreeMap<Long, Message<?>> waiting = new TreeMap<>();
 
   private long executed;
 
@@ -88,24 +92,30 @@ final class ReplicatedStore<P extends PeerMessage> implements Node<Request, P> {
     public void reply(Message<?> request, Body body) {
       switch (body) {
         case KafkaVerbs.SendOk(long offset) -> {
-          executeUpTo(offset);
-          super.reply(request, results.get(offset));
+          waiting.put(offset, request);
+          replyOrPoll();
         }
-        case KafkaVerbs.PollOk(var found) ->
-            found
-                .getOrDefault(KEY, List.of())
-                .forEach(message -> {
-                  results.put(message.offset(), execute(message.msg()));
-                  executed = message.offset() + 1;
-                });
+        case KafkaVerbs.PollOk(var found) -> {
+          found.getOrDefault(KEY, List.of()).stream()
+              .filter(message -> message.offset() >= executed)
+              .forEach(message -> {
+                results.put(message.offset(), execute(message.msg()));
+                executed = message.offset() + 1;
+              });
+          replyOrPoll();
+        }
         default -> super.reply(request, body);
       }
     }
   }
 
-  /** Polls the node's own log: it answers at once. */
-  private void executeUpTo(long offset) {
-    while (executed <= offset) {
+  /** Replies to the requests that have been executed, and polls the node's own log for the rest. */
+  private void replyOrPoll() {
+    while (!waiting.isEmpty() && waiting.firstKey() < executed) {
+      var next = waiting.pollFirstEntry();
+      context.reply(next.getValue(), results.get(next.getKey()));
+    }
+    if (!waiting.isEmpty()) {
       KafkaVerbs.Poll poll = new KafkaVerbs.Poll(Map.of(KEY, executed));
       log.onRequest(new Message<>(context.self(), context.self(), poll));
     }

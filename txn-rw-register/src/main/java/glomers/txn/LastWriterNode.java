@@ -55,8 +55,8 @@ final class LastWriterNode implements Node<Request, Written> {
       @JsonProperty(required = true) JsonNode value)
       implements PeerMessage {}
 
+  final RegisterMap<Written> registers = new RegisterMap<>(Written::value);
   private final Context context;
-  private final RegisterMap<Written> registers = new RegisterMap<>(Written::value);
 
   /** A Lamport clock: at least the timestamp of every write that this node has seen. */
   private long clock;
@@ -74,7 +74,6 @@ final class LastWriterNode implements Node<Request, Written> {
   }
 
   private List<Operation> execute(List<Operation> operations) {
-    registers.requireRoomFor(operations);
     // All writes of a transaction share one clock value. Otherwise two concurrent transactions that
     // both write x and y could each win one key, which is a write cycle (G0).
     clock++;
@@ -98,9 +97,6 @@ final class LastWriterNode implements Node<Request, Written> {
 
   @Override
   public void onPeerMessage(Message<Written> message) {
-    if (registers.isOverfull()) {
-      return; // stay behind instead of running out of memory
-    }
     clock = Math.max(clock, message.body().timestamp().time());
     apply(message.body());
   }

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class OneNode implements Node<Request, PeerMessage> {
 
+  final RegisterMap<JsonNode> registers = new RegisterMap<>(value -> value);
   private final Context context;
-  private final RegisterMap<JsonNode> registers = new RegisterMap<>(value -> value);
 
   OneNode(Context context) {
     this.context = context;
@@ -29,10 +29,8 @@ final class OneNode implements Node<Request, PeerMessage> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Txn(List<Operation> operations) -> {
-        registers.requireRoomFor(operations);
-        context.reply(request, new TxnOk(operations.stream().map(this::execute).toList()));
-      }
+      case Txn(List<Operation> operations) ->
+          context.reply(request, new TxnOk(operations.stream().map(this::execute).toList()));
     }
   }
 

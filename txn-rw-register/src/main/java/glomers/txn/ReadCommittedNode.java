@@ -74,16 +74,14 @@ final class ReadCommittedNode implements Node<Request, Committed> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(4));
 
+  final RegisterMap<Version> registers = new RegisterMap<>(Version::value);
   private final Context context;
-  private final Backlog backlog;
-  private final RegisterMap<Version> registers = new RegisterMap<>(Version::value);
 
   /** A Lamport clock: at least the timestamp of every write that this node has seen. */
   private long clock;
 
   ReadCommittedNode(Context context) {
     this.context = context;
-    this.backlog = new Backlog(context);
   }
 
   @Override
@@ -95,8 +93,6 @@ final class ReadCommittedNode implements Node<Request, Committed> {
   }
 
   private List<Operation> execute(List<Operation> operations) {
-    registers.requireRoomFor(operations);
-    backlog.requireRoomFor(operations);
     Map<JsonNode, JsonNode> ownWrites = new LinkedHashMap<>();
     List<Operation> executed = new ArrayList<>();
     for (Operation operation : operations) {
@@ -122,18 +118,13 @@ final class ReadCommittedNode implements Node<Request, Committed> {
     values.forEach((key, value) -> writes.add(new Write(key, value)));
     Committed committed = new Committed(new Timestamp(++clock, context.self()), writes);
     apply(committed);
-    Backlog.Pending pending = backlog.add(committed);
     for (String peer : context.peers()) {
-      context.call(
-          peer, committed, CommittedOk.class, UNTIL_ACKNOWLEDGED, _ -> pending.acknowledge());
+      context.call(peer, committed, CommittedOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
     }
   }
 
   @Override
   public void onPeerMessage(Message<Committed> message) {
-    if (registers.isOverfull()) {
-      return; // stay behind instead of running out of memory
-    }
     clock = Math.max(clock, message.body().timestamp().time());
     apply(message.body());
     context.reply(message, new CommittedOk());

@@ -39,16 +39,14 @@ final class ReadUncommittedNode implements Node<Request, Written> {
   private static final RetryPolicy UNTIL_ACKNOWLEDGED =
       RetryPolicy.forever(Duration.ofMillis(500), Duration.ofSeconds(4));
 
+  final RegisterMap<Written> registers = new RegisterMap<>(Written::value);
   private final Context context;
-  private final Backlog backlog;
-  private final RegisterMap<Written> registers = new RegisterMap<>(Written::value);
 
   /** A Lamport clock: at least the timestamp of every write that this node has seen. */
   private long clock;
 
   ReadUncommittedNode(Context context) {
     this.context = context;
-    this.backlog = new Backlog(context);
   }
 
   @Override
@@ -60,8 +58,6 @@ final class ReadUncommittedNode implements Node<Request, Written> {
   }
 
   private List<Operation> execute(List<Operation> operations) {
-    registers.requireRoomFor(operations);
-    backlog.requireRoomFor(operations);
     // All writes of a transaction share one clock value. Otherwise two concurrent transactions that
     // both write x and y could each win one key, which is a write cycle (G0).
     clock++;
@@ -84,17 +80,13 @@ final class ReadUncommittedNode implements Node<Request, Written> {
   }
 
   private void replicate(Written written) {
-    Backlog.Pending pending = backlog.add(written);
     for (String peer : context.peers()) {
-      context.call(peer, written, WrittenOk.class, UNTIL_ACKNOWLEDGED, _ -> pending.acknowledge());
+      context.call(peer, written, WrittenOk.class, UNTIL_ACKNOWLEDGED, ok -> {});
     }
   }
 
   @Override
   public void onPeerMessage(Message<Written> message) {
-    if (registers.isOverfull()) {
-      return; // stay behind instead of running out of memory
-    }
     clock = Math.max(clock, message.body().timestamp().time());
     apply(message.body());
     context.reply(message, new WrittenOk());

@@ -1,7 +1,11 @@
 package glomers.txn;
 
+import glomers.core.message.PeerMessage;
 import glomers.core.message.TxnVerbs.Request;
+import glomers.core.node.Context;
 import glomers.core.node.Hardship;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
@@ -10,10 +14,15 @@ import glomers.core.node.Promises.Durability;
 import glomers.core.node.Tunable;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
+import glomers.txn.LastWriterNode.Written;
+import glomers.txn.ReadCommittedNode.Committed;
+import glomers.txn.WholeStateNode.State;
 import glomers.txn.deltas.DeltaMessage;
+import glomers.txn.deltas.DeltaMeter;
 import glomers.txn.deltas.DeltaTxnNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /** Challenge 6. Each step fixes a failure of the previous one, and the last step is the default. */
 public final class TxnProgram {
@@ -24,28 +33,43 @@ public final class TxnProgram {
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        new Step("one-node", NodeProgram.of(Request.class, OneNode::new)),
+        new Step("one-node", limited(PeerMessage.class, OneNode::new, node -> node.registers)),
         new Step(
-            "last-writer",
-            NodeProgram.of(Request.class, LastWriterNode.Written.class, LastWriterNode::new)),
+            "last-writer", limited(Written.class, LastWriterNode::new, node -> node.registers)),
         new Step(
             "read-uncommitted",
-            NodeProgram.of(Request.class, LastWriterNode.Written.class, ReadUncommittedNode::new)
+            limited(Written.class, ReadUncommittedNode::new, node -> node.registers)
                 .promising(available("read-uncommitted"))),
         new Step(
             "read-committed",
-            NodeProgram.of(Request.class, ReadCommittedNode.Committed.class, ReadCommittedNode::new)
+            limited(Committed.class, ReadCommittedNode::new, node -> node.registers)
                 .promising(available("read-committed"))),
         new Step(
             "whole-state",
-            NodeProgram.of(Request.class, WholeStateNode.State.class, WholeStateNode::new)
+            limited(State.class, WholeStateNode::new, node -> node.registers)
                 .promising(available("causal-cerone"))),
         new Step("deltas", deltas()).formerly("causal"));
   }
 
+  /** Returns a program whose nodes refuse transactions instead of running out of memory. */
+  private static <P extends PeerMessage, N extends Node<Request, P>>
+      NodeProgram<Request, P> limited(
+          Class<P> peerMessageType,
+          Function<Context, N> create,
+          Function<N, RegisterMap<?>> registersOf) {
+    return NodeProgram.of(
+        Request.class,
+        peerMessageType,
+        MemoryLimit.around(
+            (context, _) -> create.apply(context), registersOf.andThen(RegisterMeter::new)));
+  }
+
   /** Returns the last step. */
   static NodeProgram<Request, DeltaMessage> deltas() {
-    return NodeProgram.of(Request.class, DeltaMessage.class, DeltaTxnNode::new)
+    return NodeProgram.of(
+            Request.class,
+            DeltaMessage.class,
+            MemoryLimit.around(DeltaTxnNode::new, DeltaMeter::new))
         .promising(TxnProgram::availableDespiteCrashes)
         .tunedBy(
             new Tunable.Number("--step-millis", 0, 20),

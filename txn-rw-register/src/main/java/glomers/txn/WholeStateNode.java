@@ -66,8 +66,8 @@ final class WholeStateNode implements Node<Request, State> {
   /** Leaves room in the line for the other fields of the message. */
   private static final long MAX_STATE_BYTES = WireSize.MAX_LINE_BYTES - 1_000;
 
+  final RegisterMap<Register> registers = new RegisterMap<>(Register::value);
   private final Context context;
-  private final RegisterMap<Register> registers = new RegisterMap<>(Register::value);
 
   /**
    * A hybrid logical clock: a Lamport clock that never lags behind the wall clock in milliseconds.
@@ -89,7 +89,6 @@ final class WholeStateNode implements Node<Request, State> {
   }
 
   private List<Operation> execute(List<Operation> operations) {
-    registers.requireRoomFor(operations);
     Map<JsonNode, JsonNode> ownWrites = new LinkedHashMap<>();
     List<Operation> executed = new ArrayList<>();
     for (Operation operation : operations) {
@@ -129,9 +128,6 @@ final class WholeStateNode implements Node<Request, State> {
 
   @Override
   public void onPeerMessage(Message<State> message) {
-    if (registers.isOverfull()) {
-      return; // stay behind instead of running out of memory
-    }
     message.body().registers().forEach(this::apply);
   }
 }

@@ -8,11 +8,14 @@ import static glomers.txn.Txns.start;
 import static glomers.txn.Txns.step;
 import static glomers.txn.Txns.w;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.TxnVerbs.Function;
 import glomers.core.message.TxnVerbs.Operation;
+import glomers.core.message.TxnVerbs.Txn;
+import glomers.core.message.TxnVerbs.TxnOk;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -119,6 +122,27 @@ final class LimitsTest {
     assertThat(readTexts(cluster, "n0", "b")).containsExactly("null");
     run(cluster, "n0", r("a"), w("a", LARGE));
     run(cluster, "n0", w("a", "1"), w("b", LARGE));
+  }
+
+  @Test
+  void a_full_node_does_not_refuse_the_retry_of_a_transaction_that_it_has_run() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("deltas"), 1, 1, "--max-memory-mib", "1");
+    Txn txn = new Txn(List.of(w("a", LARGE)));
+    assertThat(cluster.ask("c9", 1, "n0", txn, TxnOk.class).isOk()).isTrue();
+    run(cluster, "n0", w("a", "1"), w("b", LARGE));
+
+    assertThat(cluster.ask("c9", 1, "n0", txn, TxnOk.class).isOk()).isTrue();
+    assertThat(readTexts(cluster, "n0", "a")).containsExactly("1");
+  }
+
+  @Test
+  void either_resend_option_can_be_set_on_its_own_but_they_must_not_conflict() {
+    run(ScriptedCluster.of(step("deltas"), 2, 1, "--resend-millis", "500"), "n0", w("a", "1"));
+    run(ScriptedCluster.of(step("deltas"), 2, 1, "--max-resend-millis", "50"), "n0", w("a", "1"));
+    assertThatThrownBy(() ->
+            ScriptedCluster.of(
+                step("deltas"), 2, 1, "--resend-millis", "500", "--max-resend-millis", "50"))
+        .hasMessageContaining("--resend-millis 500 exceeds --max-resend-millis 50");
   }
 
   @Test

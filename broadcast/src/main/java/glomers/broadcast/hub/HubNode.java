@@ -3,6 +3,7 @@ package glomers.broadcast.hub;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
+import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.BroadcastVerbs.Topology;
 import glomers.core.message.BroadcastVerbs.TopologyOk;
@@ -11,6 +12,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -64,8 +66,13 @@ public final class HubNode implements Node<Request, Gossip> {
         }
         context.reply(request, new BroadcastOk());
       }
-      case Read() -> context.reply(request, replica.read());
+      case Read() -> context.reply(request, new ReadOk(replica.values()));
     }
+  }
+
+  /** Returns the values in the order of their arrival, so that their memory can be measured. */
+  public SequencedSet<JsonNode> values() {
+    return replica.values();
   }
 
   private void spread() {

@@ -1,20 +1,20 @@
 package glomers.broadcast.hub;
 
-import glomers.broadcast.ValueSet;
 import glomers.core.gossip.OriginLogs;
 import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
-import glomers.core.message.BroadcastVerbs.ReadOk;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /** A node's values: as a set for clients, as logs for replication, and in the journal. */
 final class Replica {
 
   private final String ownLog;
-  private final ValueSet values = new ValueSet();
+  private final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final OriginLogs<JsonNode> logs = new OriginLogs<>(WireSize::of);
   private final ValueJournal journal;
 
@@ -25,7 +25,6 @@ final class Replica {
 
   /** Stores a client's value, and returns whether it is new. */
   boolean add(JsonNode value) {
-    values.requireRoomFor(value);
     boolean isNew = values.add(value);
     if (isNew) {
       journal.append(ownLog, logs.append(ownLog, value), value);
@@ -33,19 +32,16 @@ final class Replica {
     return isNew;
   }
 
-  /** Merges values from a peer. An overfull node stays behind instead of running out of memory. */
   void merge(List<Segment<JsonNode>> segments) {
-    if (!values.isOverfull()) {
-      segments.forEach(this::accept);
-    }
+    segments.forEach(this::accept);
   }
 
   private void accept(Segment<JsonNode> segment) {
     logs.accept(segment).forEach(values::add);
   }
 
-  ReadOk read() {
-    return values.read();
+  SequencedSet<JsonNode> values() {
+    return values;
   }
 
   VersionVector known() {

@@ -1,6 +1,7 @@
 package glomers.counter.quiescent;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.crdt.GCounter;
 import glomers.core.message.CounterVerbs.AddOk;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
@@ -9,9 +10,7 @@ import glomers.core.node.Journal;
 import glomers.core.node.ReplyCache;
 import glomers.core.node.RequestId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +27,7 @@ final class CounterJournal {
 
   /** A snapshot of the slots. Earlier releases also stored each add in this form. */
   @JsonTypeName("stored")
-  record Stored(SortedMap<String, Long> slots) implements Entry {}
+  record Stored(GCounter slots) implements Entry {}
 
   /** The requests that had been executed when a snapshot was taken. */
   @JsonTypeName("executed")
@@ -38,15 +37,15 @@ final class CounterJournal {
   private final Journal<Entry> journal;
 
   /** Opens the journal, passes its slots to {@code merge}, and restores the reply cache. */
-  CounterJournal(Context context, ReplyCache replies, Consumer<Map<String, Long>> merge) {
+  CounterJournal(Context context, ReplyCache replies, Consumer<GCounter> merge) {
     this.replies = replies;
     this.journal = context.journal(Entry.class, entry -> replay(entry, merge));
   }
 
-  private void replay(Entry entry, Consumer<Map<String, Long>> merge) {
+  private void replay(Entry entry, Consumer<GCounter> merge) {
     switch (entry) {
       case Added added -> {
-        merge.accept(Map.of(added.slot(), added.sum()));
+        merge.accept(GCounter.ZERO.plus(added.slot(), added.sum()));
         added.request().ifPresent(id -> replies.restore(id, new AddOk()));
       }
       case Stored stored -> merge.accept(stored.slots());
@@ -60,7 +59,7 @@ final class CounterJournal {
   }
 
   /** Replaces a long journal with a snapshot. Call this after replying to the current request. */
-  void compactIfNeeded(SortedMap<String, Long> slots) {
+  void compactIfNeeded(GCounter slots) {
     journal.compactIfNeeded(() -> List.of(new Stored(slots), new Executed(replies.snapshot())));
   }
 }

@@ -1,6 +1,7 @@
 package glomers.counter.quiescent;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.crdt.GCounter;
 import glomers.core.message.CounterVerbs.Add;
 import glomers.core.message.CounterVerbs.AddOk;
 import glomers.core.message.CounterVerbs.Read;
@@ -16,10 +17,8 @@ import glomers.core.node.RequestFailed;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -36,15 +35,13 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   /**
    * The sender's whole state. The message remains true however late it arrives.
    *
-   * @param slots the sum of each incarnation's adds
+   * @param counter the sum of each incarnation's adds
+   * @param unusedSlots the incarnations that have added nothing, which a {@link GCounter} omits
    * @param knownBy the nodes that have reached exactly this state, including the sender
    */
   @JsonTypeName("gossip")
-  public record Gossip(SortedMap<String, Long> slots, List<String> knownBy)
+  public record Gossip(GCounter counter, List<String> unusedSlots, List<String> knownBy)
       implements PeerMessage {}
-
-  /** More requests than a client has in flight at once. */
-  private static final int CACHED_REPLIES_PER_CLIENT = 256;
 
   private final Context context;
   private final Duration roundLength;
@@ -52,8 +49,10 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   private final ReplyCache replies;
   private final CounterJournal journal;
 
-  /** Unlike {@link glomers.core.crdt.GCounter}, this keeps slots of 0: they announce restarts. */
-  private final SortedMap<String, Long> slots = new TreeMap<>();
+  private GCounter counter = GCounter.ZERO;
+
+  /** These are part of the state, so that a restart changes the state even before its first add. */
+  private final SortedSet<String> unusedSlots = new TreeSet<>();
 
   private final SortedSet<String> knownBy = new TreeSet<>();
 
@@ -62,10 +61,10 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
     this.context = context;
     this.roundLength = roundLength;
     schedule = new GossipSchedule(context);
-    replies = new ReplyCache(context, CACHED_REPLIES_PER_CLIENT);
-    journal = new CounterJournal(context, replies, this::merge);
+    replies = new ReplyCache(context);
+    journal = new CounterJournal(context, replies, stored -> merge(stored, List.of()));
     // The new slot changes the state, which invalidates every list that names this node.
-    merge(Map.of(context.incarnation(), 0L));
+    merge(GCounter.ZERO, List.of(context.incarnation()));
     context.after(roundLength, this::gossip);
   }
 
@@ -83,25 +82,28 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
           ErrorCode.MALFORMED_REQUEST, "a grow-only counter cannot add " + delta);
     }
     valuePlus(delta); // refuses an overflow
-    long sum = slots.get(context.incarnation()) + delta;
-    merge(Map.of(context.incarnation(), sum));
-    journal.appendAdd(context.incarnation(), sum, request);
+    merge(counter.plus(context.incarnation(), delta), List.of());
+    journal.appendAdd(context.incarnation(), counter.slot(context.incarnation()), request);
     replies.reply(request, new AddOk());
-    journal.compactIfNeeded(slots);
+    journal.compactIfNeeded(counter);
   }
 
   private long valuePlus(long delta) {
     try {
-      return slots.values().stream().reduce(delta, Math::addExact);
+      return Math.addExact(counter.value(), delta);
     } catch (ArithmeticException e) { // concurrent adds can also overflow once they are merged
       throw new RequestFailed(ErrorCode.PRECONDITION_FAILED, "the sum would overflow 64 bits");
     }
   }
 
-  private void merge(Map<String, Long> other) {
-    var before = new TreeMap<>(slots);
-    other.forEach((slot, sum) -> slots.merge(slot, sum, Math::max));
-    if (!slots.equals(before)) {
+  private void merge(GCounter other, List<String> otherUnusedSlots) {
+    boolean hasChanged = !other.isAtMost(counter);
+    counter = counter.merge(other);
+    unusedSlots.removeIf(slot -> counter.slot(slot) > 0);
+    for (String slot : otherUnusedSlots) {
+      hasChanged |= counter.slot(slot) == 0 && unusedSlots.add(slot);
+    }
+    if (hasChanged) {
       knownBy.clear();
       knownBy.add(context.self());
       schedule.onStateChanged();
@@ -114,7 +116,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   }
 
   private void sendState(String peer) {
-    context.send(peer, new Gossip(new TreeMap<>(slots), List.copyOf(knownBy)));
+    context.send(peer, new Gossip(counter, List.copyOf(unusedSlots), List.copyOf(knownBy)));
     schedule.onSent(peer, !isEverybody(knownBy));
   }
 
@@ -122,8 +124,8 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   public void onPeerMessage(Message<Gossip> message) {
     Gossip gossip = message.body();
     boolean hadConverged = isEverybody(knownBy);
-    merge(gossip.slots());
-    if (slots.equals(gossip.slots())) {
+    merge(gossip.counter(), gossip.unusedSlots());
+    if (counter.equals(gossip.counter()) && unusedSlots.equals(Set.copyOf(gossip.unusedSlots()))) {
       knownBy.addAll(gossip.knownBy());
     }
     if (isEverybody(knownBy) && !hadConverged) {

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.script.ScriptedCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,9 +65,16 @@ class GossipTest {
             gossip("n0 -> n1", "\"n0\":11,\"n1\":1", "\"n0\",\"n1\""));
   }
 
+  /** Returns a traced message, in which the slots of 0 are listed separately. */
   private static String gossip(String way, String slots, String knownBy) {
-    return "%s {\"type\":\"gossip\",\"slots\":{%s},\"knownBy\":[%s]}"
-        .formatted(way, slots, knownBy);
+    Map<Boolean, List<String>> isUnused =
+        Stream.of(slots.split(",")).collect(Collectors.partitioningBy(slot -> slot.endsWith(":0")));
+    return "%s {\"type\":\"gossip\",\"counter\":{%s},\"unusedSlots\":[%s],\"knownBy\":[%s]}"
+        .formatted(
+            way,
+            String.join(",", isUnused.get(false)),
+            String.join(",", isUnused.get(true)).replace(":0", ""),
+            knownBy);
   }
 
   @Test

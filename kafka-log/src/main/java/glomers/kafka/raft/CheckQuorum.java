@@ -10,14 +10,14 @@ import java.util.Set;
  */
 final class CheckQuorum {
 
-  private final Membership membership;
+  private final VoterAdmission admission;
   private final ElectionTimer electionTimer;
 
   /** The voters that have replied since the last successful check. */
   private final Set<String> responders = new HashSet<>();
 
-  CheckQuorum(Membership membership, ElectionTimer electionTimer) {
-    this.membership = membership;
+  CheckQuorum(VoterAdmission admission, ElectionTimer electionTimer) {
+    this.admission = admission;
     this.electionTimer = electionTimer;
   }
 
@@ -27,7 +27,7 @@ final class CheckQuorum {
 
   /** Restarts the leader's election timer if a quorum has replied. */
   void check() {
-    if (membership.isQuorumWith(responders)) {
+    if (admission.isQuorumWith(responders)) {
       responders.clear();
       electionTimer.onLeaderContact();
     }

@@ -1,5 +1,6 @@
 package glomers.kafka.raft;
 
+import glomers.core.log.ReplicatedLog;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.RequestId;
@@ -7,7 +8,9 @@ import glomers.kafka.raft.RaftMessage.Forward;
 import glomers.kafka.raft.RaftMessage.Proposals;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Command.FromClient;
-import glomers.kafka.topics.ReplicatedLog;
+import glomers.kafka.topics.Entry;
+import glomers.kafka.topics.RecentRequests;
+import glomers.kafka.topics.Topics;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +35,8 @@ final class Forwarding {
 
   private final Context context;
   private final Raft raft;
-  private final ReplicatedLog log;
+  private final ReplicatedLog<Entry> log;
+  private final RecentRequests requests;
   private final Clients clients;
   private final RaftOptions options;
   private final Batching batching;
@@ -44,13 +48,14 @@ final class Forwarding {
   Forwarding(
       Context context,
       Raft raft,
-      ReplicatedLog log,
+      Topics topics,
       Clients clients,
       RaftOptions options,
       Batching batching) {
     this.context = context;
     this.raft = raft;
-    this.log = log;
+    this.log = topics.log();
+    this.requests = topics.recentRequests();
     this.clients = clients;
     this.options = options;
     this.batching = batching;
@@ -112,7 +117,7 @@ final class Forwarding {
     queued.values().removeIf(command -> !clients.isWaitingFor(command));
     sent.values().removeIf(each -> !clients.isWaitingFor(each.command()));
     for (Sent each : sent.values()) {
-      if (context.nanoTime() >= each.retryAtNanos() && !log.contains(each.command())) {
+      if (context.nanoTime() >= each.retryAtNanos() && !requests.contains(each.command())) {
         submit(each.command());
       }
     }
@@ -123,8 +128,8 @@ final class Forwarding {
    * lags too far behind are dropped, because the leader could not recognize duplicates among them.
    */
   void onProposals(Proposals proposals) {
-    if (raft.isLeader() && log.remembersRequestsAfter(proposals.lastApplied())) {
-      raft.propose(proposals.commands().stream().filter(each -> !log.contains(each)).toList());
+    if (raft.isLeader() && requests.isCompleteAfter(proposals.lastApplied())) {
+      raft.propose(proposals.commands().stream().filter(each -> !requests.contains(each)).toList());
     }
   }
 }

@@ -4,7 +4,7 @@ import glomers.core.node.Context;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
 
 /**
- * Starts elections on a {@link Membership#isBlank blank} node, in place of the election timer.
+ * Starts elections on a {@link VoterAdmission#isBlank blank} node, in place of the election timer.
  *
  * <p>Founding a log without disks takes the vote of every node. Only the first node campaigns,
  * because two candidates would block each other. Its campaign never times out, so it can collect
@@ -31,7 +31,7 @@ final class Founding {
     if (!isFirstNode || !isIdle || hasLeader) {
       return false;
     }
-    raft.onElectionTimeout();
+    raft.giveUpOnLeader();
     if (raft.currentTerm() == Storage.INITIAL_TERM) {
       raft.startElection(); // skipping the pre-vote saves a round trip when a cluster starts
     } else {

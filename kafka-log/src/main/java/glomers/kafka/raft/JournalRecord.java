@@ -1,15 +1,21 @@
 package glomers.kafka.raft;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import glomers.core.log.LogEntry;
 import glomers.core.message.PeerMessage;
+import glomers.core.node.Archive;
 import glomers.kafka.topics.Entry;
-import glomers.kafka.topics.Topics;
+import glomers.kafka.topics.RecentRequests;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The records in a Raft node's journal. */
-public sealed interface JournalRecord extends PeerMessage {
+public sealed interface JournalRecord extends PeerMessage
+    permits JournalRecord.TermAndVote,
+        JournalRecord.Entries,
+        JournalRecord.Checkpoint,
+        JournalRecord.ConsumerOffsets,
+        LegacyRecord {
 
   /** A change of {@code currentTerm} or {@code votedFor}. */
   @JsonTypeName("term")
@@ -19,18 +25,22 @@ public sealed interface JournalRecord extends PeerMessage {
   @JsonTypeName("entries")
   record Entries(long firstIndex, List<Entry> entries) implements JournalRecord {}
 
-  /** The first record of a snapshot (§7). */
-  @JsonTypeName("snapshot")
-  record Snapshot(
-      long lastIncludedIndex, long lastIncludedTerm, List<String> voters, Topics.State topics)
+  /**
+   * The first record of a compacted journal: see {@link Checkpoints}.
+   *
+   * @param lastSegment where the archive's chain of segment indexes starts
+   */
+  @JsonTypeName("checkpoint")
+  record Checkpoint(
+      long lastIncludedIndex,
+      long lastIncludedTerm,
+      List<String> voters,
+      Optional<Archive.Address> lastSegment,
+      List<RecentRequests.Applied> recentRequests,
+      long recentRequestsFrom)
       implements JournalRecord {}
 
-  /** One key's part of the snapshot that precedes it. */
-  @JsonTypeName("key")
-  record SnapshotKey(Topics.KeyState state) implements JournalRecord {}
-
-  /** The only record of journal format 1, which is read but no longer written. */
-  @JsonTypeName("stored")
-  record Format1(long epoch, String votedFor, long offset, List<LogEntry> entries)
-      implements JournalRecord {}
+  /** Some of the offsets that consumers had committed at the preceding checkpoint. */
+  @JsonTypeName("offsets")
+  record ConsumerOffsets(Map<String, Long> offsets) implements JournalRecord {}
 }

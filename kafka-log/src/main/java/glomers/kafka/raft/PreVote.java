@@ -1,9 +1,11 @@
 package glomers.kafka.raft;
 
+import glomers.core.log.Position;
+import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
 import glomers.kafka.raft.RaftMessage.PreVoteRequest;
 import glomers.kafka.raft.RaftMessage.PreVoteResult;
-import glomers.kafka.topics.ReplicatedLog;
+import glomers.kafka.topics.Entry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,28 +22,28 @@ final class PreVote {
 
   private final Context context;
   private final Raft raft;
-  private final ReplicatedLog log;
-  private final Membership membership;
+  private final ReplicatedLog<Entry> log;
+  private final Quorum quorum;
 
   private Optional<PreVoteRequest> lastRequest = Optional.empty();
 
   /** The voter ID of each node that has granted its pre-vote. */
   private final Map<String, String> granted = new HashMap<>();
 
-  PreVote(Context context, Raft raft, ReplicatedLog log, Membership membership) {
+  PreVote(Context context, Raft raft, ReplicatedLog<Entry> log, Quorum quorum) {
     this.context = context;
     this.raft = raft;
     this.log = log;
-    this.membership = membership;
+    this.quorum = quorum;
   }
 
   /** Starts a round of pre-votes for the next term. */
   void start() {
     long term = raft.currentTerm() + 1;
     lastRequest =
-        Optional.of(new PreVoteRequest(term, membership.self(), log.lastIndex(), log.lastTerm()));
+        Optional.of(new PreVoteRequest(term, raft.serverId(), log.lastIndex(), log.lastTerm()));
     granted.clear();
-    count(context.self(), membership.self());
+    count(context.self(), raft.serverId());
     requestMissingVotes();
   }
 
@@ -69,16 +71,15 @@ final class PreVote {
             && request.term() > raft.currentTerm()
             && raft.isUpToDate(request.lastLogIndex(), request.lastLogTerm())
             && !takesPrecedenceOver(request);
-    return new PreVoteResult(raft.currentTerm(), wouldVote, request, membership.self());
+    return new PreVoteResult(raft.currentTerm(), wouldVote, request, raft.serverId());
   }
 
   /** Breaks the tie between two campaigning nodes with equal logs: the lower ID goes ahead. */
   private boolean takesPrecedenceOver(PreVoteRequest rival) {
     boolean isCampaigning = isInProgress() || raft.role() == Role.CANDIDATE;
     return isCampaigning
-        && rival.lastLogIndex() == log.lastIndex()
-        && rival.lastLogTerm() == log.lastTerm()
-        && membership.self().compareTo(rival.candidateId()) < 0;
+        && log.end().equals(new Position(rival.lastLogTerm(), rival.lastLogIndex()))
+        && raft.serverId().compareTo(rival.candidateId()) < 0;
   }
 
   void onResult(String peer, PreVoteResult result) {
@@ -90,7 +91,7 @@ final class PreVote {
 
   private void count(String node, String voter) {
     granted.put(node, voter);
-    if (membership.isElectionQuorum(granted.values())) {
+    if (quorum.elects(granted.values())) {
       raft.startElection();
     }
   }

@@ -1,14 +1,14 @@
 package glomers.kafka.raft;
 
+import glomers.core.log.Position;
+import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
 import glomers.kafka.raft.RaftMessage.AppendEntries;
 import glomers.kafka.raft.RaftMessage.AppendEntriesResult;
-import glomers.kafka.raft.RaftMessage.EarlyCommit;
 import glomers.kafka.raft.RaftMessage.RequestVote;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
 import glomers.kafka.topics.Command;
 import glomers.kafka.topics.Entry;
-import glomers.kafka.topics.ReplicatedLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +18,16 @@ import java.util.Optional;
  * The Raft algorithm, in the order and with the names of Figure 2 of the paper: the state, the two
  * RPCs, and the rules for servers.
  *
- * <p>This class decides what a node may do. Other classes decide when: {@link ElectionTimer} and
- * {@link PreVote} start elections, and {@link Batching} schedules AppendEntries. {@link Membership}
- * defines a quorum, which is a simple majority if the nodes have disks.
+ * <p>This class decides what a node may do, and depends on no optimization. Other classes decide
+ * when: {@link ElectionTimer} and {@link PreVote} start elections, and {@link Batching} schedules
+ * AppendEntries. Read {@link Quorum} as "a majority". Numbered comments are the figure's rules.
  */
 final class Raft {
 
   private final Context context;
+  private final String serverId;
   private final Storage storage;
-  private final Membership membership;
+  private final Quorum quorum;
   private final ElectionTimer electionTimer;
 
   // ------------------------------------------------------------------------------- State
@@ -35,15 +36,15 @@ final class Raft {
   // later messages until the change is durable.
   private long currentTerm;
   private Optional<String> votedFor;
-  private final ReplicatedLog log;
+  private final ReplicatedLog<Entry> log;
 
-  // Volatile state on all servers. Both indexes start at the last snapshot, or at 0.
+  // Volatile state on all servers. Both indexes start at the last checkpoint, or at 0.
   private long commitIndex;
   private long lastApplied;
   private Role role = Role.FOLLOWER;
   private Optional<String> leaderId = Optional.empty();
 
-  // Volatile state on candidates: the voter ID of each node that has granted its vote.
+  // Volatile state on candidates: the server ID of each node that has granted its vote.
   private final Map<String, String> votesGranted = new HashMap<>();
 
   // Volatile state on leaders, reinitialized after an election.
@@ -52,14 +53,16 @@ final class Raft {
 
   Raft(
       Context context,
-      ReplicatedLog log,
+      String serverId,
+      ReplicatedLog<Entry> log,
       Storage storage,
-      Membership membership,
+      Quorum quorum,
       ElectionTimer electionTimer) {
     this.context = context;
+    this.serverId = serverId;
     this.log = log;
     this.storage = storage;
-    this.membership = membership;
+    this.quorum = quorum;
     this.electionTimer = electionTimer;
     currentTerm = storage.currentTerm();
     votedFor = storage.votedFor();
@@ -73,13 +76,15 @@ final class Raft {
   AppendEntriesResult onAppendEntries(String leader, AppendEntries request) {
     observeTerm(request.term());
 
-    // 1. Reply false if term < currentTerm (§5.1).
+    // 1. A lower term means that the sender has been deposed, and must not change this log. The
+    // rejection carries currentTerm, which makes the sender step down (§5.1).
     if (request.term() < currentTerm) {
       return appendEntriesResult(false, commitIndex);
     }
     follow(leader);
 
-    // 2. Reply false if the log has no entry at prevLogIndex whose term is prevLogTerm (§5.3).
+    // 2. The consistency check (§5.3). Agreeing on the preceding entry implies agreeing on all
+    // earlier ones, so new entries only ever extend a copy of the leader's log.
     if (!log.hasEntry(request.prevLogIndex(), request.prevLogTerm())) {
       return appendEntriesResult(false, commitIndex);
     }
@@ -92,48 +97,44 @@ final class Raft {
       known++;
     }
     if (known < entries.size()) {
-      // 3. If an existing entry conflicts with a new one, delete it and all that follow it (§5.3).
+      // 3. Whatever this log holds from here on came from a deposed leader. It cannot have been
+      // committed, or the current leader would have it too (§5.3).
       log.truncateFrom(firstIndex + known);
-      // 4. Append any new entries not already in the log.
+      // 4. The leader will count this copy, so it reaches storage before the result is sent.
       append(entries.subList(known, entries.size()));
     }
 
-    // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, last new entry).
-    long lastNewIndex = request.prevLogIndex() + entries.size();
+    // 5. leaderCommit refers to the leader's log, and this request has verified the local copy only
+    // up to its last entry. Anything beyond that may be left over from an earlier term.
+    long lastNewIndex = request.lastIndex();
     commitUpTo(Math.min(request.leaderCommit(), lastNewIndex));
-
-    // Early commit, which is not in the paper: if this voter's copy completes a quorum, the entries
-    // are committed now, one round trip before leaderCommit would say so.
-    request
-        .earlyCommit()
-        .filter(early -> early.voter().equals(membership.self()))
-        .ifPresent(early -> commitUpTo(Math.min(early.index(), lastNewIndex)));
     return appendEntriesResult(true, Math.max(lastNewIndex, commitIndex));
   }
 
   /** Even a rejection reports a match: every leader has all committed entries (§5.4). */
   private AppendEntriesResult appendEntriesResult(boolean success, long match) {
-    return new AppendEntriesResult(
-        currentTerm, success, match, membership.self(), Optional.empty());
+    return new AppendEntriesResult(currentTerm, success, match, serverId, Optional.empty());
   }
 
   // ------------------------------------------------------------------------------- RequestVote
 
   /** Implements the receiver of the RequestVote RPC. */
   RequestVoteResult onRequestVote(RequestVote request) {
-    // A server that believes a current leader exists neither updates its term nor votes (§6).
+    // While the leader is alive, an election could only disrupt it, so even the candidate's higher
+    // term is ignored (§6).
     if (hasLiveLeader()) {
       return requestVoteResult(request, false);
     }
     observeTerm(request.term());
 
-    // 1. Reply false if term < currentTerm (§5.1).
+    // 1. The election of an earlier term is over, and this node no longer knows how it voted
+    // (§5.1).
     if (request.term() < currentTerm) {
       return requestVoteResult(request, false);
     }
 
-    // 2. If votedFor is null or candidateId, and the candidate's log is at least as up-to-date as
-    // the receiver's log, grant the vote (§5.2, §5.4).
+    // 2. One vote per term allows at most one leader per term (§5.2). Comparing the logs ensures
+    // that the winner has every committed entry, because one of its electors has it (§5.4).
     boolean canVote = votedFor.isEmpty() || votedFor.get().equals(request.candidateId());
     if (canVote && isUpToDate(request.lastLogIndex(), request.lastLogTerm())) {
       setTermAndVote(currentTerm, Optional.of(request.candidateId()));
@@ -145,19 +146,18 @@ final class Raft {
 
   /** Returns whether a log that ends as given is at least as up-to-date as this one (§5.4.1). */
   boolean isUpToDate(long lastLogIndex, long lastLogTerm) {
-    return lastLogTerm > log.lastTerm()
-        || lastLogTerm == log.lastTerm() && lastLogIndex >= log.lastIndex();
+    // The term counts first, because a deposed leader can make its log as long as it likes.
+    return new Position(lastLogTerm, lastLogIndex).compareTo(log.end()) >= 0;
   }
 
   private RequestVoteResult requestVoteResult(RequestVote request, boolean voteGranted) {
-    return new RequestVoteResult(
-        currentTerm, voteGranted, request.candidateId(), membership.self());
+    return new RequestVoteResult(currentTerm, voteGranted, request.candidateId(), serverId);
   }
 
   // ------------------------------------------------------------------------------- All servers
 
-  /** Raises commitIndex. While commitIndex > lastApplied, applies the next entry (§5.3). */
-  private void commitUpTo(long index) {
+  /** Raises commitIndex, and applies entries in log order so that all nodes agree (§5.3). */
+  void commitUpTo(long index) {
     commitIndex = Math.max(commitIndex, index);
     while (commitIndex > lastApplied) {
       lastApplied++;
@@ -166,7 +166,7 @@ final class Raft {
         // State Machine Safety (Figure 3). By Log Matching, the first entries of terms suffice.
         report("term of applied entry " + lastApplied, term);
       }
-      membership.onApplied(log.applyNext());
+      log.applyNext();
     }
   }
 
@@ -180,7 +180,7 @@ final class Raft {
     }
   }
 
-  /** Adopts a term greater than currentTerm, and converts to follower (§5.1). */
+  /** Moves to a newer term as a follower: a role or vote is valid only in its own term (§5.1). */
   void observeTerm(long term) {
     if (term > currentTerm) {
       setTermAndVote(term, Optional.empty());
@@ -206,7 +206,7 @@ final class Raft {
 
   // ------------------------------------------------------------------------------- Followers
 
-  /** Accepts the current term's leader. A candidate converts to follower (§5.2). */
+  /** Accepts the current term's leader. A candidate in this term has lost, and gives up (§5.2). */
   private void follow(String leader) {
     if (leaderId.isPresent() && !leaderId.get().equals(leader)) {
       throw new IllegalStateException(
@@ -218,11 +218,11 @@ final class Raft {
   }
 
   /**
-   * Handles an election timeout. In the paper, a follower or candidate now starts an election
-   * (§5.2); here {@link PreVote} calls {@link #startElection} once the election can be won. A
-   * leader times out only if {@link CheckQuorum} finds it cut off, and then steps down.
+   * Forgets the leader after an election timeout, which allows this node to vote again. The paper
+   * starts an election at this point (§5.2); here {@link PreVote} does so once it can be won. A
+   * leader that {@link CheckQuorum} finds cut off gives up on itself, and steps down.
    */
-  void onElectionTimeout() {
+  void giveUpOnLeader() {
     if (role != Role.CANDIDATE) {
       becomeFollower();
     }
@@ -231,22 +231,21 @@ final class Raft {
 
   // ------------------------------------------------------------------------------- Candidates
 
-  /** Increments currentTerm, votes for itself, resets the timer, and requests votes (§5.2). */
+  /** Campaigns in a new term, because the votes of the current one may be spent already (§5.2). */
   void startElection() {
     role = Role.CANDIDATE;
     leaderId = Optional.empty();
-    setTermAndVote(currentTerm + 1, Optional.of(membership.self()));
+    setTermAndVote(currentTerm + 1, Optional.of(serverId));
     electionTimer.onElectionStarted();
     votesGranted.clear();
-    countVote(context.self(), membership.self());
+    countVote(context.self(), serverId);
     requestMissingVotes();
   }
 
-  /** Sends RequestVote to every server that has not granted its vote; RPCs are retried (§5.1). */
+  /** Asks every server that has not granted its vote, since a message may have been lost (§5.1). */
   void requestMissingVotes() {
     if (role == Role.CANDIDATE) {
-      var request =
-          new RequestVote(currentTerm, membership.self(), log.lastIndex(), log.lastTerm());
+      var request = new RequestVote(currentTerm, serverId, log.lastIndex(), log.lastTerm());
       context.peers().stream()
           .filter(peer -> !votesGranted.containsKey(peer))
           .forEach(peer -> context.send(peer, request));
@@ -256,16 +255,16 @@ final class Raft {
   void onRequestVoteResult(String peer, RequestVoteResult result) {
     observeTerm(result.term());
     boolean isForThisElection =
-        result.term() == currentTerm && result.candidateId().equals(membership.self());
+        result.term() == currentTerm && result.candidateId().equals(serverId);
     if (role == Role.CANDIDATE && isForThisElection && result.voteGranted()) {
       countVote(peer, result.voter());
     }
   }
 
-  /** Becomes leader on receiving votes from a majority of the servers (§5.2). */
+  /** Wins with a quorum of votes. Quorums overlap, so no rival can win the same term (§5.2). */
   private void countVote(String node, String voter) {
     votesGranted.put(node, voter);
-    if (membership.isElectionQuorum(votesGranted.values())) {
+    if (quorum.elects(votesGranted.values())) {
       becomeLeader();
     }
   }
@@ -277,14 +276,14 @@ final class Raft {
     leaderId = Optional.of(context.self());
     report("leader of term " + currentTerm, context.self()); // Election Safety (Figure 3)
     electionTimer.onElectionWon();
+    // nextIndex is a guess that a rejection corrects. matchIndex decides commits, so it is never a
+    // guess.
     for (String peer : context.peers()) {
       nextIndex.put(peer, log.lastIndex() + 1);
       matchIndex.put(peer, 0L);
     }
-    List<Command> admissions = membership.onElected(votesGranted);
     // Entries of earlier terms are committed only together with one of this term (§5.4.2, §8).
     propose(List.of(new Command.NoOp()));
-    propose(admissions);
   }
 
   /** Appends commands to the leader's log. Clients get their replies when these are applied. */
@@ -301,62 +300,73 @@ final class Raft {
    * @param maxBytes limits the size of the entries; 0 builds an empty heartbeat (§5.2)
    */
   AppendEntries appendEntriesFor(String follower, long maxBytes) {
-    return appendEntriesAfter(follower, nextIndex.get(follower) - 1, maxBytes);
-  }
-
-  /** Builds AppendEntries with the entries that follow an index, which may still be in transit. */
-  AppendEntries appendEntriesAfter(String follower, long prevLogIndex, long maxBytes) {
-    List<Entry> entries = log.entriesFrom(prevLogIndex + 1, maxBytes);
+    long prevLogIndex = nextIndex.get(follower) - 1;
+    List<Entry> entries = log.entriesFrom(prevLogIndex + 1, maxBytes, Entry::wireBytes);
     return new AppendEntries(
         currentTerm,
         prevLogIndex,
         log.termAt(prevLogIndex),
         entries,
         commitIndex,
-        earlyCommit(follower, prevLogIndex + entries.size()));
+        Optional.empty());
   }
 
   void onAppendEntriesResult(String follower, AppendEntriesResult result) {
     observeTerm(result.term());
-    if (!isLeaderIn(result.term()) || result.matchIndex() > log.lastIndex()) {
-      return; // the result belongs to an earlier term, or to an earlier incarnation of this node
-    }
-    if (membership.updateVoter(follower, result.voter())) {
-      matchIndex.put(follower, 0L); // the follower has restarted without a disk
+    if (!isForThisLeader(result)) {
+      return;
     }
     if (result.success()) {
-      // If successful, update nextIndex and matchIndex (§5.3). Results may arrive out of order.
+      // The new copy may complete a quorum (§5.3). A delayed result must not undo progress.
       matchIndex.merge(follower, result.matchIndex(), Math::max);
       nextIndex.merge(follower, result.matchIndex() + 1, Math::max);
       commitUpTo(committableIndex(matchIndex));
     } else {
-      // If the logs are inconsistent, decrement nextIndex and retry (§5.3). Going back to the
-      // reported match takes one round trip instead of one per entry.
+      // The logs diverge before nextIndex (§5.3). The paper backs up one entry per round trip;
+      // resuming after the reported match takes a single one.
       nextIndex.put(follower, result.matchIndex() + 1);
     }
   }
 
   /**
-   * Returns the highest N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and
-   * log[N].term == currentTerm; or commitIndex if there is none (§5.3, §5.4.2).
+   * Returns how far the log is committed, given how far each follower has stored it (§5.3). Copies
+   * commit only an entry of currentTerm: a rival with a newer last term could still win an election
+   * and overwrite an older entry, however many nodes have it (§5.4.2, Figure 8).
    */
   private long committableIndex(Map<String, Long> match) {
-    long n = membership.indexOnQuorum(log.lastIndex(), match);
+    Map<String, Long> stored = new HashMap<>(match);
+    stored.put(context.self(), log.lastIndex());
+    long n = quorum.highestStoredIndex(stored);
     return n > commitIndex && log.termAt(n) == currentTerm ? n : commitIndex;
   }
 
-  /** Evaluates the commit rule as if the follower had already stored the log up to an index. */
-  private Optional<EarlyCommit> earlyCommit(String follower, long storedIndex) {
+  // ------------------------------------------------------------------------------- For the other
+  // parts
+
+  /** Evaluates the commit rule as if a follower had already stored the log up to an index. */
+  long commitIndexIf(String follower, long storedIndex) {
     Map<String, Long> assumed = new HashMap<>(matchIndex);
     assumed.put(follower, storedIndex);
-    long index = committableIndex(assumed);
-    return membership
-        .voterOf(follower)
-        .filter(voter -> index > commitIndex)
-        .map(voter -> new EarlyCommit(voter, index));
+    return committableIndex(assumed);
   }
 
-  // ------------------------------------------------------------------------------- Queries
+  /** Stops counting the copies of a follower that has lost its log. */
+  void resetMatchIndex(String follower) {
+    matchIndex.put(follower, 0L);
+  }
+
+  /** Returns whether a result can be the reply to a request that this leader sent in its term. */
+  boolean isForThisLeader(AppendEntriesResult result) {
+    return isLeaderIn(result.term()) && result.matchIndex() <= log.lastIndex();
+  }
+
+  String serverId() {
+    return serverId;
+  }
+
+  Map<String, String> votesGranted() {
+    return votesGranted;
+  }
 
   long currentTerm() {
     return currentTerm;
@@ -364,10 +374,6 @@ final class Raft {
 
   long commitIndex() {
     return commitIndex;
-  }
-
-  long lastLogIndex() {
-    return log.lastIndex();
   }
 
   Role role() {
@@ -391,7 +397,7 @@ final class Raft {
     return leaderId.isPresent() && electionTimer.isLeaderContactRecent();
   }
 
-  /** Returns whether last log index ≥ nextIndex, so that the follower needs entries (§5.3). */
+  /** Returns whether the log has entries that a follower is not known to have (§5.3). */
   boolean hasEntriesFor(String follower) {
     return log.lastIndex() >= nextIndex.get(follower);
   }

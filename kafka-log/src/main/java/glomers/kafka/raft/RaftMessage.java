@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * The messages between Raft nodes. Each RPC of the paper is a pair of one-way messages, so a result
  * carries enough information to be handled without its request. A {@code voter} or {@code
- * candidateId} is a {@link Membership#self voter ID}.
+ * candidateId} identifies a server: it is the node's name, except {@link VoterAdmission#self
+ * without a disk}.
  */
 public sealed interface RaftMessage extends PeerMessage {
 
@@ -26,12 +27,22 @@ public sealed interface RaftMessage extends PeerMessage {
       List<Entry> entries,
       long leaderCommit,
       Optional<EarlyCommit> earlyCommit)
-      implements RaftMessage {}
+      implements RaftMessage {
+
+    /** Returns the index up to which a follower that accepts this request matches the leader. */
+    long lastIndex() {
+      return prevLogIndex + entries.size();
+    }
+
+    AppendEntries with(EarlyCommit early) {
+      return new AppendEntries(
+          term, prevLogIndex, prevLogTerm, entries, leaderCommit, Optional.of(early));
+    }
+  }
 
   /**
    * Tells a follower that its own copy completes a quorum: as soon as {@code voter} has stored the
-   * entries of this request, the log is committed up to {@code index}. This is not in the paper. It
-   * saves the follower's clients a round trip.
+   * entries of this request, the log is committed up to {@code index}. See {@link EarlyCommitting}.
    */
   record EarlyCommit(String voter, long index) {}
 
@@ -83,7 +94,9 @@ public sealed interface RaftMessage extends PeerMessage {
    */
   record Proposals(List<FromClient> commands, long lastApplied) {}
 
-  /** Warns followers that a large message may delay the next heartbeats: see {@link Batching}. */
+  /**
+   * Warns followers that a large message may delay the next heartbeats: see {@link LargeBatches}.
+   */
   @JsonTypeName("expect_delay")
   record ExpectDelay(long term, long delayMillis) implements RaftMessage {}
 }

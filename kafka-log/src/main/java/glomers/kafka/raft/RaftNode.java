@@ -1,6 +1,8 @@
 package glomers.kafka.raft;
 
 import glomers.core.log.LogView;
+import glomers.core.log.ReplicatedLog;
+import glomers.core.message.KafkaVerbs;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.Message;
 import glomers.core.node.Context;
@@ -14,8 +16,9 @@ import glomers.kafka.raft.RaftMessage.PreVoteRequest;
 import glomers.kafka.raft.RaftMessage.PreVoteResult;
 import glomers.kafka.raft.RaftMessage.RequestVote;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
+import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Clients;
-import glomers.kafka.topics.ReplicatedLog;
+import glomers.kafka.topics.Entry;
 import glomers.kafka.topics.Topics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,12 +31,14 @@ import java.util.Optional;
  * to the parts:
  *
  * <ul>
- *   <li>{@link Raft}: the algorithm, Figure 2 of the paper
+ *   <li>{@link Raft}, {@link Majority}: the algorithm, Figure 2 of the paper
  *   <li>{@link ElectionTimer}, {@link PreVote}, {@link CheckQuorum}: when elections happen
- *   <li>{@link Batching}: when the leader sends entries and heartbeats
- *   <li>{@link Forwarding}: how client commands reach the leader
- *   <li>{@link Storage}, {@link Snapshots}: what survives a crash with a disk
- *   <li>{@link Membership}, {@link Founding}: quorums, and starting and recovering without a disk
+ *   <li>{@link Batching}, {@link LargeBatches}, {@link EarlyCommitting}: when and what the leader
+ *       sends
+ *   <li>{@link Forwarding}, {@link PollQueue}: how clients' writes and polls are served
+ *   <li>{@link Storage}, {@link Checkpoints}: what survives a crash with a disk
+ *   <li>{@link VoterAdmission}, {@link DisklessRecovery}, {@link Founding}: only for nodes without
+ *       a disk
  * </ul>
  *
  * <p>Safety: an acknowledged message stays at its offset on every node, and a retry of a recent
@@ -47,40 +52,59 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView {
 
   private final Context context;
   private final RaftOptions options;
+  private final SegmentedLog segments;
+  private final Topics topics;
   private final Clients clients;
-  private final ReplicatedLog log;
-  private final Membership membership;
+  private final PollQueue polls;
+  private final VoterAdmission admission;
   private final Storage storage;
   private final ElectionTimer electionTimer;
   private final Raft raft;
   private final PreVote preVote;
-  private final Founding founding;
   private final CheckQuorum checkQuorum;
+  private final EarlyCommitting earlyCommitting;
+  private final LargeBatches largeBatches;
   private final Batching batching;
   private final Forwarding forwarding;
+  private final DisklessRecovery recovery;
+  private final Founding founding;
 
   /** Creates a node, and recovers its state from the journal if it has one. */
   public RaftNode(Context context, Options commandLine) {
     this.context = context;
     options = RaftOptions.parse(commandLine);
-    Topics topics = new Topics(context, commandLine);
+    int segmentEntries = commandLine.count("--segment-entries", 1_024, 1);
+    segments = new SegmentedLog(context, segmentEntries, Topics.maxPollRecords(commandLine));
+    topics = new Topics(segments);
     clients = new Clients(context, topics);
-    log = new ReplicatedLog(topics, clients);
-    membership = new Membership(context, commandLine.hasDisk(), log);
-    storage = new Storage(context, log, new Snapshots(topics, log, membership));
+    polls = new PollQueue(context, clients::receive);
+
+    ReplicatedLog<Entry> log = topics.log();
+    boolean hasDisk = commandLine.hasDisk();
+    admission = new VoterAdmission(context, hasDisk, log);
+    Checkpoints checkpoints = new Checkpoints(topics, segments, admission);
+    storage = new Storage(context, hasDisk, log, checkpoints, new Migration(context, segments));
+
     electionTimer = new ElectionTimer(context, options.electionTimeout());
-    raft = new Raft(context, log, storage, membership, electionTimer);
-    preVote = new PreVote(context, raft, log, membership);
+    raft = new Raft(context, admission.self(), log, storage, admission, electionTimer);
+    preVote = new PreVote(context, raft, log, admission);
+    checkQuorum = new CheckQuorum(admission, electionTimer);
+    earlyCommitting = new EarlyCommitting(raft, admission);
+    largeBatches = new LargeBatches(context, raft, electionTimer, options.electionTimeout());
+    batching = new Batching(context, raft, earlyCommitting, largeBatches, options);
+    forwarding = new Forwarding(context, raft, topics, clients, options, batching);
+    recovery = new DisklessRecovery(raft, admission);
     founding = new Founding(context, raft, preVote, electionTimer);
-    checkQuorum = new CheckQuorum(membership, electionTimer);
-    batching = new Batching(context, raft, electionTimer, options);
-    forwarding = new Forwarding(context, raft, log, clients, options, batching);
     tick();
   }
 
   @Override
   public void onRequest(Message<Request> request) {
-    clients.receive(request).ifPresent(forwarding::submit);
+    if (request.body() instanceof KafkaVerbs.Poll) {
+      polls.submit(request);
+    } else {
+      clients.receive(request).ifPresent(forwarding::submit);
+    }
   }
 
   @Override
@@ -94,30 +118,34 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView {
       case PreVoteRequest request -> context.send(peer, preVote.onRequest(request));
       case PreVoteResult result -> preVote.onResult(peer, result);
       case Forward forward -> forwarding.onProposals(forward.proposals());
-      case ExpectDelay notice -> batching.onExpectDelay(notice);
+      case ExpectDelay notice -> largeBatches.onExpectDelay(notice);
     }
     afterEvent();
   }
 
   private void onAppendEntries(String leader, AppendEntries request) {
     AppendEntriesResult result = raft.onAppendEntries(leader, request);
+    if (result.success()) {
+      earlyCommitting.onAccepted(request);
+    }
     boolean isCurrentLeader = request.term() == raft.currentTerm();
     context.send(leader, isCurrentLeader ? result.carrying(forwarding.takeProposals()) : result);
   }
 
   private void onAppendEntriesResult(String follower, AppendEntriesResult result) {
+    recovery.checkForRestart(follower, result);
     raft.onAppendEntriesResult(follower, result);
     if (raft.isLeaderIn(result.term())) {
       checkQuorum.onReply(result.voter());
       batching.onResult(follower, result);
-      raft.propose(membership.admissionOf(result.voter()));
+      recovery.admit(result.voter());
       result.forward().ifPresent(forwarding::onProposals);
     }
   }
 
   private void onRequestVoteResult(String peer, RequestVoteResult result) {
     raft.onRequestVoteResult(peer, result);
-    if (membership.isBlank()) {
+    if (admission.isBlank()) {
       founding.onRequestVoteResult(result);
     }
   }
@@ -128,7 +156,7 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView {
     if (raft.isLeader()) {
       checkQuorum.check();
     }
-    boolean isNewCampaign = membership.isBlank() ? founding.campaignIfIdle() : campaignIfTimedOut();
+    boolean isNewCampaign = admission.isBlank() ? founding.campaignIfIdle() : campaignIfTimedOut();
     if (!isNewCampaign) {
       raft.requestMissingVotes();
       preVote.requestMissingVotes();
@@ -143,28 +171,44 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView {
     if (!electionTimer.hasExpired()) {
       return false;
     }
-    raft.onElectionTimeout();
+    raft.giveUpOnLeader();
     preVote.start();
     return true;
   }
 
   /** Acts on whatever the last message or timer has changed. */
   private void afterEvent() {
+    recovery.admitElectors();
     forwarding.proposeQueued();
     batching.sendBatches();
     storage.compactIfNeeded();
   }
 
+  /** Returns the state machine, so that its memory can be measured. */
+  public Topics topics() {
+    return topics;
+  }
+
+  /** Returns the waiting clients, so that their memory can be measured. */
+  public Clients clients() {
+    return clients;
+  }
+
+  /** Returns the store of the applied entries, so that its memory can be measured. */
+  public SegmentedLog segments() {
+    return segments;
+  }
+
   @Override
   public Optional<String> waitsFor() {
-    return membership.counts(membership.self())
+    return admission.counts(admission.self())
         ? Optional.empty()
         : Optional.of("its admission as a voter");
   }
 
   @Override
   public List<StoredMessage> uncommittedMessages() {
-    return log.unappliedMessages();
+    return topics.unappliedMessages();
   }
 
   @Override

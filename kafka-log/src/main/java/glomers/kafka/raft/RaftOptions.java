@@ -18,10 +18,19 @@ record RaftOptions(
   static RaftOptions parse(Options options) {
     Duration heartbeat = options.millis("--heartbeat-millis", 100, 1);
     Duration linger = options.millis("--linger-millis", 6, 0);
+    // The default grows with the heartbeat, so that either option can be set on its own.
+    long minTimeoutMillis = 2 * heartbeat.toMillis();
+    long defaultTimeoutMillis = minTimeoutMillis <= 600 ? 600 : 3 * heartbeat.toMillis();
+    Duration electionTimeout = options.millis("--election-timeout-millis", defaultTimeoutMillis, 1);
+    if (electionTimeout.toMillis() < minTimeoutMillis) {
+      throw new IllegalArgumentException(
+          "--election-timeout-millis %d is less than two heartbeats of %d ms; raise it, or lower --heartbeat-millis"
+              .formatted(electionTimeout.toMillis(), heartbeat.toMillis()));
+    }
     return new RaftOptions(
         heartbeat,
         linger.compareTo(heartbeat) < 0 ? linger : heartbeat,
-        options.millis("--election-timeout-millis", 600, 2 * heartbeat.toMillis()),
+        electionTimeout,
         options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1));
   }
 }

@@ -1,14 +1,13 @@
 package glomers.kafka.raft;
 
+import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
 import glomers.core.node.Journal;
+import glomers.kafka.raft.JournalRecord.Checkpoint;
+import glomers.kafka.raft.JournalRecord.ConsumerOffsets;
 import glomers.kafka.raft.JournalRecord.Entries;
-import glomers.kafka.raft.JournalRecord.Format1;
-import glomers.kafka.raft.JournalRecord.Snapshot;
-import glomers.kafka.raft.JournalRecord.SnapshotKey;
 import glomers.kafka.raft.JournalRecord.TermAndVote;
 import glomers.kafka.topics.Entry;
-import glomers.kafka.topics.ReplicatedLog;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,19 +20,47 @@ final class Storage {
    */
   static final long INITIAL_TERM = 1;
 
+  /**
+   * A restart holds the entries after the checkpoint in memory, because the journal does not say
+   * which of them are committed. This limit, about 90,000 small entries, applies however large the
+   * checkpoint is.
+   */
+  private static final long MAX_TAIL_HEAP_BYTES = 32 << 20;
+
+  /** Earlier releases did not limit the tail, which may not fit into memory. */
+  private static final int MAX_REPLAYED_TAIL_ENTRIES = 100_000;
+
   private final Context context;
-  private final ReplicatedLog log;
-  private final Snapshots snapshots;
+  private final boolean hasDisk;
+  private final ReplicatedLog<Entry> log;
+  private final Checkpoints checkpoints;
+  private final Migration migration;
   private final Journal<JournalRecord> journal;
   private TermAndVote termAndVote = new TermAndVote(INITIAL_TERM, Optional.empty());
   private long appliedAtLastCheck;
 
+  /** The size of the entries that have been applied since the last checkpoint. */
+  private long tailHeapBytes;
+
+  /** Whether the journal contains records that every restart would have to convert again. */
+  private boolean isOutdated;
+
   /** Opens the journal, and replays it into the empty log and state machine. */
-  Storage(Context context, ReplicatedLog log, Snapshots snapshots) {
+  Storage(
+      Context context,
+      boolean hasDisk,
+      ReplicatedLog<Entry> log,
+      Checkpoints checkpoints,
+      Migration migration) {
     this.context = context;
+    this.hasDisk = hasDisk;
     this.log = log;
-    this.snapshots = snapshots;
+    this.checkpoints = checkpoints;
+    this.migration = migration;
+    log.addListener((offset, entry) -> tailHeapBytes += entry.command().heapBytes());
     journal = context.journal(JournalRecord.class, this::replay);
+    migration.finishSnapshot();
+    isOutdated = migration.hasConverted();
     appliedAtLastCheck = log.lastApplied();
   }
 
@@ -43,10 +70,20 @@ final class Storage {
       case Entries(long firstIndex, List<Entry> entries) -> {
         log.truncateFrom(firstIndex);
         entries.forEach(log::append);
+        shortenTailIfAlone();
       }
-      case Snapshot snapshot -> snapshots.restore(snapshot);
-      case SnapshotKey key -> snapshots.restore(key);
-      case Format1 old -> Format1Migration.convert(old, context).forEach(this::replay);
+      case Checkpoint checkpoint -> checkpoints.restore(checkpoint);
+      case ConsumerOffsets offsets -> checkpoints.restore(offsets);
+      case LegacyRecord old -> migration.convert(old).forEach(this::replay);
+    }
+  }
+
+  /** A lone node is its own quorum, so every entry in its journal is certain to be committed. */
+  private void shortenTailIfAlone() {
+    while (context.peers().isEmpty()
+        && log.lastIndex() - log.lastApplied() > MAX_REPLAYED_TAIL_ENTRIES) {
+      migration.finishSnapshot();
+      log.applyNext();
     }
   }
 
@@ -72,13 +109,23 @@ final class Storage {
   }
 
   /**
-   * Replaces the journal with a snapshot if it has grown enough. A restarted node waits until it
-   * has applied entries again; an earlier snapshot would have to copy all of them.
+   * Replaces the journal with a checkpoint if it has grown enough. A restarted node waits until it
+   * has applied entries again; an earlier checkpoint would have to copy all of them.
    */
   void compactIfNeeded() {
-    if (log.lastApplied() > appliedAtLastCheck) {
+    if (hasDisk && log.lastApplied() > appliedAtLastCheck) {
       appliedAtLastCheck = log.lastApplied();
-      journal.compactIfNeeded(() -> snapshots.take(termAndVote));
+      if (tailHeapBytes >= MAX_TAIL_HEAP_BYTES || isOutdated) {
+        journal.replace(takeCheckpoint());
+      } else {
+        journal.compactIfNeeded(this::takeCheckpoint);
+      }
     }
+  }
+
+  private List<JournalRecord> takeCheckpoint() {
+    tailHeapBytes = 0;
+    isOutdated = false;
+    return checkpoints.take(termAndVote);
   }
 }

@@ -1,8 +1,10 @@
 package glomers.kafka.topics;
 
+import glomers.core.log.ReplicatedLog;
 import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
+import glomers.core.message.HeapSize;
 import glomers.core.message.KafkaVerbs;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.Message;
@@ -23,10 +25,12 @@ import tools.jackson.databind.JsonNode;
  * Serves this node's clients. Reads are answered from the local {@link Topics}. Writes become
  * commands, and are answered when this node applies them.
  */
-public final class Clients {
+public final class Clients implements ReplicatedLog.Listener<Entry> {
 
   /** Slightly less than the 5 s that Maelstrom's clients wait. */
   private static final Duration TIMEOUT = Duration.ofMillis(4_500);
+
+  private static final long TIMED_OUT_CACHE_BYTES = 4 << 20;
 
   private static final ErrorReply TIMED_OUT =
       new ErrorReply(ErrorCode.TIMEOUT, "timed out waiting for a quorum");
@@ -37,22 +41,28 @@ public final class Clients {
   private final Topics topics;
   private final Map<RequestId, Waiting> waiting = new HashMap<>();
 
+  /** The latest requests that timed out. Another node may still append them, or already has. */
+  private final LruCache<RequestId, RequestId> timedOut =
+      new LruCache<>(
+          TIMED_OUT_CACHE_BYTES, (id, _) -> HeapSize.CONTAINER_BYTES + HeapSize.of(id.client()));
+
+  private long waitingBytes;
+
   /** Creates the front end of a state machine. */
   public Clients(Context context, Topics topics) {
     this.context = context;
     this.topics = topics;
+    topics.log().addListener(this);
   }
 
   /**
    * Replies at once to a read, and to a retry of a write that has been applied. For a new write,
    * returns the command that the caller must get into the log.
-   *
-   * @throws glomers.core.node.RequestFailed if there is no room for the write
    */
   public Optional<FromClient> receive(Message<Request> request) {
-    Optional<FromClient> write = commandOf(request, context);
+    Optional<FromClient> write = commandOf(request);
     if (write.isEmpty()) {
-      context.reply(request, read(request.body(), topics));
+      context.reply(request, read(request.body()));
       return Optional.empty();
     }
     FromClient command = write.get();
@@ -64,12 +74,11 @@ public final class Clients {
     if (isWaitingFor(command)) {
       return Optional.empty();
     }
-    topics.requireRoomFor(command);
     RequestId id = command.id();
-    Context.Timer timeout = context.after(TIMEOUT, () -> reply(id, TIMED_OUT));
+    Context.Timer timeout = context.after(TIMEOUT, () -> timeOut(id));
     Waiting client = new Waiting(request, timeout, command.heapBytes());
     waiting.put(id, client);
-    topics.reserve(client.heapBytes());
+    waitingBytes += client.heapBytes();
     return write;
   }
 
@@ -78,52 +87,73 @@ public final class Clients {
     return waiting.containsKey(command.id());
   }
 
-  /** Applies a committed entry, and replies to its client if that client is waiting here. */
-  public void apply(long offset, Entry entry) {
-    topics.apply(offset, entry);
+  /** Returns whether a request is a retry of a write that is in the log, or may still get there. */
+  public boolean mayBeInLog(Message<Request> request) {
+    return commandOf(request)
+        .filter(command ->
+            isWaitingFor(command)
+                || timedOut.get(command.id()).isPresent()
+                || topics.recentRequests().contains(command))
+        .isPresent();
+  }
+
+  /** Returns an estimate of how much of the heap the unanswered writes occupy. */
+  public long waitingBytes() {
+    return waitingBytes;
+  }
+
+  /** Replies to an entry's client if that client is waiting here. */
+  @Override
+  public void onApplied(long offset, Entry entry) {
     if (entry.command() instanceof FromClient command) {
       reply(command.id(), acknowledgement(command, offset));
     }
+  }
+
+  private void timeOut(RequestId id) {
+    timedOut.put(id, id);
+    reply(id, TIMED_OUT);
   }
 
   private void reply(RequestId id, Body body) {
     Waiting client = waiting.remove(id);
     if (client != null) {
       client.timeout().cancel();
-      topics.reserve(-client.heapBytes());
+      waitingBytes -= client.heapBytes();
       context.reply(client.request(), body);
     }
   }
 
   /** Returns the command for a write, or nothing for a read. */
-  public static Optional<FromClient> commandOf(Message<Request> request, Context context) {
+  private Optional<FromClient> commandOf(Message<Request> request) {
     return switch (request.body()) {
       case KafkaVerbs.Send(String key, JsonNode message) ->
-          Optional.of(new Publish(idOf(request, context), key, message));
+          Optional.of(new Publish(idOf(request), key, message));
       case KafkaVerbs.CommitOffsets(Map<String, Long> offsets) ->
-          Optional.of(new CommitOffsets(idOf(request, context), offsets));
+          Optional.of(new CommitOffsets(idOf(request), offsets));
       case KafkaVerbs.Poll _, KafkaVerbs.ListCommittedOffsets _ -> Optional.empty();
     };
   }
 
-  private static RequestId idOf(Message<Request> request, Context context) {
+  private RequestId idOf(Message<Request> request) {
     // A request without a msg_id is never a retry, so it gets a random ID.
     return RequestId.of(request, context)
         .orElseGet(() -> new RequestId(request.src(), -1, context.random().nextLong()));
   }
 
   /** Returns the reply to a read. */
-  public static KafkaVerbs.Reply read(Request request, Topics topics) {
+  private KafkaVerbs.Reply read(Request request) {
     return switch (request) {
       case KafkaVerbs.Poll(Map<String, Long> offsets) -> topics.poll(offsets);
-      case KafkaVerbs.ListCommittedOffsets(List<String> keys) -> topics.listCommittedOffsets(keys);
+      case KafkaVerbs.ListCommittedOffsets(List<String> keys) ->
+          new KafkaVerbs.ListCommittedOffsetsOk(topics.committedOffsets().of(keys));
       case KafkaVerbs.Send _, KafkaVerbs.CommitOffsets _ ->
           throw new IllegalArgumentException("not a read: " + request);
     };
   }
 
   /** Returns the reply to a write that has the given offset. */
-  public static KafkaVerbs.Reply acknowledgement(FromClient command, long offset) {
+  private static KafkaVerbs.Reply acknowledgement(FromClient command, long offset) {
     return switch (command) {
       case Publish _ -> new KafkaVerbs.SendOk(offset);
       case CommitOffsets _ -> new KafkaVerbs.CommitOffsetsOk();

@@ -2,11 +2,13 @@ package glomers.kafka.topics;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import glomers.core.message.KafkaVerbs;
+import java.util.Optional;
 
 /**
  * An entry of the log.
  *
- * @param term the term in which a Raft leader created the entry; 0 in the steps without elections
+ * @param term the term in which a Raft leader created the entry; 0 in the step without elections
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 @JsonPropertyOrder({"term", "command"})
@@ -15,5 +17,17 @@ public record Entry(long term, Command command) {
   /** Creates an entry for a step without elections. */
   public static Entry of(Command command) {
     return new Entry(0, command);
+  }
+
+  /** Returns the client's message, if the entry holds one. */
+  public Optional<KafkaVerbs.Send> message() {
+    return command instanceof Command.Publish publish
+        ? Optional.of(new KafkaVerbs.Send(publish.key(), publish.message()))
+        : Optional.empty();
+  }
+
+  /** Returns an upper estimate of the entry's size in a message. */
+  public long wireBytes() {
+    return command.wireBytes();
   }
 }

@@ -2,6 +2,7 @@ package glomers.kafka.topics;
 
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * A cache with a limit in bytes that evicts the least recently used values. It always keeps the
@@ -12,14 +13,16 @@ public final class LruCache<K, V> {
   private record Sized<V>(V value, long bytes) {}
 
   private final long maxBytes;
+  private final BiFunction<K, V, Long> bytesOf;
 
   /** Least recently used first. */
   private final LinkedHashMap<K, Sized<V>> values = new LinkedHashMap<>();
 
   private long bytes;
 
-  /** Creates an empty cache. */
-  public LruCache(long maxBytes) {
+  /** Creates an empty cache. The function estimates the heap that a key and its value occupy. */
+  public LruCache(long maxBytes, BiFunction<K, V, Long> bytesOf) {
+    this.bytesOf = bytesOf;
     this.maxBytes = maxBytes;
   }
 
@@ -34,7 +37,8 @@ public final class LruCache<K, V> {
   }
 
   /** Adds or replaces a key's value. */
-  public void put(K key, V value, long valueBytes) {
+  public void put(K key, V value) {
+    long valueBytes = bytesOf.apply(key, value);
     Sized<V> replaced = values.remove(key);
     values.put(key, new Sized<>(value, valueBytes));
     bytes += valueBytes - (replaced == null ? 0 : replaced.bytes());

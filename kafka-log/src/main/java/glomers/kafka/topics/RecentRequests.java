@@ -2,18 +2,22 @@ package glomers.kafka.topics;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import glomers.core.log.ReplicatedLog;
 import glomers.core.message.HeapSize;
 import glomers.core.node.RequestId;
+import glomers.kafka.topics.Command.FromClient;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
- * Remembers the offsets of the most recently applied requests, so that a retry is not appended
- * again (Raft paper, section 8). Kafka calls this the idempotent producer.
+ * Remembers the requests in the unapplied and the recently applied entries, so that a retry is not
+ * appended again (Raft paper, section 8). Kafka calls this the idempotent producer.
  */
-public final class RecentRequests {
+public final class RecentRequests implements ReplicatedLog.Listener<Entry> {
 
   /** A request and the offset at which it was applied. */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
@@ -26,12 +30,35 @@ public final class RecentRequests {
   /** Oldest first. */
   private final LinkedHashMap<RequestId, Long> offsets = new LinkedHashMap<>();
 
+  private final Set<RequestId> unapplied = new HashSet<>();
   private long heapBytes;
   private long completeFrom;
 
   RecentRequests() {}
 
-  void add(RequestId id, long offset) {
+  @Override
+  public void onAppended(Entry entry) {
+    if (entry.command() instanceof FromClient command) {
+      unapplied.add(command.id());
+    }
+  }
+
+  @Override
+  public void onTruncated(Entry entry) {
+    if (entry.command() instanceof FromClient command) {
+      unapplied.remove(command.id());
+    }
+  }
+
+  @Override
+  public void onApplied(long offset, Entry entry) {
+    if (entry.command() instanceof FromClient command) {
+      unapplied.remove(command.id());
+      add(command.id(), offset);
+    }
+  }
+
+  private void add(RequestId id, long offset) {
     if (offsets.putIfAbsent(id, offset) == null) {
       heapBytes += heapBytes(id);
     }
@@ -51,16 +78,28 @@ public final class RecentRequests {
     return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
   }
 
+  /** Returns whether a command is among the unapplied or the recently applied entries. */
+  public boolean contains(FromClient command) {
+    return unapplied.contains(command.id()) || offsets.containsKey(command.id());
+  }
+
+  /** Returns whether {@link #contains} covers every entry after the given index. */
+  public boolean isCompleteAfter(long index) {
+    return completeFrom <= index;
+  }
+
   /** Returns the offset from which on every applied request is remembered. */
-  long completeFrom() {
+  public long completeFrom() {
     return completeFrom;
   }
 
-  List<Applied> snapshot() {
+  /** Returns the applied requests that are remembered, oldest first. */
+  public List<Applied> snapshot() {
     return offsets.entrySet().stream().map(e -> new Applied(e.getKey(), e.getValue())).toList();
   }
 
-  void restore(List<Applied> snapshot, long snapshotCompleteFrom) {
+  /** Restores the results of {@link #snapshot} and {@link #completeFrom}. */
+  public void restore(List<Applied> snapshot, long snapshotCompleteFrom) {
     completeFrom = snapshotCompleteFrom;
     snapshot.forEach(applied -> add(applied.id(), applied.offset()));
   }

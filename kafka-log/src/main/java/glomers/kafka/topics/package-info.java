@@ -1,5 +1,6 @@
 /**
- * The parts that the steps share: the commands that clients issue, the state machine that applies
- * them, and its storage. The steps differ only in how the nodes agree on the order of commands.
+ * The parts that {@code leader} and {@code raft} share: the commands that clients issue, and the
+ * state machine that applies them. The two steps differ in how the nodes agree on the order of
+ * commands.
  */
 package glomers.kafka.topics;

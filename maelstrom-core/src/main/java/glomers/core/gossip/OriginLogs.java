@@ -3,26 +3,19 @@ package glomers.core.gossip;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A replica of several append-only logs. Each log has a single writer, its <em>origin</em>.
+ * {@link LogPrefixes} with an order of arrival. Each log has a single writer, its <em>origin</em>.
  *
- * <p>A replica always holds a prefix of each log, so a {@link VersionVector} summarizes its state,
- * and comparing two vectors shows which entries a replica is missing. A received segment is applied
- * only if it extends a prefix, which makes lost, duplicated and reordered messages harmless. See
- * Bayou (Petersen et al., SOSP 1997, section 3) and Scuttlebutt (van Renesse et al., LADIS 2008).
- *
- * <p>The replica also numbers the entries of all logs in the order in which it received them. With
- * the first {@code v} entries it is at <em>version</em> {@code v}. A sender that tracks one version
- * per peer can use {@link #newsSince}, whose cost does not depend on the number of logs.
+ * <p>The replica numbers the entries of all logs in the order in which it received them. With the
+ * first {@code v} entries it is at <em>version</em> {@code v}. A sender that tracks one version per
+ * peer can use {@link #newsSince}, whose cost does not depend on the number of logs.
  *
  * <p>Logs are never truncated. This class is not thread-safe.
  *
@@ -46,23 +39,11 @@ public final class OriginLogs<E> {
    */
   public record News<E>(List<Segment<E>> segments, int version) {}
 
-  /** This replica's prefix of one log. */
-  private record Log<E>(String name, List<E> entries) {
-
-    Log(String name) {
-      this(name, new ArrayList<>());
-    }
-
-    int size() {
-      return entries.size();
-    }
-  }
-
   /** Consecutive versions whose entries are also consecutive in one log. */
   private record Run(int firstVersion, String log, int firstIndex) {}
 
   private final ToLongFunction<E> sizeOf;
-  private final Map<String, Log<E>> logs = new HashMap<>();
+  private final LogPrefixes<E> logs;
 
   /** The order in which the entries were received, run-length encoded to save memory. */
   private final List<Run> runs = new ArrayList<>();
@@ -77,37 +58,27 @@ public final class OriginLogs<E> {
    */
   public OriginLogs(ToLongFunction<E> sizeOf) {
     this.sizeOf = sizeOf;
+    this.logs = new LogPrefixes<>(sizeOf);
   }
 
   /** Appends an entry to a log whose origin is this replica, and returns the entry's index. */
   public long append(String log, E entry) {
-    Log<E> own = logOf(log);
-    append(own, entry);
-    return own.size() - 1;
+    long index = logs.append(log, entry);
+    recordArrival(log, 1);
+    return index;
   }
 
-  private Log<E> logOf(String name) {
-    return logs.computeIfAbsent(name, Log::new);
-  }
-
-  private void append(Log<E> log, E entry) {
-    if (runs.isEmpty() || !runs.getLast().log().equals(log.name())) {
-      runs.add(new Run(entryCount, log.name(), log.size()));
+  /** Numbers the last {@code count} entries of a log, which have just been appended. */
+  private void recordArrival(String log, int count) {
+    if (count > 0 && (runs.isEmpty() || !runs.getLast().log().equals(log))) {
+      runs.add(new Run(entryCount, log, logs.entriesOf(log).size() - count));
     }
-    entryCount++;
-    log.entries().add(entry);
+    entryCount += count;
   }
 
   /** Returns a new version vector that summarizes this replica. */
   public VersionVector known() {
-    VersionVector known = new VersionVector();
-    logs.values().forEach(log -> known.raise(log.name(), log.size()));
-    return known;
-  }
-
-  private long count(String name) {
-    Log<E> log = logs.get(name);
-    return log == null ? 0 : log.size();
+    return logs.known();
   }
 
   /** Returns the number of entries in all logs together. */
@@ -127,7 +98,7 @@ public final class OriginLogs<E> {
 
   /** Returns whether this replica has entries that a replica with the given vector is missing. */
   public boolean hasUpdatesFor(VersionVector other) {
-    return logs.values().stream().anyMatch(log -> other.get(log.name()) < log.size());
+    return logs.hasUpdatesFor(other);
   }
 
   /**
@@ -142,8 +113,7 @@ public final class OriginLogs<E> {
 
   /** Returns whether this replica has every entry that a replica with the given vector has. */
   public boolean covers(VersionVector other) {
-    return other.counts().entrySet().stream()
-        .allMatch(entry -> count(entry.getKey()) >= entry.getValue());
+    return known().covers(other);
   }
 
   /**
@@ -154,21 +124,7 @@ public final class OriginLogs<E> {
    *     even an entry larger than {@code maxSize} can be sent
    */
   public List<Segment<E>> missingFrom(VersionVector other, long maxSize) {
-    List<Segment<E>> missing = new ArrayList<>();
-    long left = maxSize;
-    for (Log<E> log : new TreeMap<>(logs).values()) {
-      long from = other.get(log.name());
-      int first = (int) Math.min(from, log.size());
-      int end = first;
-      while (end < log.size() && left > 0) {
-        left -= sizeOf.applyAsLong(log.entries().get(end++));
-      }
-      if (end > first) {
-        missing.add(
-            new Segment<>(log.name(), from, List.copyOf(log.entries().subList(first, end))));
-      }
-    }
-    return missing;
+    return logs.missingFrom(other, maxSize);
   }
 
   /**
@@ -186,7 +142,7 @@ public final class OriginLogs<E> {
     while (next < entryCount && left > 0) {
       Place place = placeAfter(next++);
       if (!isThere.test(place)) {
-        E entry = logs.get(place.log()).entries().get((int) place.index());
+        E entry = logs.entriesOf(place.log()).get((int) place.index());
         segments
             .computeIfAbsent(
                 place.log(), log -> new Segment<>(log, place.index(), new ArrayList<>()))
@@ -205,13 +161,8 @@ public final class OriginLogs<E> {
    *     before the segment
    */
   public List<E> accept(Segment<E> segment) {
-    Log<E> log = logOf(segment.log());
-    if (segment.start() > log.size() || segment.end() <= log.size()) {
-      return List.of();
-    }
-    int firstNew = (int) (log.size() - segment.start());
-    List<E> fresh = segment.entries().subList(firstNew, segment.entries().size());
-    fresh.forEach(entry -> append(log, entry));
-    return fresh;
+    List<E> appended = logs.accept(segment);
+    recordArrival(segment.log(), appended.size());
+    return appended;
   }
 }

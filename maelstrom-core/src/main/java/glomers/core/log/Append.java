@@ -13,7 +13,9 @@ import tools.jackson.databind.JsonNode;
  *     producer that restarts may reuse a number for a different message
  * @param key the log to append to
  * @param message any JSON value
+ * @deprecated This is the message type of {@link Log}. A {@link MessageLog} uses {@code Send}.
  */
+@Deprecated
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 @JsonPropertyOrder({"source", "sequence", "key", "message"})
 public record Append(String source, long sequence, String key, JsonNode message) {

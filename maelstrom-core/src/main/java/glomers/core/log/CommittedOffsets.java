@@ -1,5 +1,6 @@
 package glomers.core.log;
 
+import glomers.core.message.HeapSize;
 import glomers.core.message.WireSize;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class CommittedOffsets {
   private final Map<String, Committed> byKey = new LinkedHashMap<>();
   private final TreeMap<Long, String> keyByVersion = new TreeMap<>();
   private long version;
+  private long heapBytes;
 
   /** Raises each key's offset to the one given, where that is higher. */
   public void merge(Map<String, Long> offsets) {
@@ -55,6 +57,8 @@ public final class CommittedOffsets {
         return;
       }
       keyByVersion.remove(former.version);
+    } else {
+      heapBytes += HeapSize.CONTAINER_BYTES + HeapSize.of(key);
     }
     version++;
     byKey.put(key, new Committed(offset, version));
@@ -90,6 +94,11 @@ public final class CommittedOffsets {
 
   private static long wireBytes(String key) {
     return WireSize.of(key) + OFFSET_BYTES;
+  }
+
+  /** Returns an estimate of how much of the heap the offsets occupy. */
+  public long heapBytes() {
+    return heapBytes;
   }
 
   /** Returns a key's committed offset, if it has one. */

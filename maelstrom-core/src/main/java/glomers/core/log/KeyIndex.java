@@ -8,7 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Maps each key to a sorted set of offsets. Not thread-safe. */
+/**
+ * Maps each key to a sorted set of offsets. Not thread-safe.
+ *
+ * @deprecated This is the index of {@link Log}. A {@link MessageLog} indexes its keys itself.
+ */
+@Deprecated
 public final class KeyIndex {
 
   /** A sorted array that grows by half when it is full. */

@@ -27,7 +27,10 @@ import java.util.stream.LongStream;
  * <p>The log lives entirely in memory and knows nothing about other nodes. It indexes every append
  * by its ID, so that a replication protocol can recognize retries. An <em>epoch</em> is what Raft
  * calls a term. Not thread-safe.
+ *
+ * @deprecated Use a {@link ReplicatedLog} with a {@link MemoryLog}.
  */
+@Deprecated
 public final class Log {
 
   private final List<LogEntry> entries = new ArrayList<>();
@@ -84,8 +87,7 @@ public final class Log {
 
   /** Returns the highest offset that a majority has reached, given one offset per node. */
   public static long reachedByMajority(LongStream offsets) {
-    long[] sorted = offsets.sorted().toArray();
-    return sorted[(sorted.length - 1) / 2];
+    return ReplicatedLog.reachedByMajority(offsets);
   }
 
   /**

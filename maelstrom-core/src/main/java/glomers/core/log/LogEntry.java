@@ -10,7 +10,9 @@ import java.util.Optional;
  *
  * @param epoch the term of the leader that created the entry
  * @param append the appended message; empty in the no-op entry with which a leader starts its term
+ * @deprecated This is the entry type of {@link Log}. A {@link ReplicatedLog} accepts any type.
  */
+@Deprecated
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 @JsonPropertyOrder({"epoch", "append"})
 public record LogEntry(long epoch, Optional<Append> append) {

@@ -38,8 +38,9 @@ public interface Archive<B extends PeerMessage> {
   B read(Address address);
 
   /**
-   * Discards everything from a position on. Call this after replaying the journal, to reclaim the
-   * blocks whose addresses were lost in a crash.
+   * Discards everything from a position on. Calling this after replaying the journal reclaims the
+   * blocks whose addresses were lost in a crash. It also destroys the newer blocks if the journal
+   * was restored from an old backup.
    */
   void truncate(long position);
 

@@ -81,7 +81,8 @@ public interface Context {
 
   /**
    * Opens the node's archive. It is a file if the node has opened a {@link #journal} on disk, and
-   * is kept in memory otherwise. Call this at most once, after opening the journal.
+   * is kept in memory otherwise. Call this after opening the journal, once for each type of block.
+   * All types share one file.
    *
    * @param type the block type, a record with a {@code @JsonTypeName}
    */
@@ -102,6 +103,14 @@ public interface Context {
   /** Returns an upper estimate of how much of the heap a body occupies. */
   default long heapBytes(Body body) {
     return HeapSize.CONTAINER_BYTES + wireBytes(body);
+  }
+
+  /**
+   * Returns an upper estimate of how much of the heap the {@link #call calls} to other nodes occupy
+   * while they wait for a reply. This backlog grows for as long as a peer is unreachable.
+   */
+  default long backlogBytes() {
+    return 0;
   }
 
   /** Returns the serialized size of a body in bytes, or 0 if this context cannot compute it. */

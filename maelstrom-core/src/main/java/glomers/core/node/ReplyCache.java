@@ -59,11 +59,15 @@ public final class ReplyCache {
   private Message<?> current;
   private Optional<RequestId> currentId = Optional.empty();
 
+  /** Creates an empty cache that remembers the last 512 requests of each sender. */
+  public ReplyCache(Context context) {
+    this(context, MIN_REQUESTS_PER_SESSION);
+  }
+
   /**
-   * Creates an empty cache.
+   * Creates an empty cache for senders that may have more than 512 requests outstanding at once.
    *
-   * @param capacity the minimum number of requests to remember per sender; it must exceed the
-   *     number that a sender has outstanding at once
+   * @param capacity the number of requests to remember per sender; a number below 512 means 512
    */
   public ReplyCache(Context context, int capacity) {
     if (capacity < 1) {
@@ -105,6 +109,12 @@ public final class ReplyCache {
   public void reply(Message<?> request, Body body) {
     idOf(request).ifPresent(id -> complete(id, body));
     context.reply(request, body);
+  }
+
+  /** Returns whether {@link #once} would treat a request as a duplicate. */
+  public boolean isDuplicate(Message<?> request) {
+    Session session = sessions.get(request.src());
+    return session != null && idOf(request).filter(session.requests::containsKey).isPresent();
   }
 
   /** Returns a request's ID, or nothing if it has no {@code msg_id}. */

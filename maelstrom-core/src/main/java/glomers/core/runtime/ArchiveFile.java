@@ -33,8 +33,9 @@ final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
     byte[] line = file.read(address.position(), address.length());
     if (!ChecksummedLine.isIntact(line, new CRC32())) {
       String text =
-          "cannot use %s: the block at byte %d is missing or corrupt"
-              .formatted(file, address.position());
+          ("cannot use %s: the block at byte %d is missing or corrupt. Restore its %d bytes from a"
+                  + " backup, or see 'Recovering from damage' in maelstrom-core's README")
+              .formatted(file, address.position(), address.length());
       throw new UncheckedIOException(text, new IOException(text));
     }
     return codec.bindStored(line, 0, ChecksummedLine.contentLength(line), type);

@@ -72,7 +72,8 @@ final class FileDisk implements Disk {
    * @param out receives the node's output
    * @param onFailure receives the error if the writer thread fails
    * @param log receives diagnostic messages
-   * @throws UncheckedIOException if the file cannot be written
+   * @throws UncheckedIOException if the file cannot be written, or is missing although the node has
+   *     an archive
    */
   FileDisk(Path file, Consumer<byte[]> out, Consumer<Throwable> onFailure, Consumer<String> log) {
     this.file = file.toAbsolutePath();
@@ -80,7 +81,9 @@ final class FileDisk implements Disk {
     this.onFailure = onFailure;
     this.log = log;
     String name = file.getFileName().toString().replace(".journal", "");
-    this.archive = new DiskBlockFile(this.file.resolveSibling(name + ".archive"));
+    Path archiveFile = this.file.resolveSibling(name + ".archive");
+    this.archive = new DiskBlockFile(archiveFile);
+    requireJournalFor(archiveFile);
     try {
       Files.createDirectories(this.file.getParent());
       channel = open(this.file);
@@ -88,6 +91,23 @@ final class FileDisk implements Disk {
       throw cannotWrite(this.file, e);
     }
     writer = Thread.ofPlatform().daemon().name("journal").start(this::writeBatches);
+  }
+
+  /**
+   * Refuses an archive whose journal is gone. The node would start as if it were new, and assign
+   * again whatever it had promised. A crash before the first sync also leaves an empty journal, but
+   * then the temporary file is still there.
+   */
+  private void requireJournalFor(Path archiveFile) {
+    boolean isMissing = !Files.exists(file);
+    boolean isEmptied = !Files.exists(temporaryFile()) && file.toFile().length() == 0;
+    if ((isMissing || isEmptied) && archiveFile.toFile().length() > 0) {
+      String text =
+          ("cannot use %s: it holds data, but its journal %s is %s. Restore the journal, or move"
+                  + " the archive aside too if the node may start without its data")
+              .formatted(archiveFile, file.getFileName(), isMissing ? "missing" : "empty");
+      throw new UncheckedIOException(text, new IOException(text));
+    }
   }
 
   /** Opens and locks a file. A process that was just killed may still hold the lock. */

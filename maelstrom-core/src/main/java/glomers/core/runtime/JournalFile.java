@@ -2,6 +2,7 @@ package glomers.core.runtime;
 
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Journal;
+import glomers.core.node.RequestFailed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -139,7 +140,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
       } else if (ChecksummedLine.isIntact(line, expected)) {
         checksum.update(line);
         size += line.length;
-        replay.accept(decode(line, defaultName));
+        replayLine(line, lineNumber, defaultName, replay);
       } else {
         break;
       }
@@ -161,6 +162,21 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
       log.accept(
           "truncated an incomplete write at the end of %s (%d bytes)"
               .formatted(disk, truncatedBytes));
+    }
+  }
+
+  /** Several programs may use one record name, so a foreign record can pass the header's check. */
+  private void replayLine(byte[] line, long lineNumber, String defaultName, Consumer<R> replay) {
+    try {
+      replay.accept(decode(line, defaultName));
+    } catch (UncheckedIOException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      String text =
+          ("cannot use %s: this program cannot replay line %d, so another program probably wrote"
+                  + " the file. Give each program its own %s folder")
+              .formatted(disk, lineNumber, Journal.OPTION);
+      throw new UncheckedIOException(text, new IOException(RequestFailed.describe(e), e));
     }
   }
 

@@ -12,6 +12,7 @@ import glomers.core.node.Archive;
 import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.Journal;
+import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
@@ -132,9 +133,9 @@ public final class NodeHost {
     timers.runDue(platform.nanoTime());
   }
 
-  /** Returns the node for inspection, or nothing before {@code init}. */
+  /** Returns the node for inspection, without its memory limit; or nothing before {@code init}. */
   public Optional<Object> node() {
-    return Optional.ofNullable(node);
+    return Optional.ofNullable(node instanceof MemoryLimit<?, ?> limit ? limit.node() : node);
   }
 
   private void deliver(Message<?> message) {
@@ -271,9 +272,13 @@ public final class NodeHost {
     private final List<String> members;
     private final List<String> peers;
     private final MessageCodec codec = new MessageCodec();
+    private final Backlog backlog = new Backlog(this::heapBytes);
 
     /** Null unless the node has opened a journal on disk. */
     private Disk disk;
+
+    /** Null until the node opens its archive. */
+    private BlockFile blocks;
 
     NodeContext(String self, List<String> members) {
       this.self = self;
@@ -343,8 +348,10 @@ public final class NodeHost {
 
     @Override
     public <B extends PeerMessage> Archive<B> archive(Class<B> type) {
-      BlockFile file = disk == null ? new MemoryBlockFile() : disk.archive();
-      return new ArchiveFile<>(file, type, codec);
+      if (blocks == null) {
+        blocks = disk == null ? new MemoryBlockFile() : disk.archive();
+      }
+      return new ArchiveFile<>(blocks, type, codec);
     }
 
     @Override
@@ -355,6 +362,11 @@ public final class NodeHost {
     @Override
     public long heapBytes(Body body) {
       return BodyMeter.measure(body, codec).heapBytes();
+    }
+
+    @Override
+    public long backlogBytes() {
+      return backlog.heapBytes();
     }
 
     @Override
@@ -387,6 +399,7 @@ public final class NodeHost {
   private final class PendingCall<T extends Body> {
     private final Message<?> message;
     private final String dest;
+    private final boolean isToNode;
     private final Class<T> replyType;
     private final RetryPolicy policy;
     private final Consumer<CallResult<T>> onResult;
@@ -408,7 +421,11 @@ public final class NodeHost {
       this.replyType = replyType;
       this.policy = policy;
       this.onResult = onResult;
-      this.open = context.members().contains(dest) ? null : NodeHost.this.open;
+      this.isToNode = context.members().contains(dest);
+      this.open = isToNode ? null : NodeHost.this.open;
+      if (isToNode) {
+        context.backlog.add(message.body());
+      }
       calls.put(message.msgId().getAsLong(), this);
     }
 
@@ -443,6 +460,9 @@ public final class NodeHost {
     private void finish(CallResult<T> result) {
       calls.remove(message.msgId().getAsLong());
       timer.cancel();
+      if (isToNode) {
+        context.backlog.remove(message.body());
+      }
       onResult.accept(result);
     }
   }

@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.IntNode;
 
+@SuppressWarnings("deprecation") // the deprecated log must keep working
 class LogTest {
 
   private final Log log = new Log();

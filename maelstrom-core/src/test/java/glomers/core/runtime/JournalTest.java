@@ -127,6 +127,25 @@ class JournalTest {
     Files.writeString(file, Files.readString(file).replaceFirst(pattern, replacement));
   }
 
+  @Test
+  void an_archive_whose_journal_is_missing_or_empty_is_refused_and_kept() throws IOException {
+    Path archive = Files.writeString(folder.resolve("n0.archive"), "a block\n");
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("its journal n0.journal is missing");
+    assertThat(file).as("a second attempt must fail in the same way").doesNotExist();
+
+    Files.createFile(file);
+    assertThatThrownBy(this::sumAfter).hasMessageContaining("its journal n0.journal is empty");
+    assertThat(archive).hasContent("a block");
+  }
+
+  @Test
+  void a_crash_before_the_first_sync_may_leave_blocks_beside_an_empty_journal() throws IOException {
+    Files.writeString(folder.resolve("n0.archive"), "a block\n");
+    Files.createFile(file);
+    Files.createFile(folder.resolve("n0.journal.new"));
+    assertThat(sumAfter(3)).isEqualTo(3);
+  }
+
   @JsonTypeName("text")
   record Text(String text) implements PeerMessage {}
 

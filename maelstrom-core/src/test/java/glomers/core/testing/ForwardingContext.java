@@ -89,6 +89,11 @@ public class ForwardingContext implements Context {
   }
 
   @Override
+  public long backlogBytes() {
+    return real.backlogBytes();
+  }
+
+  @Override
   public long wireBytes(Body body) {
     return real.wireBytes(body);
   }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
+import java.util.zip.GZIPInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,7 +35,25 @@ public final class ReleasedJournals {
   /** Starts a node on a copy of its journal, and asks what was asked then. */
   public static void assertAnswers(Nodes.Main<RuntimeException> main, String node, Path folder)
       throws IOException, InterruptedException {
-    Files.copy(JOURNALS.resolve(node + ".journal"), folder.resolve(node + ".journal"));
+    copy(node + ".journal", folder);
+    copy(node + ".archive", folder);
+    assertAnswersAgain(main, node, folder);
+  }
+
+  /** Copies a file if the release wrote one. A large file is stored compressed. */
+  private static void copy(String name, Path folder) throws IOException {
+    if (Files.exists(JOURNALS.resolve(name))) {
+      Files.copy(JOURNALS.resolve(name), folder.resolve(name));
+    } else if (Files.exists(JOURNALS.resolve(name + ".gz"))) {
+      try (var in = new GZIPInputStream(Files.newInputStream(JOURNALS.resolve(name + ".gz")))) {
+        Files.copy(in, folder.resolve(name));
+      }
+    }
+  }
+
+  /** Starts a node on the files that are already in the folder, and checks the same replies. */
+  public static void assertAnswersAgain(Nodes.Main<RuntimeException> main, String node, Path folder)
+      throws IOException, InterruptedException {
     List<String> options = List.of(Journal.OPTION, folder.toString());
     NodeProgram<?, ?> program = Nodes.programOf(main, options.toArray(String[]::new));
     var toNode = new PipedOutputStream();

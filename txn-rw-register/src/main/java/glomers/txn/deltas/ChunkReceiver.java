@@ -23,7 +23,11 @@ final class ChunkReceiver {
   private final Registers registers;
   private final Map<String, Transfer> transfers = new HashMap<>();
 
-  ChunkReceiver(Context context, Registers registers) {
+  /** Enough for a full set of registers and a delta that overwrites all of them. */
+  private final long maxBytes;
+
+  ChunkReceiver(Context context, Registers registers, long memoryLimitBytes) {
+    maxBytes = 2 * memoryLimitBytes;
     this.context = context;
     this.registers = registers;
   }
@@ -53,7 +57,7 @@ final class ChunkReceiver {
    * have written more than one node can hold, the node stays behind instead of crashing.
    */
   private boolean makeRoomFor(String peer, Chunk chunk) {
-    long freeBytes = registers.roomForDeltas() - heapBytesOf(chunk);
+    long freeBytes = maxBytes - registers.current().heapBytes() - heapBytesOf(chunk);
     if (bufferedBytes() > freeBytes) {
       transfers.keySet().removeIf(other -> !other.equals(peer));
     }

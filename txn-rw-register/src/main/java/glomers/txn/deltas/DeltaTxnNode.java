@@ -8,10 +8,10 @@ import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
+import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
 import glomers.core.node.ReplyCache;
-import glomers.txn.RegisterMap;
 import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.DeltaMessage.Pull;
 import java.time.Duration;
@@ -35,17 +35,14 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
-  /** More requests than a client has in flight at once. */
-  private static final int CACHED_REPLIES_PER_CLIENT = 32;
-
+  final Registers registers = new Registers();
+  final ReplyCache replies;
   private final Context context;
   private final Duration operationDelay;
-  private final Registers registers;
   private final Convergence convergence;
   private final PullSchedule schedule;
   private final ChunkSender sender;
   private final ChunkReceiver receiver;
-  private final ReplyCache replies;
   private final RegisterJournal journal;
 
   /** Creates a node, and restores its registers from the journal if it has one. */
@@ -53,13 +50,11 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
     this.context = context;
     operationDelay = options.millis("--step-millis", 0, 0);
     long maxMessageBytes = options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
-    registers =
-        new Registers(options.count("--max-memory-mib", RegisterMap.DEFAULT_MAX_MEMORY_MIB, 1));
     convergence = new Convergence(context, registers);
     sender = new ChunkSender(context, convergence, maxMessageBytes);
-    receiver = new ChunkReceiver(context, registers);
+    receiver = new ChunkReceiver(context, registers, MemoryLimit.maxBytes(options));
     schedule = new PullSchedule(context, options, convergence, receiver, this::pull);
-    replies = new ReplyCache(context, CACHED_REPLIES_PER_CLIENT);
+    replies = new ReplyCache(context);
     journal = new RegisterJournal(context, registers, replies);
     // An empty commit puts this incarnation into the vector. Peers then notice the restart.
     registers.commit(context.incarnation(), context.wallClockMillis(), Map.of());
@@ -85,7 +80,6 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
   /** Runs a transaction to completion, so the transactions of one node are serial. */
   private void execute(Message<Request> request, List<Operation> operations) {
-    registers.requireRoomFor(operations);
     Map<JsonNode, JsonNode> writes = new LinkedHashMap<>();
     List<Operation> executed = new ArrayList<>();
     for (Operation operation : operations) {

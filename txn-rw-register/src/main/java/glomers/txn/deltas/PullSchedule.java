@@ -46,12 +46,22 @@ final class PullSchedule {
     this.receiver = receiver;
     this.pull = pull;
     intervalNanos = options.millis("--batch-millis", 100, 1).toNanos();
-    retries =
-        RetryPolicy.forever(
-            options.millis("--resend-millis", 300, 1),
-            options.millis("--max-resend-millis", 400, 1));
+    retries = retryPolicy(options);
     context.peers().forEach(peer -> backoffs.put(peer, new Backoff()));
     nextPullNanos = context.nanoTime();
+  }
+
+  /** Each default yields to the other option, so that either can be set on its own. */
+  private static RetryPolicy retryPolicy(Options options) {
+    long givenMax = options.number("--max-resend-millis", Long.MAX_VALUE, 1);
+    Duration first = options.millis("--resend-millis", Math.min(300, givenMax), 1);
+    Duration max = options.millis("--max-resend-millis", Math.max(400, first.toMillis()), 1);
+    if (first.compareTo(max) > 0) {
+      throw new IllegalArgumentException(
+          "--resend-millis %d exceeds --max-resend-millis %d; change one of them, or omit it"
+              .formatted(first.toMillis(), max.toMillis()));
+    }
+    return RetryPolicy.forever(first, max);
   }
 
   /** Starts the timer, or stops it if the cluster has converged. */

@@ -1,7 +1,6 @@
 package glomers.txn.deltas;
 
 import glomers.core.gossip.VersionVector;
-import glomers.core.message.TxnVerbs.Operation;
 import glomers.txn.RegisterMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class Registers {
 
-  private final RegisterMap<Version> current;
+  private final RegisterMap<Version> current = new RegisterMap<>(Version::value);
 
   /** Each writer's current versions by key, oldest first, so that a delta needs no full scan. */
   private final TreeMap<String, SequencedMap<JsonNode, Version>> byWriter = new TreeMap<>();
@@ -28,10 +27,6 @@ final class Registers {
 
   /** A hybrid logical clock: at least the time of every version that this node has seen. */
   private long clock;
-
-  Registers(int maxMemoryMib) {
-    current = new RegisterMap<>(Version::value, maxMemoryMib);
-  }
 
   JsonNode read(JsonNode key) {
     return current.read(key);
@@ -91,15 +86,7 @@ final class Registers {
     return known.copy();
   }
 
-  void requireRoomFor(List<Operation> operations) {
-    current.requireRoomFor(operations);
-  }
-
-  /**
-   * Returns how much memory is left for incoming deltas. The budget is twice the limit for clients,
-   * which is enough for a full set of registers and a delta that overwrites all of them.
-   */
-  long roomForDeltas() {
-    return 2 * current.maxHeapBytes() - current.heapBytes();
+  RegisterMap<Version> current() {
+    return current;
   }
 }

@@ -39,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param fields the small fields of Java nodes
  * @param logs the messages in a node's {@link Log} or {@link LogView}, committed or not
  */
+@SuppressWarnings("deprecation") // released programs may still keep their messages in a Log
 record Sight(
     Map<String, ObjectNode> reads,
     Map<String, Sent> words,

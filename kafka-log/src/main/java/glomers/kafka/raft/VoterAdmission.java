@@ -1,10 +1,10 @@
 package glomers.kafka.raft;
 
-import glomers.core.log.Log;
+import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
 import glomers.kafka.topics.Command;
 import glomers.kafka.topics.Command.AdmitVoter;
-import glomers.kafka.topics.ReplicatedLog;
+import glomers.kafka.topics.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,23 +14,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Defines quorums, and lets nodes recover without a disk.
+ * Keeps quorums safe when nodes restart without a disk, by hiding some voters from the {@link
+ * Majority}. With disks this class hides nobody, and a reader can skip it.
  *
- * <p>The paper assumes stable storage. With a disk, a node is always the same <em>voter</em>, and a
- * quorum is any majority. Without a disk, a crashed node forgets its votes and its log, so every
- * incarnation is a new voter that does not count towards a quorum at first. The leader appends an
- * {@link AdmitVoter} entry for it, and the voter counts on every node that knows this entry to be
- * committed. Such a node also has all earlier entries, including those that the previous
- * incarnation helped to commit. Michael et al., "Recovering Shared Objects Without Stable Storage",
- * 2017, describe the problem.
+ * <p>The paper assumes stable storage. With a disk, a node is always the same <em>voter</em>.
+ * Without a disk, a crashed node forgets its votes and its log, so every incarnation is a new voter
+ * that does not count towards a quorum at first. The leader appends an {@link AdmitVoter} entry for
+ * it, and the voter counts on every node that knows this entry to be committed. Such a node also
+ * has all earlier entries, including those that the previous incarnation helped to commit. Michael
+ * et al., "Recovering Shared Objects Without Stable Storage", 2017, describe the problem.
  */
-final class Membership {
+final class VoterAdmission implements Quorum {
 
   private final Context context;
-  private final ReplicatedLog log;
+  private final Majority majority;
+  private final ReplicatedLog<Entry> log;
   private final String self;
   private final int clusterSize;
 
@@ -42,11 +43,13 @@ final class Membership {
   private final Set<String> unanimousElectors = new HashSet<>();
   private final Set<String> proposed = new HashSet<>();
 
-  Membership(Context context, boolean hasDisk, ReplicatedLog log) {
+  VoterAdmission(Context context, boolean hasDisk, ReplicatedLog<Entry> log) {
     this.context = context;
     this.log = log;
     self = hasDisk ? context.self() : context.incarnation();
     clusterSize = context.members().size();
+    majority = new Majority(clusterSize);
+    log.addListener(this::onApplied);
   }
 
   /** Returns this node's voter ID: its name with a disk, and its incarnation without one. */
@@ -85,24 +88,26 @@ final class Membership {
    * enough. So is a unanimous vote if no node knows of a log, or if exactly half of the voters
    * count: every majority includes one of that half, so no committed entry is lost.
    */
-  boolean isElectionQuorum(Collection<String> voters) {
-    long counted = voters.stream().filter(this::counts).count();
-    boolean isUnanimous = voters.size() == clusterSize && (isBlank() || 2 * counted == clusterSize);
-    return isUnanimous || 2 * counted > clusterSize;
+  @Override
+  public boolean elects(Collection<String> voters) {
+    List<String> counted = voters.stream().filter(this::counts).toList();
+    boolean isUnanimous = voters.size() == clusterSize;
+    return majority.elects(counted)
+        || isUnanimous && (isBlank() || 2 * counted.size() == clusterSize);
+  }
+
+  @Override
+  public long highestStoredIndex(Map<String, Long> storedByNode) {
+    Map<String, Long> counted = new HashMap<>();
+    storedByNode.forEach((node, index) ->
+        counted.put(node, voterOf(node).filter(this::countsForLeader).isPresent() ? index : 0));
+    return majority.highestStoredIndex(counted);
   }
 
   /** Returns whether the leader and these other voters form a quorum. */
   boolean isQuorumWith(Collection<String> others) {
-    return 2 * (1 + others.stream().filter(this::countsForLeader).count()) > clusterSize;
-  }
-
-  /** Returns the highest index that a quorum has stored, given the followers' match indexes. */
-  long indexOnQuorum(long leaderLastIndex, Map<String, Long> matchIndex) {
-    LongStream.Builder indexes = LongStream.builder();
-    indexes.add(countsForLeader(self) ? leaderLastIndex : 0);
-    matchIndex.forEach((follower, index) ->
-        indexes.add(voterOf(follower).filter(this::countsForLeader).isPresent() ? index : 0));
-    return Log.reachedByMajority(indexes.build());
+    return majority.elects(
+        Stream.concat(Stream.of(self), others.stream().filter(this::countsForLeader)).toList());
   }
 
   /** After a unanimous vote every node is in the leader's term, so all electors count at once. */
@@ -123,7 +128,7 @@ final class Membership {
     proposed.clear();
     List<Command> admissions = new ArrayList<>();
     for (String voter : electorsByNode.values()) {
-      boolean isFounding = log.lastIndex() == 0;
+      boolean isFounding = log.lastIndex() == 1; // only this leader's no-op
       admissions.addAll(isFounding ? propose(voter) : admissionOf(voter));
     }
     return admissions;
@@ -138,15 +143,15 @@ final class Membership {
     return proposed.add(voter) ? List.of(new AdmitVoter(voter)) : List.of();
   }
 
-  void onApplied(Command command) {
-    if (command instanceof AdmitVoter(String voter)) {
+  private void onApplied(long offset, Entry entry) {
+    if (entry.command() instanceof AdmitVoter(String voter)) {
       admitted.add(voter);
     }
   }
 
-  /** Returns the voter ID under which a follower last replied to this leader. */
-  Optional<String> voterOf(String follower) {
-    return Optional.ofNullable(votersByNode.get(follower));
+  /** Returns the voter ID under which this leader knows a node. */
+  Optional<String> voterOf(String node) {
+    return Optional.ofNullable(node.equals(context.self()) ? self : votersByNode.get(node));
   }
 
   /** Records a follower's voter ID, and returns whether it has changed. */

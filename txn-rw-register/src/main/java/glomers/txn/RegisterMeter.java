@@ -1,0 +1,71 @@
+package glomers.txn;
+
+import glomers.core.message.ErrorCode;
+import glomers.core.message.TxnVerbs.Function;
+import glomers.core.message.TxnVerbs.Operation;
+import glomers.core.message.TxnVerbs.Request;
+import glomers.core.message.TxnVerbs.Txn;
+import glomers.core.message.WireSize;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.RequestFailed;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Measures a node's registers for its {@link MemoryLimit}. A transaction's writes must fit into the
+ * heap, and its reply into one line.
+ */
+public class RegisterMeter implements MemoryLimit.Meter<Request> {
+
+  /** Leaves room in the line for the other fields of the reply. */
+  private static final long MAX_REPLY_BYTES = WireSize.MAX_LINE_BYTES - 1_000;
+
+  private final RegisterMap<?> registers;
+
+  /** Creates a meter for the given registers. */
+  public RegisterMeter(RegisterMap<?> registers) {
+    this.registers = registers;
+  }
+
+  @Override
+  public long heapBytes() {
+    return registers.heapBytes();
+  }
+
+  @Override
+  public OptionalLong growthBytes(Request request) {
+    Map<JsonNode, Long> growthByKey = new HashMap<>();
+    for (Operation operation : operationsOf(request)) {
+      if (operation.f() == Function.WRITE) {
+        growthByKey.put(operation.key(), registers.growthBytes(operation.key(), operation.value()));
+      }
+    }
+    return growthByKey.values().stream().mapToLong(Long::longValue).reduce(Long::sum);
+  }
+
+  @Override
+  public void checkOtherLimits(Request request) {
+    Map<JsonNode, JsonNode> writes = new HashMap<>();
+    long replyBytes = 0;
+    for (Operation operation : operationsOf(request)) {
+      JsonNode key = operation.key();
+      if (operation.f() == Function.WRITE) {
+        writes.put(key, operation.value());
+      }
+      replyBytes += WireSize.of(key) + WireSize.of(writes.getOrDefault(key, registers.read(key)));
+      if (replyBytes > MAX_REPLY_BYTES) {
+        throw new RequestFailed(
+            ErrorCode.ABORT, "the reply would exceed 16 MiB; read fewer or smaller values");
+      }
+    }
+  }
+
+  private static List<Operation> operationsOf(Request request) {
+    return switch (request) {
+      case Txn(List<Operation> operations) -> operations;
+    };
+  }
+}
