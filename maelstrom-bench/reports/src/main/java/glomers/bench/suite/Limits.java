@@ -7,9 +7,7 @@ import glomers.bench.run.RunFigures;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
 
 /**
  * The performance limits of a scenario. A metric that has a limit must be measured, and must be
@@ -25,15 +23,6 @@ public record Limits(
   public static final Limits NONE =
       new Limits(OptionalDouble.empty(), OptionalDouble.empty(), OptionalDouble.empty());
 
-  /** The limits of the broadcast challenges with 25 nodes and 100 ms of latency, by challenge. */
-  private static final Map<String, Limits> OF_COURSE =
-      new TreeMap<>(Map.of("3d", of(30, 400, 600), "3e", of(20, 1_000, 2_000)));
-
-  private static Limits of(double messages, double medianMillis, double maxMillis) {
-    return new Limits(
-        OptionalDouble.of(messages), OptionalDouble.of(medianMillis), OptionalDouble.of(maxMillis));
-  }
-
   /**
    * Returns one line for each challenge with limits, which says whether the run met them. Returns
    * no lines if the run did not use that challenge's flags.
@@ -47,11 +36,12 @@ public record Limits(
             && options.adversity().nemeses().isEmpty();
     List<String> lines = new ArrayList<>();
     if (isMeant) {
-      OF_COURSE.forEach((challenge, limits) -> {
+      for (String challenge : List.of("3d", "3e")) {
+        Limits limits = Course.limits(challenge);
         String result = limits.areKept(figures) ? "passed" : "not passed";
         List<String> words = limits.compare(figures).stream().map(Figure.Row::words).toList();
         lines.add("  challenge %s  %s: %s".formatted(challenge, result, String.join("; ", words)));
-      });
+      }
     }
     return lines;
   }

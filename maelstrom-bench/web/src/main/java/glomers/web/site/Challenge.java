@@ -1,5 +1,7 @@
 package glomers.web.site;
 
+import glomers.bench.suite.Course;
+import glomers.bench.suite.Scenario;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -22,5 +24,19 @@ record Challenge(String number, String title, String workload) {
         .results()
         .map(entry -> new Challenge(entry.group(1), entry.group(2), entry.group(3)))
         .toList();
+  }
+
+  /** Returns a script that gives each challenge the flags and limits of its hardest scenario. */
+  static String scenarioScript() {
+    StringBuilder script = new StringBuilder();
+    for (String number : Course.challenges()) {
+      Scenario scenario = Course.scenarios(number).getLast();
+      String assignment = "CHALLENGES[\"%s\"].%s = \"%s\";\n";
+      script.append(assignment.formatted(number, "flags", String.join(" ", scenario.arguments())));
+      if (!scenario.limits().isEmpty()) {
+        script.append(assignment.formatted(number, "limits", String.join(" ", scenario.limits())));
+      }
+    }
+    return script.toString();
   }
 }

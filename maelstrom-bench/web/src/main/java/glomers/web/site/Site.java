@@ -276,6 +276,7 @@ public final class Site {
             resource(EDITOR + "addon/edit/matchbrackets.js"),
             resource(EDITOR + "addon/comment/comment.js"),
             resource(WRITE + "challenges.js"),
+            Challenge.scenarioScript(),
             resource(WRITE + "workspace.js"),
             resource(WRITE + "sandbox.js"),
             resource(WRITE + "check.js"),

@@ -1,6 +1,6 @@
 "use strict";
 
-/* The course's challenges, with its own flags and limits. `task` is what a node has to do. In `talk`, `>` marks a body that the
+/* The course's challenges. The site's build adds `flags` and `limits` from the course's list of scenarios. `task` is what a node has to do. In `talk`, `>` marks a body that the
    node receives and `<` one that it sends; a challenge without any has that of the one before. `hints` lead to an approach that
    passes the challenge, and `step` is the lesson's solution that takes it. A reader without a solution of the one before begins
    with `program`, after the choices of `story`. */
@@ -139,7 +139,6 @@ const CHALLENGES = {
     seeds: 20,
     title: "Echo",
     lesson: "echo",
-    flags: "-w echo --node-count 1 --time-limit 10",
     task: "A client sends an echo request. Reply with an echo_ok message that contains the same value. The reply helper fills in in_reply_to.",
     talk: [
       '> {"type":"echo","msg_id":1,"echo":"hello"}',
@@ -154,7 +153,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Unique IDs",
     lesson: "unique-ids",
-    flags: "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total --nemesis partition",
     task: "Reply to each generate request with an ID that none of the three nodes has returned before. An ID may be any JSON value. Every request needs a reply, even during a network partition, which drops all messages between two groups of nodes.",
     talk: ['> {"type":"generate","msg_id":1}', '< {"type":"generate_ok","in_reply_to":1,"id":"…"}'],
     step: "counting",
@@ -167,7 +165,6 @@ const CHALLENGES = {
     seeds: 20,
     title: "Single-node broadcast",
     lesson: "broadcast",
-    flags: "-w broadcast --node-count 1 --time-limit 20 --rate 10",
     task: "Store the integer of each broadcast request. Reply to read with all stored integers, in any order. The node first receives a topology message that suggests its neighbors; just acknowledge it.",
     talk: ['> {"type":"topology","msg_id":1,"topology":{"n0":[]}}', ...BROADCAST_TALK],
     step: "list",
@@ -180,7 +177,6 @@ const CHALLENGES = {
     seeds: 20,
     title: "Multi-node broadcast",
     lesson: "broadcast",
-    flags: "-w broadcast --node-count 5 --time-limit 20 --rate 10",
     task: "A client broadcasts an integer to one of five nodes. Soon afterwards, a read at any node must return it. Nodes may send each other messages of any type that you define, and those messages need no reply.",
     talk: ['> {"type":"topology","msg_id":1,"topology":{"n0":["n3","n1"],"n1":["n4","n2","n0"],…}}', ...BROADCAST_TALK, '< to n1: {"type":"forward","value":7}'],
     step: "flood",
@@ -193,7 +189,6 @@ const CHALLENGES = {
     seeds: 20,
     title: "Fault-tolerant broadcast",
     lesson: "broadcast",
-    flags: "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
     task: "The task is the same as in 3b, but the network is now partitioned from time to time, and silently drops messages. After the network heals, every node must end up with every value. This guarantee is called eventual consistency.",
     step: "retry",
     hints: [
@@ -208,8 +203,6 @@ const CHALLENGES = {
     seeds: 2,
     title: "Efficient broadcast, part 1",
     lesson: "broadcast",
-    flags: "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100",
-    limits: "--messages-per-operation 30 --median-millis 400 --max-millis 600",
     task: "There are now 25 nodes, and each message takes 100 ms. Use fewer than 30 messages per client operation. A value must reach all nodes within 400 ms in the median, and within 600 ms at most. You may ignore the suggested topology.",
     step: "star",
     hints: [
@@ -221,8 +214,6 @@ const CHALLENGES = {
     seeds: 2,
     title: "Efficient broadcast, part 2",
     lesson: "broadcast",
-    flags: "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100",
-    limits: "--messages-per-operation 20 --median-millis 1000 --max-millis 2000",
     task: "Use fewer than 20 messages per client operation. The latency limits are looser than in 3d: 1 s in the median, and 2 s at most.",
     step: "star",
     hints: [
@@ -234,7 +225,6 @@ const CHALLENGES = {
     seeds: 20,
     title: "Grow-only counter",
     lesson: "g-counter",
-    flags: "-w g-counter --node-count 3 --rate 100 --time-limit 20 --nemesis partition",
     task: "Clients add to a counter at any of three nodes, while the network is partitioned from time to time. In the end, a read at every node must return the total. The nodes may exchange messages, or use seq-kv, a key-value service whose reads can be stale.",
     talk: [
       '> {"type":"add","msg_id":1,"delta":3}',
@@ -253,7 +243,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Single-node log",
     lesson: "kafka",
-    flags: "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000",
     task: "Keep an append-only log for each key. send appends a message and returns its offset, an increasing integer. poll returns the messages from the given offsets on. commit_offsets records how far a client has read, and list_committed_offsets returns those offsets, omitting keys that have none.",
     talk: LOG_TALK,
     step: "list",
@@ -266,7 +255,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Multi-node log",
     lesson: "kafka",
-    flags: "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000",
     task: "Two nodes now serve the same logs. No offset may be assigned twice, and a poll must never skip a message. You may use lin-kv, a linearizable key-value service. Its cas (compare-and-set) request writes a value only if the current value is the expected one.",
     talk: [...LOG_TALK, ...storeTalk("lin-kv")],
     step: "lin-kv",
@@ -279,7 +267,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Efficient log",
     lesson: "kafka",
-    flags: "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000",
     task: "Solve 5b with fewer messages per client operation. The challenge sets no limit, and the result shows your count. Look at how often a cas fails, and how many reads a poll needs.",
     step: "clocks",
     hints: [
@@ -291,7 +278,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Single-node transactions",
     lesson: "txn-rw-register",
-    flags: "-w txn-rw-register --node-count 1 --time-limit 20 --rate 1000 --concurrency 2n --consistency-models read-uncommitted --availability total",
     task: "A transaction is a list of reads (r) and writes (w) of registers. Apply them in order, and reply with the same list, with each read's value filled in. A register that was never written has the value null.",
     talk: [
       '> {"type":"txn","msg_id":1,"txn":[["w",1,5],["r",1,null],["r",2,null]]}',
@@ -307,7 +293,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Read uncommitted",
     lesson: "txn-rw-register",
-    flags: "-w txn-rw-register --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 --consistency-models read-uncommitted --availability total --nemesis partition",
     task: "Two nodes now accept transactions, even during a partition, and replicate their writes. If two transactions write the same registers, all of those registers must order them the same way. This isolation level is called read uncommitted. In the end, both nodes must have the same values.",
     step: "read-uncommitted",
     hints: [
@@ -319,7 +304,6 @@ const CHALLENGES = {
     seeds: 4,
     title: "Read committed",
     lesson: "txn-rw-register",
-    flags: "-w txn-rw-register --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 --consistency-models read-committed --availability total --nemesis partition",
     task: "The task is the same as in 6b, with the isolation level read committed. A transaction must not read a value from an aborted transaction, or a value that its writer overwrote within the same transaction.",
     step: "read-committed",
     hints: [
