@@ -1,0 +1,66 @@
+package glomers.bench.project;
+
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A program, with the evidence for the challenges that it solves.
+ *
+ * @param label what the program's name says
+ * @param handled the topics whose messages its source code mentions
+ * @param isRetired whether its name marks it as superseded
+ */
+record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boolean isRetired) {
+
+  /** How well a program matches a challenge, from worst to best. */
+  enum Match {
+    NONE,
+    /** The name refers to another part of the same topic. */
+    OTHER_PART,
+    /** The source code mentions the topic's messages. */
+    MESSAGES,
+    /** The name refers to the topic. */
+    TOPIC,
+    /** The name refers to this very challenge. */
+    PART
+  }
+
+  /** Collects the evidence for a program with a name such as {@code cmd/3c}. */
+  static Candidate of(Program program, String name) {
+    boolean isRetired = Label.isRetired(name);
+    if (Label.namesOtherWorkload(name)) {
+      return new Candidate(program, Optional.empty(), Set.of(), isRetired);
+    }
+    Set<Topic> own = handledIn(program.sources());
+    Optional<Label> label = Label.of(name, own);
+    if (!own.isEmpty()) {
+      // A program named "echo" that handles only broadcasts has outgrown its name.
+      return new Candidate(program, label.filter(it -> own.contains(it.topic())), own, isRetired);
+    }
+    // A shared library may define the messages of all topics, so it counts only as a last resort.
+    Set<Topic> shared = label.isPresent() ? Set.of() : handledIn(program.librarySources());
+    return new Candidate(program, label, shared, isRetired);
+  }
+
+  private static Set<Topic> handledIn(List<Path> files) {
+    String source = files.stream().map(SourceTree::text).collect(Collectors.joining("\n"));
+    Set<Topic> topics = EnumSet.allOf(Topic.class);
+    topics.removeIf(topic -> !topic.isHandledBy(source));
+    return topics;
+  }
+
+  Match match(String challenge) {
+    Topic topic = Topic.of(challenge);
+    if (label.isEmpty() || label.get().topic() != topic) {
+      return handled.contains(topic) ? Match.MESSAGES : Match.NONE;
+    }
+    List<String> parts = label.get().parts();
+    return parts.isEmpty()
+        ? Match.TOPIC
+        : parts.contains(challenge) ? Match.PART : Match.OTHER_PART;
+  }
+}

@@ -1,0 +1,143 @@
+package glomers.bench.project;
+
+import glomers.bench.json.Json;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A binary or example target of a Cargo package.
+ *
+ * @param directory the package's directory
+ * @param targetKind {@code bin} or {@code example}
+ * @param main the file with the {@code main} function
+ */
+record CargoProgram(Path directory, String targetKind, String name, Path main) implements Program {
+
+  private static final String INSTALLATION = "https://rustup.rs";
+
+  /**
+   * Asks Cargo for the targets of the manifests among the given files.
+   *
+   * @param problems receives the error for each manifest that Cargo cannot read
+   */
+  static List<Program> findAll(List<Path> files, Builder builder, List<ProjectException> problems) {
+    List<Program> programs = new ArrayList<>();
+    Set<Path> described = new HashSet<>();
+    List<Path> manifests =
+        files.stream()
+            .filter(file -> file.endsWith("Cargo.toml"))
+            .sorted(Comparator.comparingInt(Path::getNameCount))
+            .toList();
+    for (Path manifest : manifests) {
+      if (described.contains(manifest)) {
+        continue; // a member of a workspace that Cargo has described already
+      }
+      try {
+        List<String> command = List.of("cargo", "metadata", "--no-deps", "--format-version=1");
+        JsonNode metadata =
+            Json.parse(builder.run(manifest.getParent(), command, Map.of(), INSTALLATION));
+        for (JsonNode member : metadata.path("packages")) {
+          Path path = Path.of(member.path("manifest_path").asString());
+          if (described.add(path)) {
+            programs.addAll(targets(path.getParent(), member));
+          }
+        }
+      } catch (ProjectException e) {
+        problems.add(e);
+      }
+    }
+    return programs;
+  }
+
+  private static List<Program> targets(Path directory, JsonNode member) {
+    List<Program> programs = new ArrayList<>();
+    for (JsonNode target : member.path("targets")) {
+      String kind = target.path("kind").path(0).asString();
+      if (kind.equals("bin") || kind.equals("example")) {
+        Path main = Path.of(target.path("src_path").asString()).normalize();
+        programs.add(new CargoProgram(directory, kind, target.path("name").asString(), main));
+      }
+    }
+    return programs;
+  }
+
+  private boolean isDefaultBinary() {
+    return main.equals(directory.resolve("src/main.rs"));
+  }
+
+  @Override
+  public Path path() {
+    return isDefaultBinary() ? directory : main;
+  }
+
+  @Override
+  public String kind() {
+    return "Rust";
+  }
+
+  @Override
+  public Optional<String> declaredName() {
+    return Optional.of(name);
+  }
+
+  @Override
+  public List<Path> sources() {
+    return main.endsWith("main.rs") ? modulesIn(main.getParent()) : List.of(main);
+  }
+
+  @Override
+  public List<Path> librarySources() {
+    return modulesIn(directory.resolve("src"));
+  }
+
+  private static List<Path> modulesIn(Path directory) {
+    return SourceTree.files(directory).stream()
+        .filter(file -> file.toString().endsWith(".rs"))
+        .filter(file -> !file.startsWith(directory.resolve("bin")))
+        .toList();
+  }
+
+  /** Builds with the debug profile, whose symbols let the simulator find races. */
+  @Override
+  public Path build(Builder builder) {
+    return build(builder, List.of());
+  }
+
+  @Override
+  public boolean compilesToWebAssembly() {
+    return true;
+  }
+
+  @Override
+  public Path buildWebAssembly(Builder builder) {
+    try {
+      return build(builder, List.of("--release", "--target", "wasm32-wasip1"));
+    } catch (ProjectException e) {
+      throw new ProjectException(
+          "%s\nOn this system, simulation needs WebAssembly (rustup target add wasm32-wasip1), which has no threads and no tokio. To run the nodes as processes, leave out --simulate and --deep.",
+          e.getMessage());
+    }
+  }
+
+  private Path build(Builder builder, List<String> options) {
+    List<String> command = new ArrayList<>(List.of("cargo", "build", "--" + targetKind, name));
+    command.add("--message-format=json-render-diagnostics");
+    command.addAll(options);
+    return builder
+        .run(directory, command, Map.of(), INSTALLATION)
+        .lines()
+        .filter(line -> line.startsWith("{"))
+        .map(line -> Json.parse(line).path("executable"))
+        .filter(JsonNode::isString)
+        .map(executable -> Path.of(executable.stringValue()))
+        .findFirst()
+        .orElseThrow(() -> new ProjectException("Cargo built no executable for %s.", main));
+  }
+}

@@ -1,0 +1,155 @@
+package glomers.bench.project;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+
+/**
+ * A program that needs no build tool: a script, a Java source file, a jar or an executable.
+ *
+ * @param interpreter the shell words that start the file; empty if the bench can start it directly
+ */
+record FileProgram(Path path, String kind, Optional<String> interpreter) implements Program {
+
+  private static final Map<String, String> INTERPRETERS =
+      Map.of(
+          "py", "python3", "js", "node", "mjs", "node", "cjs", "node", "ts", "node", "rb", "ruby");
+
+  private static final Pattern JAVA_MAIN = Pattern.compile("\\bvoid\\s+main\\s*\\(");
+
+  /** Distinguishes a script that starts a node from a module that other scripts import. */
+  private static final Pattern ENTRY_POINT =
+      Pattern.compile(
+          "(?m)__main__|^(for|while|main|await)\\b|^\\S.*\\.(run|main|main!|start)\\b|^\\S.*\\bstdin\\b");
+
+  /** Distinguishes a node from a script that builds or tests it. */
+  private static final Pattern RUNS_TESTS =
+      Pattern.compile("(?m)^(?!\\s*(#|//)).*(--bin\\b|\\b(go|cargo) (build|install)\\b)");
+
+  /** Returns the program in a file that the user named. */
+  static FileProgram named(Path file) {
+    String extension = SourceTree.extension(file);
+    if (extension.equals("java")) {
+      return new FileProgram(file, "Java", Optional.empty());
+    }
+    if (extension.equals("jar")) {
+      boolean startsItself = Files.isExecutable(file) && usesCore(file);
+      Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+      return new FileProgram(
+          file,
+          "jar, not rebuilt",
+          startsItself ? Optional.empty() : Optional.of(quote(java) + " -jar"));
+    }
+    if (hasShebang(file)) {
+      String line = SourceTree.text(file).lines().findFirst().orElseThrow().substring(2);
+      return new FileProgram(
+          file, "script", Optional.of(line).filter(_ -> !Files.isExecutable(file)));
+    }
+    return INTERPRETERS.containsKey(extension)
+        ? new FileProgram(file, "script", Optional.of(INTERPRETERS.get(extension)))
+        : new FileProgram(file, "not rebuilt", Optional.empty());
+  }
+
+  /** Finds the files that look like nodes. Executables are left out, because they may be stale. */
+  static List<Program> findAll(List<Path> files) {
+    return files.stream()
+        .filter(FileProgram::looksLikeNode)
+        .<Program>map(FileProgram::named)
+        .toList();
+  }
+
+  private static boolean looksLikeNode(Path file) {
+    String extension = SourceTree.extension(file);
+    if (extension.equals("jar")) {
+      return !file.getFileName().toString().matches("original-.*|maelstrom(-bench)?\\.jar")
+          && hasMainClass(file);
+    }
+    if (extension.equals("java")) {
+      // A file in a Maven or Gradle project needs that project's class path.
+      return !file.toString().contains("/src/main/")
+          && JAVA_MAIN.matcher(SourceTree.text(file)).find();
+    }
+    boolean isScript =
+        hasShebang(file)
+            || INTERPRETERS.containsKey(extension)
+                && ENTRY_POINT.matcher(SourceTree.text(file)).find();
+    return isScript && !RUNS_TESTS.matcher(SourceTree.text(file)).find();
+  }
+
+  private static boolean hasShebang(Path file) {
+    try (var in = Files.newInputStream(file)) {
+      return in.read() == '#'
+          && in.read() == '!'
+          && in.read() != '['
+          && !SourceTree.text(file).isEmpty();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean hasMainClass(Path jar) {
+    try (JarFile archive = new JarFile(jar.toFile())) {
+      Manifest manifest = archive.getManifest();
+      return manifest != null && manifest.getMainAttributes().getValue("Main-Class") != null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public List<Path> sources() {
+    return SourceTree.extension(path).equals("jar") ? List.of() : List.of(path);
+  }
+
+  /** Returns whether a jar or a Java source file is built on {@code maelstrom-core}. */
+  private static boolean usesCore(Path file) {
+    if (SourceTree.extension(file).equals("java")) {
+      return SourceTree.text(file).contains("glomers.");
+    }
+    try (JarFile archive = new JarFile(file.toFile())) {
+      return archive.getEntry("glomers/core/runtime/Nodes.class") != null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public Optional<String> simulationObstacle() {
+    return SourceTree.extension(path).equals("java") && !usesCore(path)
+        ? Optional.of("A Java source file can be simulated only if it uses maelstrom-core.")
+        : Optional.empty();
+  }
+
+  /** Writes a launcher if the file cannot start itself, and leaves the file's mode unchanged. */
+  @Override
+  public Path build(Builder builder) {
+    if (interpreter.isEmpty()) {
+      return path;
+    }
+    // The simulator loads the classes of such a jar directly, so its launcher must be a jar too.
+    boolean appendsJar = usesCore(path);
+    Path launcher = Path.of(builder.output(path) + (appendsJar ? ".jar" : ""));
+    try {
+      Files.writeString(
+          launcher, "#!/bin/sh\nexec %s %s \"$@\"\n".formatted(interpreter.get(), quote(path)));
+      if (appendsJar) {
+        Files.write(launcher, Files.readAllBytes(path), StandardOpenOption.APPEND);
+      }
+    } catch (IOException e) {
+      throw new ProjectException("Cannot write %s: %s.", launcher, e);
+    }
+    launcher.toFile().setExecutable(true);
+    return launcher;
+  }
+
+  private static String quote(Path file) {
+    return "'" + file.toString().replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,51 @@
+package glomers.bench.project;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A node program in a learner's repository. */
+public sealed interface Program permits GoProgram, CargoProgram, FileProgram {
+
+  /** Returns the absolute path of the directory or file by which a user selects this program. */
+  Path path();
+
+  /** Returns the kind of program, such as "Go". */
+  String kind();
+
+  /**
+   * Builds the program with its language's own tools.
+   *
+   * @return the file to pass to {@code --bin}
+   * @throws ProjectException with the compiler's messages, if the build fails
+   */
+  Path build(Builder builder);
+
+  /** Returns why the program must not even be loaded for a simulation, as a sentence. */
+  default Optional<String> simulationObstacle() {
+    return Optional.empty();
+  }
+
+  /** Returns whether the program's compiler can target WebAssembly. */
+  default boolean compilesToWebAssembly() {
+    return false;
+  }
+
+  /** Builds the program for WASI if {@link #compilesToWebAssembly}, and otherwise as usual. */
+  default Path buildWebAssembly(Builder builder) {
+    return build(builder);
+  }
+
+  /** Returns the source files that belong to this program alone. */
+  List<Path> sources();
+
+  /** Returns the source files that the program may share with other programs. */
+  default List<Path> librarySources() {
+    return List.of();
+  }
+
+  /** Returns the name that a manifest gives the program, in addition to its path. */
+  default Optional<String> declaredName() {
+    return Optional.empty();
+  }
+}

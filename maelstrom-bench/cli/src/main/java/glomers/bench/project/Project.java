@@ -1,0 +1,268 @@
+package glomers.bench.project;
+
+import glomers.bench.project.Candidate.Match;
+import glomers.bench.suite.Course;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A learner's repository, seen from the directory in which the command runs. */
+public final class Project {
+
+  private static final List<String> MANIFESTS = List.of("go.mod", "Cargo.toml");
+
+  private final Path workingDirectory;
+  private final Path root;
+  private final ChoiceFile choiceFile;
+  private final Builder builder;
+  private final Map<Path, List<Candidate>> candidatesByDirectory = new HashMap<>();
+  private final List<ProjectException> problems = new ArrayList<>();
+
+  /** Opens the repository that contains a directory. */
+  public Project(Path workingDirectory, Builder builder) {
+    this.workingDirectory = real(workingDirectory);
+    this.root = rootOf(this.workingDirectory);
+    this.choiceFile = new ChoiceFile(root.resolve(ChoiceFile.NAME));
+    this.builder = builder;
+  }
+
+  private static Path rootOf(Path directory) {
+    return nearest(directory, List.of(ChoiceFile.NAME, ".git"))
+        .or(() -> nearest(directory, MANIFESTS))
+        .orElse(directory);
+  }
+
+  /** Returns the nearest directory, starting at the given one, that has one of some entries. */
+  private static Optional<Path> nearest(Path directory, List<String> names) {
+    return Stream.iterate(directory, parent -> parent != null, Path::getParent)
+        .filter(parent -> names.stream().anyMatch(name -> Files.exists(parent.resolve(name))))
+        .findFirst();
+  }
+
+  /**
+   * Returns the programs that match a challenge best: none if it is unsolved, and several if the
+   * choice is ambiguous. Programs below the working directory are preferred.
+   */
+  public List<Choice> find(String challenge) {
+    Optional<List<String>> recorded = choiceFile.words(challenge);
+    if (recorded.isPresent()) {
+      List<String> words = recorded.get();
+      Path path = root.resolve(words.getFirst());
+      if (!Files.exists(path)) {
+        throw new ProjectException(
+            "%s names %s for %s, but there is no such file or directory. Correct that line.",
+            display(choiceFile.path()), words.getFirst(), challenge);
+      }
+      Program program = choose(challenge, path).program();
+      return List.of(
+          new Choice(program, "recorded in " + ChoiceFile.NAME, words.subList(1, words.size())));
+    }
+    List<Choice> near = best(challenge, candidatesIn(workingDirectory));
+    return near.isEmpty() ? best(challenge, candidatesIn(root)) : near;
+  }
+
+  /**
+   * Returns the programs at a path that match a challenge best. A prebuilt file reveals nothing but
+   * its name, so it is taken to solve every challenge unless it is named after one.
+   */
+  public List<Choice> find(String challenge, Path given) {
+    Path path = real(workingDirectory.resolve(given));
+    if (Files.isDirectory(path)) {
+      return best(challenge, candidatesIn(path));
+    }
+    Choice choice = choose(challenge, path);
+    Candidate candidate = Candidate.of(choice.program(), name(choice.program()));
+    boolean matches = candidate.match(challenge) != Match.NONE || maySolve(candidate, challenge);
+    return matches ? List.of(choice) : List.of();
+  }
+
+  /**
+   * Chooses the program for a challenge.
+   *
+   * @throws ProjectException with the candidates, unless there is exactly one
+   */
+  public Choice choose(String challenge) {
+    List<Choice> choices = find(challenge);
+    if (choices.isEmpty() && problems.isEmpty()) {
+      List<Candidate> here = candidatesIn(workingDirectory);
+      if (here.size() == 1 && maySolve(here.getFirst(), challenge)) {
+        return new Choice(here.getFirst().program(), "the only program here", List.of());
+      }
+    }
+    return only(challenge, choices, root);
+  }
+
+  /** Accepts a program without any handler yet, and one that has grown out of an earlier part. */
+  private static boolean maySolve(Candidate candidate, String challenge) {
+    return candidate.match(challenge) == Match.OTHER_PART
+        || candidate.label().isEmpty() && candidate.handled().isEmpty();
+  }
+
+  /**
+   * Chooses the program at a path: a directory, an executable or a source file.
+   *
+   * @throws ProjectException with the candidates, unless there is exactly one
+   */
+  public Choice choose(String challenge, Path given) {
+    Path path = real(workingDirectory.resolve(given));
+    boolean isDirectory = Files.isDirectory(path);
+    if (!isDirectory && !SourceTree.extension(path).matches("go|rs|toml|mod")) {
+      return new Choice(FileProgram.named(path), "", List.of());
+    }
+    List<Candidate> candidates = candidatesIn(isDirectory ? path : path.getParent());
+    if (!isDirectory && SourceTree.extension(path).matches("go|rs")) {
+      candidates = candidates.stream().filter(it -> it.program().sources().contains(path)).toList();
+    }
+    // A directory that is a program itself means that program, not those below it.
+    List<Candidate> exact =
+        candidates.stream().filter(it -> it.program().path().equals(path)).toList();
+    List<Choice> best = best(challenge, candidates);
+    if (candidates.size() == 1
+        || exact.size() == 1 && (best.isEmpty() || !path.equals(workingDirectory))) {
+      return new Choice((exact.isEmpty() ? candidates : exact).getFirst().program(), "", List.of());
+    }
+    return only(challenge, best, isDirectory ? path : path.getParent());
+  }
+
+  private static List<Choice> best(String challenge, List<Candidate> candidates) {
+    List<Choice> current =
+        bestMatches(challenge, candidates.stream().filter(it -> !it.isRetired()).toList());
+    return current.isEmpty() ? bestMatches(challenge, candidates) : current;
+  }
+
+  private static List<Choice> bestMatches(String challenge, List<Candidate> candidates) {
+    Match best =
+        candidates.stream()
+            .map(candidate -> candidate.match(challenge))
+            .max(Comparator.naturalOrder())
+            .orElse(Match.NONE);
+    if (best.compareTo(Match.MESSAGES) < 0) {
+      return List.of();
+    }
+    String reason =
+        best == Match.MESSAGES ? "chosen by the messages that it handles" : "chosen by its name";
+    return candidates.stream()
+        .filter(candidate -> candidate.match(challenge) == best)
+        .map(candidate -> new Choice(candidate.program(), reason, List.of()))
+        .toList();
+  }
+
+  private Choice only(String challenge, List<Choice> choices, Path directory) {
+    if (choices.size() == 1) {
+      return choices.getFirst();
+    }
+    if (choices.isEmpty() && !problems.isEmpty()) {
+      throw problems.getFirst();
+    }
+    List<Program> programs =
+        choices.isEmpty()
+            ? candidatesIn(directory).stream().map(Candidate::program).toList()
+            : choices.stream().map(Choice::program).toList();
+    if (programs.isEmpty()) {
+      throw new ProjectException(
+          "Found no Go main package, Cargo binary, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH",
+          directory, challenge);
+    }
+    throw new ProjectException(
+        "%s\n%s\nName your program, and add --save to record the choice in %s:\n  maelstrom-bench %s PATH --save",
+        choices.isEmpty()
+            ? "None of these programs looks like a solution of " + challenge + ":"
+            : "Several programs could be the solution of " + challenge + ":",
+        programs.stream()
+            .map(program -> "  " + display(program.path()))
+            .collect(Collectors.joining("\n")),
+        ChoiceFile.NAME,
+        challenge);
+  }
+
+  private List<Candidate> candidatesIn(Path directory) {
+    return candidatesByDirectory.computeIfAbsent(directory, this::search);
+  }
+
+  private List<Candidate> search(Path directory) {
+    List<Path> files = new ArrayList<>(SourceTree.files(directory));
+    Optional<Path> cargoPackage = nearest(directory, List.of("Cargo.toml"));
+    if (files.stream().anyMatch(file -> SourceTree.extension(file).equals("rs"))) {
+      cargoPackage
+          .map(it -> it.resolve("Cargo.toml"))
+          .filter(it -> !files.contains(it))
+          .ifPresent(files::add);
+    }
+    return Stream.of(
+            GoProgram.findAll(files),
+            CargoProgram.findAll(files, builder, problems),
+            FileProgram.findAll(files))
+        .flatMap(List::stream)
+        .filter(program ->
+            program.sources().stream().anyMatch(it -> it.startsWith(directory))
+                || program.path().startsWith(directory))
+        .sorted(Comparator.comparing(Program::path))
+        .map(program -> Candidate.of(program, name(program)))
+        .toList();
+  }
+
+  /** Returns a program's path within the repository, followed by its name in a manifest. */
+  private String name(Program program) {
+    Path path = program.path();
+    boolean isBelowRoot = path.startsWith(root) && !path.equals(root);
+    String name = String.valueOf(isBelowRoot ? root.relativize(path) : path.getFileName());
+    // A file's version and extension, as in "node-1.0.jar", do not name a challenge.
+    return (Files.isDirectory(path) ? name : name.replaceFirst("(-\\d+\\.\\d.*)?\\.\\w+$", ""))
+        + program.declaredName().map(declared -> "/" + declared).orElse("");
+  }
+
+  /** Returns the errors of manifests that could not be read, whose programs are thus missing. */
+  public List<ProjectException> problems() {
+    return List.copyOf(problems);
+  }
+
+  /**
+   * Records the program for a challenge.
+   *
+   * @param options options of {@code test}, possibly with {@code --} and the node's arguments
+   * @return the file that holds the choice
+   */
+  public Path record(String challenge, Path program, List<String> options) {
+    String path = root.relativize(real(workingDirectory.resolve(program))).toString();
+    choiceFile.record(
+        challenge,
+        Stream.concat(Stream.of(path.isEmpty() ? "." : path), options.stream()).toList());
+    return choiceFile.path();
+  }
+
+  /** Starts to watch the repository, and a program that the user named. */
+  public SourceWatcher watch(Optional<Path> program) {
+    List<Path> others = new ArrayList<>(List.of(choiceFile.path()));
+    program.map(workingDirectory::resolve).ifPresent(others::add);
+    for (String challenge : Course.challenges()) {
+      choiceFile.words(challenge).ifPresent(words -> others.add(root.resolve(words.getFirst())));
+    }
+    return new SourceWatcher(root, others.stream().distinct().toList());
+  }
+
+  /** Formats a path as the user would type it. */
+  public String display(Path path) {
+    if (!path.startsWith(root)) {
+      return path.toString();
+    }
+    String relative = workingDirectory.relativize(path).toString();
+    return relative.isEmpty() ? "." : relative.startsWith("..") ? relative : "./" + relative;
+  }
+
+  private static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      throw new ProjectException(
+          "There is no file or directory %s. Correct the path.", path.normalize());
+    }
+  }
+}

@@ -1,0 +1,10 @@
+package glomers.bench.project;
+
+/** A program cannot be found or built. The message says why, and what to do next. */
+public final class ProjectException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  ProjectException(String format, Object... values) {
+    super(format.formatted(values));
+  }
+}

@@ -1,0 +1,99 @@
+package glomers.bench.project;
+
+import static glomers.bench.project.Repository.assumeInstalled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Programs are built with their languages' own tools. */
+@Tag("thorough")
+final class BuildTest {
+
+  private Repository repository;
+
+  @BeforeEach
+  void createRepository(@TempDir Path directory) throws IOException {
+    repository = Repository.in(directory);
+  }
+
+  private Path build(String challenge) {
+    return repository.open("").choose(challenge).program().build(repository.builder());
+  }
+
+  private String buildAndRun(String challenge) throws IOException {
+    return new ProcessBuilder(build(challenge).toString(), "argument")
+        .start()
+        .inputReader()
+        .readAllAsString();
+  }
+
+  @Test
+  void go_programs_are_built_outside_the_repository_with_or_without_a_module() throws IOException {
+    assumeInstalled("go");
+    repository.write("module/go.mod", "module solutions\n");
+    repository.goMain("module/cmd/3c/main.go", "name");
+    repository.write("module/cmd/3c/name.go", "package main\n\nconst name = \"package\"\n");
+    repository.goMain("loose/echo.go", "\"first file\"");
+    repository.goMain("loose/counter.go", "\"second file\"");
+    List<String> before = repository.files();
+    assertThat(buildAndRun("3c")).isEqualTo("package");
+    assertThat(buildAndRun("1")).isEqualTo("first file");
+    assertThat(buildAndRun("4")).isEqualTo("second file");
+    assertThat(repository.files()).isEqualTo(before);
+  }
+
+  @Test
+  void a_go_error_appears_as_the_compiler_wrote_it() {
+    assumeInstalled("go");
+    repository.write("go.mod", "module solutions\n");
+    repository.goMain("echo/main.go", "missing");
+    assertThatThrownBy(() -> build("1"))
+        .hasMessageContaining("\necho/main.go:5:25: undefined: missing");
+  }
+
+  @Test
+  void each_target_of_a_cargo_workspace_is_built_even_if_another_does_not_compile()
+      throws IOException {
+    assumeInstalled("cargo");
+    repository.write("Cargo.toml", "[workspace]\nmembers = [\"first\", \"second\"]\n");
+    repository.write("first/Cargo.toml", "[package]\nname = \"echo\"\nversion = \"0.1.0\"\n");
+    repository.write("first/src/main.rs", "fn main() { print!(\"package\") }");
+    repository.write("second/Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\n");
+    repository.write("second/src/bin/broadcast.rs", "fn main() { print!(\"binary\") }");
+    repository.write("second/src/bin/kafka.rs", "fn main() { missing() }");
+    assertThat(buildAndRun("1")).isEqualTo("package");
+    assertThat(buildAndRun("3d")).isEqualTo("binary");
+    assertThatThrownBy(() -> build("5a"))
+        .hasMessageContainingAll("error[E0425]", "1 | fn main() { missing() }");
+    assertThat(
+            repository
+                .open("")
+                .choose("4", Path.of("second/src/bin/broadcast.rs"))
+                .program()
+                .declaredName())
+        .contains("broadcast");
+  }
+
+  @Test
+  void a_broken_manifest_is_reported_in_cargos_words() {
+    assumeInstalled("cargo");
+    repository.write("Cargo.toml", "[package\n");
+    assertThatThrownBy(() -> build("1"))
+        .hasMessageContainingAll("cargo metadata failed", "[package");
+  }
+
+  @Test
+  void a_script_that_is_not_executable_runs_through_a_launcher() throws IOException {
+    Path script = repository.write("it's echo.sh", "#!/bin/sh\nprintf %s \"$1\"\n");
+    assertThat(buildAndRun("1")).isEqualTo("argument");
+    assertThat(Files.isExecutable(script)).isFalse();
+  }
+}

@@ -1,0 +1,179 @@
+package glomers.bench.project;
+
+import static glomers.bench.project.Repository.BROADCAST;
+import static glomers.bench.project.Repository.COUNTER;
+import static glomers.bench.project.Repository.ECHO;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which program is chosen for a challenge. No compiler is needed to choose. */
+final class ProjectTest {
+
+  private Repository repository;
+
+  @BeforeEach
+  void createRepository(@TempDir Path directory) throws IOException {
+    repository = Repository.in(directory);
+    repository.write("go.mod", "module solutions\n");
+  }
+
+  @Test
+  void a_program_named_after_a_part_wins_over_one_named_after_the_topic() {
+    repository.goMain("cmd/broadcast/main.go", BROADCAST);
+    repository.goMain("cmd/3d/main.go", BROADCAST);
+    assertThat(repository.find("3c")).containsExactly("./cmd/broadcast");
+    assertThat(repository.find("3d")).containsExactly("./cmd/3d");
+    assertThat(repository.find("4")).isEmpty();
+  }
+
+  @Test
+  void the_solution_of_another_part_is_not_chosen() {
+    repository.goMain("3b/main.go", BROADCAST);
+    repository.goMain("3d/main.go", BROADCAST);
+    assertThatThrownBy(() -> repository.open("").choose("3c"))
+        .hasMessageContaining(
+            "None of these programs looks like a solution of 3c:\n  ./3b\n  ./3d");
+  }
+
+  @Test
+  void the_only_program_is_chosen_if_it_may_have_grown_into_the_solution() {
+    repository.goMain("3b/main.go", BROADCAST);
+    assertThat(repository.open("").choose("3c").reason()).isEqualTo("the only program here");
+    assertThatThrownBy(() -> repository.open("").choose("4")).isInstanceOf(ProjectException.class);
+  }
+
+  @Test
+  void an_unnamed_program_solves_the_challenges_whose_messages_it_or_its_imports_handle() {
+    repository.write(
+        "cmd/node/main.go", "package main\nimport \"solutions/internal/server\"\nfunc main() {}");
+    repository.write("internal/server/server.go", "package server\nconst types = " + BROADCAST);
+    repository.write("internal/unused/unused.go", "package unused\nconst types = " + COUNTER);
+    repository.goMain("cmd/plot/main.go", "1");
+    assertThat(repository.find("3e")).containsExactly("./cmd/node");
+    assertThat(repository.find("4")).isEmpty();
+  }
+
+  @Test
+  void a_name_that_the_source_code_contradicts_is_ignored() {
+    repository.goMain("echo/main.go", BROADCAST);
+    assertThat(repository.find("1")).isEmpty();
+    assertThat(repository.find("3a")).containsExactly("./echo");
+  }
+
+  @Test
+  void several_main_files_in_one_directory_are_separate_programs() {
+    repository.goMain("cmd/echo.go", ECHO);
+    repository.goMain("cmd/counter.go", COUNTER);
+    Path helper = repository.write("cmd/util.go", "package main\n");
+    repository.write("cmd/util_test.go", "package main\n");
+    assertThat(repository.open("").choose("4").program().sources())
+        .containsExactly(repository.root().resolve("cmd/counter.go"), helper);
+  }
+
+  @Test
+  void dependencies_demos_and_other_workloads_are_not_solutions() {
+    repository.goMain("vendor/library/echo/main.go", ECHO);
+    repository.goMain("maelstrom/demo/go/cmd/echo/main.go", ECHO);
+    repository.write("maelstrom/demo/ruby/echo.rb", "#!/usr/bin/env ruby\n");
+    repository.goMain("pn-counter/main.go", COUNTER);
+    repository.write("test-echo.sh", "#!/bin/sh\nmaelstrom test -w echo --bin node\n");
+    assertThat(repository.find("1")).isEmpty();
+    assertThat(repository.find("4")).isEmpty();
+  }
+
+  @Test
+  void an_archived_program_is_chosen_only_if_no_other_matches() {
+    repository.goMain("archive/3c/main.go", BROADCAST);
+    repository.goMain("archive/echo/main.go", ECHO);
+    repository.goMain("node/main.go", BROADCAST);
+    assertThat(repository.find("3c")).containsExactly("./node");
+    assertThat(repository.find("1")).containsExactly("./archive/echo");
+  }
+
+  @Test
+  void scripts_and_java_files_are_found_but_the_modules_that_they_import_are_not() {
+    repository.write("broadcast.py", "if __name__ == '__main__':\n  main()\n");
+    repository.write("broadcast_helpers.py", "def merge(): pass\n");
+    repository.write("Echo.java", "void main() {}\n");
+    assertThat(repository.find("3b")).containsExactly("./broadcast.py");
+    assertThat(repository.find("1")).containsExactly("./Echo.java");
+  }
+
+  @Test
+  void an_ambiguous_choice_lists_the_candidates_unless_one_is_in_the_working_directory() {
+    repository.goMain("counter-cas/main.go", COUNTER);
+    repository.goMain("counter-crdt/main.go", COUNTER);
+    repository.goMain("echo/main.go", ECHO);
+    assertThatThrownBy(() -> repository.open("").choose("4"))
+        .hasMessageContainingAll(":\n  ./counter-cas\n  ./counter-crdt\n", "4 PATH --save");
+    Project inside = repository.open("counter-cas");
+    assertThat(inside.display(inside.choose("4").program().path())).isEqualTo(".");
+    assertThat(inside.display(inside.choose("1").program().path())).isEqualTo("../echo");
+  }
+
+  @Test
+  void a_named_source_file_selects_its_package_whatever_the_challenge() {
+    repository.goMain("x/main.go", ECHO);
+    repository.write("x/store.go", "package main\n");
+    repository.goMain("x/tool/main.go", BROADCAST);
+    for (String path : List.of("x", "x/store.go")) {
+      assertThat(repository.open("").choose("3c", Path.of(path)).program().path())
+          .isEqualTo(repository.root().resolve("x"));
+    }
+  }
+
+  @Test
+  void a_recorded_choice_applies_in_every_directory_and_a_part_overrides_its_topic() {
+    repository.goMain("my node/main.go", BROADCAST);
+    repository.goMain("3c/main.go", BROADCAST);
+    List<String> options = List.of("--topology", "tree4", "--", "it's | quoted", "");
+    repository.open("").record("3d", Path.of("my node"), List.of());
+    repository.open("").record("3d", Path.of("3c"), List.of());
+    repository.open("3c").record("3", Path.of("../my node"), options);
+    assertThat(repository.find("3c")).containsExactly("./my node");
+    assertThat(repository.open("3c").choose("3c").options()).isEqualTo(options);
+    assertThat(repository.find("3d")).containsExactly("./3c");
+  }
+
+  @Test
+  void a_choice_file_may_have_a_byte_order_mark_and_windows_line_endings() {
+    repository.goMain("x/main.go", "1");
+    repository.write(ChoiceFile.NAME, "\uFEFF# mine\r\n4 | x\r\n");
+    assertThat(repository.find("4")).containsExactly("./x");
+  }
+
+  @Test
+  void a_wrong_choice_file_is_reported_instead_of_ignored() {
+    repository.goMain("counter/main.go", COUNTER);
+    repository.write(ChoiceFile.NAME, "4 | moved\n");
+    assertThatThrownBy(() -> repository.find("4")).hasMessageContaining("names moved for 4");
+    repository.write(ChoiceFile.NAME, "4 = counter\n");
+    assertThatThrownBy(() -> repository.find("4")).hasMessageContainingAll("Line 1", "3c | cmd");
+    repository.write(ChoiceFile.NAME, "4a | counter\n");
+    assertThatThrownBy(() -> repository.find("4")).hasMessageContaining("the challenge '4a'");
+  }
+
+  @Test
+  void the_watcher_notices_source_files_but_not_what_builds_and_runs_write() throws IOException {
+    Path main = repository.goMain("echo/main.go", ECHO);
+    SourceWatcher watcher = repository.open("").watch(Optional.empty());
+    repository.write("Cargo.lock", "");
+    repository.write("target/debug/build/generated.rs", "");
+    repository.write("store/echo/results.json", "");
+    assertThat(watcher.hasChanged()).isFalse();
+    repository.goMain("echo/main.go", BROADCAST);
+    assertThat(watcher.hasChanged()).isTrue();
+    assertThat(watcher.hasChanged()).isFalse();
+    Files.delete(main);
+    assertThat(watcher.hasChanged()).isTrue();
+  }
+}

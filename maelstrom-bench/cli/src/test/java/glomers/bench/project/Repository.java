@@ -1,0 +1,68 @@
+package glomers.bench.project;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A learner's repository in a temporary directory. */
+record Repository(Path root, Builder builder) {
+
+  static final String ECHO = "\"echo_ok\"";
+  static final String BROADCAST = "\"broadcast_ok\" + \"topology\"";
+  static final String COUNTER = "\"add_ok\" + \"delta\"";
+
+  static Repository in(Path directory) throws IOException {
+    Path root = directory.toRealPath().resolve("solutions");
+    Files.createDirectories(root.resolve(".git"));
+    return new Repository(root, new Builder(directory.resolve("cache"), _ -> {}));
+  }
+
+  /** Skips the test unless a tool is on the PATH. */
+  static void assumeInstalled(String tool) {
+    assumeTrue(
+        Stream.of(System.getenv("PATH").split(":"))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool))),
+        "there is no " + tool);
+  }
+
+  Path write(String path, String text) {
+    try {
+      Files.createDirectories(root.resolve(path).getParent());
+      return Files.writeString(root.resolve(path), text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Writes a Go program that prints a string expression. */
+  Path goMain(String path, String expression) {
+    return write(
+        path, "package main\n\nimport \"fmt\"\n\nfunc main() { fmt.Print(" + expression + ") }\n");
+  }
+
+  Project open(String workingDirectory) {
+    return new Project(root.resolve(workingDirectory), builder);
+  }
+
+  /** Returns the paths of the best matches for a challenge, seen from the root. */
+  List<String> find(String challenge) {
+    Project project = open("");
+    return project.find(challenge).stream()
+        .map(it -> project.display(it.program().path()))
+        .toList();
+  }
+
+  List<String> files() throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(file -> root.relativize(file).toString())
+          .toList();
+    }
+  }
+}
