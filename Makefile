@@ -46,80 +46,41 @@ HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $
 
 # ---------------------------------------------------------------------------------------- scenarios
 
-# Each scenario defines its challenge number, its module and the course's flags. It can also define options for the
-# node, and performance limits that are checked after the run.
-echoer.challenge := 1
-echoer.module := echo
-echoer.flags := -w echo --node-count 1 --time-limit $(or $(TIME_LIMIT),10)
+# Each target names a scenario of the course's list, and the module that solves it. It can also give the node options.
+COURSE := maelstrom-bench/reports/src/main/resources/glomers/bench/suite/course.txt
 
-unique-id.challenge := 2
-unique-id.module := unique-ids
-unique-id.flags := -w unique-ids --node-count 3 --time-limit $(or $(TIME_LIMIT),30) --rate 1000 \
-	--availability total --nemesis partition
+# Returns a column of a scenario's line in the list: 2 for the flags, or 3 for the limits that are checked after the run.
+course-column = $(strip $(shell awk -F'|' '$$1 == "$(1) " { print $$$(2) }' $(COURSE)))
+with-time-limit = $(if $(TIME_LIMIT),$(shell echo '$(1)' | sed 's/--time-limit [0-9]*/--time-limit $(TIME_LIMIT)/'),$(1))
 
-snb.challenge := 3a
-snb.module := broadcast
-snb.flags := -w broadcast --node-count 1 --time-limit $(or $(TIME_LIMIT),20) --rate 10
+SCENARIOS :=
+define scenario
+SCENARIOS += $(1)
+$(1).name := $(2)
+$(1).challenge := $(firstword $(subst -, ,$(2)))
+$(1).module := $(3)
+$(1).options := $(4)
+$(1).flags = $$(call with-time-limit,$$(call course-column,$(2),2))
+$(1).limits = $$(call course-column,$(2),3)
+endef
 
-mnb.challenge := 3b
-mnb.module := broadcast
-mnb.flags := -w broadcast --node-count 5 --time-limit $(or $(TIME_LIMIT),20) --rate 10
-
-ftb.challenge := 3c
-ftb.module := broadcast
-ftb.flags := -w broadcast --node-count 5 --time-limit $(or $(TIME_LIMIT),20) --rate 10 --nemesis partition
-
+$(eval $(call scenario,echoer,1,echo))
+$(eval $(call scenario,unique-id,2,unique-ids))
+$(eval $(call scenario,snb,3a,broadcast))
+$(eval $(call scenario,mnb,3b,broadcast))
+$(eval $(call scenario,ftb,3c,broadcast))
 # With 260 ms rounds, the rounds cost 24 / (0.26 * 100) = 0.9 messages per operation. Reports to the hub add about 0.5.
-eb-one.challenge := 3d
-eb-one.module := broadcast
-eb-one.flags := -w broadcast --node-count 25 --time-limit $(or $(TIME_LIMIT),20) --rate 100 --latency 100
-eb-one.options := --round-millis 260
-eb-one.limits := --messages-per-operation 30 --median-millis 400 --max-millis 600
-
+$(eval $(call scenario,eb-one,3d,broadcast,--round-millis 260))
 # With 1100 ms rounds, the rounds cost 24 / (1.1 * 100) = 0.22 messages per operation. Reports add at most 0.5.
-eb-two.challenge := 3e
-eb-two.module := broadcast
-eb-two.flags := $(eb-one.flags)
-eb-two.options := --round-millis 1100
-eb-two.limits := --messages-per-operation 20 --median-millis 1000 --max-millis 2000
-
-goc.challenge := 4
-goc.module := g-counter
-goc.flags := -w g-counter --node-count 3 --rate 100 --time-limit $(or $(TIME_LIMIT),20) --nemesis partition
-
-sn-kafka.challenge := 5a
-sn-kafka.module := kafka-log
-sn-kafka.flags := -w kafka --node-count 1 --concurrency 2n --time-limit $(or $(TIME_LIMIT),20) --rate 1000
-
-mn-kafka.challenge := 5b
-mn-kafka.module := kafka-log
-mn-kafka.flags := -w kafka --node-count 2 --concurrency 2n --time-limit $(or $(TIME_LIMIT),20) --rate 1000
-
-e-kafka.challenge := 5c
-e-kafka.module := kafka-log
-e-kafka.flags := $(mn-kafka.flags)
-
-sn-tat.challenge := 6a
-sn-tat.module := txn-rw-register
-sn-tat.flags := -w txn-rw-register --node-count 1 --time-limit $(or $(TIME_LIMIT),20) --rate 1000 \
-	--concurrency 2n --consistency-models read-uncommitted --availability total
-
-tarut.challenge := 6b
-tarut.module := txn-rw-register
-tarut.flags := -w txn-rw-register --node-count 2 --concurrency 2n --time-limit $(or $(TIME_LIMIT),20) \
-	--rate 1000 --consistency-models read-uncommitted
-
-tarut-partition.challenge := 6b
-tarut-partition.module := txn-rw-register
-tarut-partition.flags := $(tarut.flags) --availability total --nemesis partition
-
-tarct.challenge := 6c
-tarct.module := txn-rw-register
-tarct.flags := -w txn-rw-register --node-count 2 --concurrency 2n --time-limit $(or $(TIME_LIMIT),20) \
-	--rate 1000 --consistency-models read-committed --availability total --nemesis partition
-
-SCENARIOS := echoer unique-id snb mnb ftb eb-one eb-two goc sn-kafka mn-kafka e-kafka \
-	sn-tat tarut tarut-partition tarct
+$(eval $(call scenario,eb-two,3e,broadcast,--round-millis 1100))
+$(eval $(call scenario,goc,4,g-counter))
+$(eval $(call scenario,sn-kafka,5a,kafka-log))
+$(eval $(call scenario,mn-kafka,5b,kafka-log))
+$(eval $(call scenario,e-kafka,5c,kafka-log))
+$(eval $(call scenario,sn-tat,6a,txn-rw-register))
+$(eval $(call scenario,tarut,6b,txn-rw-register))
+$(eval $(call scenario,tarut-partition,6b-partition,txn-rw-register))
+$(eval $(call scenario,tarct,6c,txn-rw-register))
 
 # DISK=1 enables persistence and kills nodes, sometimes all at once. It drops --availability total, because a killed
 # node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
@@ -190,18 +151,22 @@ SWARMS := echo:echo unique-ids:unique-ids broadcast:broadcast g-counter:g-counte
 .PHONY: swarm
 swarm: build
 	@status=0; for each in $(SWARMS); do module="$${each#*:}"; \
-	$(BENCH) swarm -w "$${each%:*}" --bin "$$module/target/$$module.jar" $(if $(SWARM_SEED),--seed $(SWARM_SEED)) \
+	$(BENCH) swarm -w "$${each%:*}" --bin "$$module/target/$$module.jar" --exceptions fail $(if $(SWARM_SEED),--seed $(SWARM_SEED)) \
 	$(if $(RUNS),--runs $(RUNS),--time $$(( ($(TIME) + 5) / 6 ))) \
 	$(if $(SHARD),--shard $(SHARD) --results "target/swarm/$$module.jsonl") || status=1; done; exit $$status
 
 # ------------------------------------------------------------------------------------- other targets
 
-.PHONY: help build test format format-check javadoc sbom bundle artifacts scenarios modules clean perf serve play maelstrom site need-jdk
+.PHONY: help build install uninstall test format format-check javadoc sbom bundle artifacts scenarios modules clean perf serve play maelstrom site need-jdk
 
 help: ## Show this help
 	@echo "Gossip Glomers in Java. Scenarios run on $(HARNESS_NAME)."
 	@echo
-	@echo "Run the solutions:"
+	@echo "Check your own solutions:"
+	@echo "  make install    Put maelstrom-bench on your PATH; then run maelstrom-bench 3c in your repository"
+	@echo "  make uninstall  Remove it again"
+	@echo
+	@echo "Run our solutions:"
 	@echo "  make 3b         Run one challenge (see the list below)"
 	@echo "  make all        Run all 15 scenarios and print a summary (up to 15 minutes)"
 	@echo "  make simulate   Simulate all scenarios on virtual time, with $(SEEDS) seeds each"
@@ -234,6 +199,7 @@ help: ## Show this help
 	@echo "  SEEDS=<number>        Set the number of seeds for make simulate"
 	@echo "  TIME=<seconds>        Set the search time for make swarm"
 	@echo "  PORT=<number>         Set the port for make play and make serve"
+	@echo "  PREFIX=<directory>    Install into this directory instead of ~/.local"
 	@echo "  MODULE=<directory>    Limit make test to one module, such as MODULE=kafka-log"
 
 find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot find $(HARNESS). Set MAELSTROM to the path of\
@@ -259,6 +225,13 @@ target/built-%: $(SOURCES) | need-jdk
 
 build: target/built
 
+PREFIX := $(HOME)/.local
+install: target/built
+	@sh maelstrom-bench/cli/src/main/packaging/install.sh $(call quoted,$(PREFIX)) $(BENCH)
+
+uninstall:
+	@sh maelstrom-bench/cli/src/main/packaging/install.sh --remove $(call quoted,$(PREFIX))
+
 # MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested.
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 test: need-jdk
@@ -275,7 +248,7 @@ sbom: need-jdk
 
 # The bundle includes the course's scenarios as a list for `suite`. Each scenario starts the user's ./run.sh with the
 # challenge number, such as 3a.
-course-entry = $($(1).challenge)$(findstring -partition,$(1)) | $(strip $($(1).flags)) --bin ./run.sh -- $($(1).challenge)$(if \
+course-entry = $($(1).name) | $(strip $($(1).flags)) --bin ./run.sh -- $($(1).challenge)$(if \
 	$($(1).limits), | $($(1).limits))
 bundle: build
 	@{ $(foreach s,$(SCENARIOS),printf '%s\n' $(call quoted,$(call course-entry,$(s)));) } > target/course.txt

@@ -18,7 +18,7 @@ mkdir -p "$bundle/bin"
 cp maelstrom-bench/target/maelstrom-bench.jar "$bundle/bin/maelstrom-bench"
 ln -s maelstrom-bench "$bundle/bin/maelstrom"
 ln -s bin/maelstrom-bench "$bundle/maelstrom"
-cp target/course.txt "$bundle"
+cp target/course.txt maelstrom-bench/cli/src/main/packaging/README.txt "$bundle"
 # The licences of what the jar contains, and where its sources are. Java's own are in java/legal.
 mkdir "$bundle/legal"
 (CDPATH= cd "$bundle/legal" && "$jdk/bin/jar" --list --file ../bin/maelstrom-bench \

@@ -1,12 +1,15 @@
 package glomers.bench.cli;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Formats a command line so that it can be pasted into a shell. */
 final class CommandText {
@@ -63,8 +66,20 @@ final class CommandText {
     if (classPath.isEmpty() || !Files.isRegularFile(jar)) {
       return "maelstrom-bench"; // several places, as in tests
     }
+    if (isOnPath(jar)) {
+      return quote(jar.getFileName().toString());
+    }
     String text = quote(jar.getNameCount() == 1 ? "./" + jar : jar.toString());
     return Files.isExecutable(jar) ? text : "java -jar " + text;
+  }
+
+  /** Returns whether a shell finds this very file by its name. */
+  private static boolean isOnPath(Path program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        .map(folder -> Path.of(folder).resolve(program.getFileName()))
+        .filter(Files::isExecutable)
+        .findFirst()
+        .equals(Optional.of(program));
   }
 
   /** The words that start this very program anew, with the memory and the compiler that it has. */

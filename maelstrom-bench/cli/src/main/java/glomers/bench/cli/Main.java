@@ -1,6 +1,8 @@
 package glomers.bench.cli;
 
+import glomers.bench.course.Challenge;
 import glomers.bench.node.Guest;
+import glomers.bench.project.ProjectException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ServeCommand.class,
       PlayCommand.class,
       PerfCommand.class,
+      CompletionCommand.class,
     })
 public final class Main implements Runnable {
 
@@ -51,11 +54,15 @@ public final class Main implements Runnable {
 
   final Terminal terminal;
 
+  /** Receives the messages about a wrong command line or a failed build. */
+  final PrintWriter errors;
+
   /** The command line as it was given. */
   final List<String> arguments;
 
-  private Main(Terminal terminal, List<String> arguments) {
+  private Main(Terminal terminal, PrintWriter errors, List<String> arguments) {
     this.terminal = terminal;
+    this.errors = errors;
     this.arguments = arguments;
   }
 
@@ -100,7 +107,9 @@ public final class Main implements Runnable {
   }
 
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {
-    return new CommandLine(new Main(terminal, arguments))
+    return new CommandLine(new Main(terminal, err, arguments))
+        .addSubcommand(
+            CourseCommand.NAME, new CourseCommand(), Challenge.selectors().toArray(String[]::new))
         .setResourceBundle(ResourceBundle.getBundle("glomers.bench.cli.help"))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true) // the last one counts, as on Maelstrom
@@ -114,7 +123,9 @@ public final class Main implements Runnable {
           return STATUS_USAGE;
         })
         .setExecutionExceptionHandler((e, unused, parsed) -> {
-          if (e instanceof UsageException || e instanceof Guest.Unsupported) {
+          if (e instanceof UsageException
+              || e instanceof ProjectException
+              || e instanceof Guest.Unsupported) {
             ShutdownHook.blockIfTerminating();
             err.println(e.getMessage());
             return STATUS_USAGE;
@@ -170,7 +181,7 @@ public final class Main implements Runnable {
   @Override
   public void run() {
     throw new UsageException(
-        "No command given. Try: maelstrom-bench test --bin PROGRAM -w WORKLOAD … All commands:"
+        "No command given. To check your solution of a challenge, run: maelstrom-bench 3c. All commands:"
             + " maelstrom-bench --help");
   }
 }

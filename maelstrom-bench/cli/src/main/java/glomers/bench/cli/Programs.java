@@ -35,7 +35,7 @@ final class Programs {
   private Programs() {}
 
   /** Where programs keep what they can make again. A user without a home keeps nothing. */
-  private static Path cacheFolder() {
+  static Path cacheFolder() {
     String wanted = System.getenv("XDG_CACHE_HOME");
     Path caches =
         wanted == null || wanted.isBlank()

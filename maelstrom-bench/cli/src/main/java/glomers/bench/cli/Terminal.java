@@ -113,15 +113,24 @@ final class Terminal {
    * @throws IOException if it cannot be started
    */
   int run(ProcessBuilder builder) throws IOException, InterruptedException {
-    // Inherited streams let it see for itself whether this is a terminal.
-    boolean isOurs = out == System.out;
-    Process process = (isOurs ? builder.inheritIO() : builder.redirectErrorStream(true)).start();
+    Process process = start(builder);
     try (var _ = ShutdownHook.of(process::destroy)) {
-      if (!isOurs) {
-        process.getOutputStream().close();
-        process.inputReader().lines().forEach(this::println);
-      }
+      relayOutput(process);
       return process.waitFor();
     }
+  }
+
+  /** Starts a program. The caller must then call {@link #relayOutput}, and end the program. */
+  Process start(ProcessBuilder builder) throws IOException {
+    // Inherited streams let it see for itself whether this is a terminal.
+    Process process =
+        (out == System.out ? builder.inheritIO() : builder.redirectErrorStream(true)).start();
+    process.getOutputStream().close();
+    return process;
+  }
+
+  /** Prints a started program's output until it ends, unless the program prints here directly. */
+  void relayOutput(Process process) {
+    process.inputReader().lines().forEach(this::println);
   }
 }

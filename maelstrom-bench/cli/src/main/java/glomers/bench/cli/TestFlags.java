@@ -159,6 +159,7 @@ final class TestFlags {
     TestFlags flags = new TestFlags();
     new CommandLine(flags)
         .setUnmatchedArgumentsAllowed(isTolerant)
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true)
         .parseArgs(words.toArray(String[]::new));
     return flags;

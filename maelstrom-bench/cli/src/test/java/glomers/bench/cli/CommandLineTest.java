@@ -116,7 +116,7 @@ final class CommandLineTest {
         "analyze --test /no/such | There is no run /no/such. Pass a run's folder",
         "tset | Unknown command 'tset'. Known: test, swarm, shrink, trade-off, limits, report,"
             + " check, suite, merge, analyze, serve, play,"
-            + " perf.",
+            + " perf, completion, all, 1, 2, 3, 3a,",
         "t\uFFFDst | The current locale cannot represent the command line. Run the command with LC_ALL=C.UTF-8",
         "check -w lin-kv /no/such | There is no file /no/such",
         "check -w lin-kv --concurrency 2m /no/such | --concurrency must be an integer",
@@ -147,6 +147,8 @@ final class CommandLineTest {
         "perf ",
         "suite ",
         "serve ",
+        "3c ",
+        "completion ",
         "analyze "
       })
   void every_commands_help_has_an_example_and_explains_every_option(String command) {
@@ -205,7 +207,7 @@ final class CommandLineTest {
     var terminal = new Terminal(System.out, false, false);
     var err = new java.io.StringWriter();
     assertThat(Main.run(List.of(), terminal, new java.io.PrintWriter(err))).isEqualTo(254);
-    assertThat(err.toString()).contains("maelstrom-bench test --bin");
+    assertThat(err.toString()).contains("maelstrom-bench 3c");
   }
 
   @Test

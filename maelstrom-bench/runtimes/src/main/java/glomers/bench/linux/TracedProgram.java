@@ -78,8 +78,17 @@ public final class TracedProgram implements ProgramSource {
     return new TracedProgram(file.toRealPath(), realFolder, keepsFiles, policy);
   }
 
+  /** Returns whether this is a system on which programs can be traced. */
+  public static boolean isSupported() {
+    return isLinuxOnX86(System.getProperty("os.name"), System.getProperty("os.arch"));
+  }
+
+  private static boolean isLinuxOnX86(String system, String processor) {
+    return system.equals("Linux") && List.of("amd64", "x86_64").contains(processor);
+  }
+
   static void requireLinuxOnX86(String system, String processor) {
-    if (!system.equals("Linux") || !List.of("amd64", "x86_64").contains(processor)) {
+    if (!isLinuxOnX86(system, processor)) {
       throw new Guest.Unsupported(
           "Simulating a native program needs Linux on x86-64, and this is %s on %s.%s %s"
               .formatted(

@@ -28,7 +28,18 @@ public final class Summary {
       String title, Judgement judgement, List<String> story, boolean color) {
     List<String> lines = new ArrayList<>();
     lines.add(judgement.validity().paint(judgement.words(), color) + "  " + title);
+    lines.addAll(findings(judgement, story));
+    lines.addAll(metrics(judgement));
+    return lines;
+  }
 
+  /**
+   * Returns the reasons for a verdict, and their evidence.
+   *
+   * @param story the trace to print below the decisive anomaly
+   */
+  public static List<String> findings(Judgement judgement, List<String> story) {
+    List<String> lines = new ArrayList<>();
     for (String reason : judgement.reasons()) {
       ("  - " + reason).lines().forEach(lines::add);
       if (judgement.decisiveAnomaly().map(Anomaly::reason).equals(Optional.of(reason))) {
@@ -47,6 +58,11 @@ public final class Summary {
       judgement.evidence().forEach(line -> lines.add("  " + line));
       lines.add("");
     }
+    return lines;
+  }
+
+  private static List<String> metrics(Judgement judgement) {
+    List<String> lines = new ArrayList<>();
     CheckedModels.of(judgement)
         .ifPresent(models -> lines.add("  model         " + models.describe()));
     Map<String, Map<String, Object>> results = judgement.results();

@@ -1,0 +1,19 @@
+package glomers.bench.cli;
+
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code completion}: prints a completion script for Bash and Zsh. */
+@Command(name = "completion")
+final class CompletionCommand extends Subcommand {
+
+  @Override
+  public Integer call() {
+    CommandLine program = Main.program(main.arguments, main.terminal, main.errors);
+    // The script leaves out hidden commands.
+    program.getSubcommands().get(CourseCommand.NAME).getCommandSpec().usageMessage().hidden(false);
+    AutoComplete.bash(program.getCommandName(), program).lines().forEach(this::print);
+    return 0;
+  }
+}

@@ -1,0 +1,275 @@
+package glomers.bench.cli;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.course.Harness;
+import glomers.bench.course.Stage;
+import glomers.bench.explain.Trace;
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.page.PageWriter;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Summary;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedOutcome;
+import glomers.bench.search.SeedPool;
+import glomers.bench.search.SeedRun;
+import glomers.bench.store.RunFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Runs the stages of a challenge on one program. It simulates the program if it can, and otherwise
+ * runs several clusters of processes side by side.
+ */
+final class CourseHarness implements Harness {
+
+  /** How the runs are performed. */
+  enum Mode {
+    /** Simulate if possible. */
+    AUTOMATIC,
+    SIMULATION,
+    PROCESSES
+  }
+
+  /** A simulation that takes this long is slower than the longest scenario on real time. */
+  private static final int MAX_SIMULATION_SECONDS = 40;
+
+  /** More node processes than this would compete for the processor, and distort the latencies. */
+  private static final int MAX_PROCESSES = 25;
+
+  private final Terminal terminal;
+  private final Mode mode;
+  private final Path bin;
+  private final List<String> arguments;
+  private final boolean printsStages;
+  private final NodeOptions node;
+  private ProgramSource program;
+  private boolean isSimulated;
+  private Optional<String> whyNotSimulated = Optional.empty();
+
+  /**
+   * Loads a program.
+   *
+   * @param flags the options of {@code test}, with the program and its arguments
+   * @param obstacle why the program is known to need processes
+   * @param printsStages whether to print a line for each finished stage
+   */
+  CourseHarness(
+      Terminal terminal,
+      Mode mode,
+      TestFlags flags,
+      Optional<String> obstacle,
+      boolean printsStages) {
+    this.terminal = terminal;
+    this.mode = mode;
+    this.bin = flags.bin;
+    this.arguments = flags.arguments;
+    this.node = flags.wasm;
+    this.printsStages = printsStages;
+    if (mode == Mode.PROCESSES) {
+      useProcesses();
+      return;
+    }
+    try {
+      UsageException.require(obstacle.isEmpty(), obstacle.orElse(""));
+      program = Programs.load(bin, arguments, node);
+      isSimulated = true;
+    } catch (Guest.Unsupported | UsageException e) {
+      fallBack(e);
+    }
+  }
+
+  private void useProcesses() {
+    try {
+      program = Programs.processes(bin);
+      isSimulated = false;
+    } catch (IOException e) {
+      throw new UsageException("Cannot run %s: %s.", bin, e.getMessage());
+    }
+  }
+
+  private void fallBack(RuntimeException cause) {
+    if (mode == Mode.SIMULATION) {
+      throw cause;
+    }
+    useProcesses();
+    // Later sentences give advice for `test`, which does not apply to this command.
+    whyNotSimulated = Optional.of(cause.getMessage().split("\\.(\\s|$)")[0]);
+  }
+
+  boolean isSimulated() {
+    return isSimulated;
+  }
+
+  /** Returns why the program runs as processes, unless the user asked for that. */
+  Optional<String> whyNotSimulated() {
+    return whyNotSimulated;
+  }
+
+  @Override
+  public List<Run> run(Stage stage, Predicate<Run> endsStage) {
+    int total = stage.runs().size();
+    List<Run> runs = new ArrayList<>();
+    StageProgress progress =
+        new StageProgress(terminal, stage.name(), format("0 of %d done", total));
+    try (progress;
+        var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      while (runs.size() < total && (runs.isEmpty() || !endsStage.test(runs.getLast()))) {
+        try (Stream<Run> results = start(stage.runs().subList(runs.size(), total))) {
+          for (var next = results.iterator(); next.hasNext(); ) {
+            runs.add(next.next());
+            progress.update(format("%d of %d done", runs.size(), total));
+            if (endsStage.test(runs.getLast())) {
+              break;
+            }
+          }
+        } catch (Guest.Unsupported e) {
+          fallBack(e);
+          progress.update("continuing with processes");
+        }
+      }
+    }
+    if (printsStages) {
+      long valid = runs.stream().filter(run -> run.outcome().isValid()).count();
+      terminal.println(
+          format(
+              "  %-13s %s, %s in %.1f s",
+              stage.name(),
+              !endsStage.test(runs.getLast()) || valid == runs.size()
+                  ? format("%d of %d valid", valid, total)
+                  : format("stopped at run %d of %d", runs.size(), total),
+              isSimulated ? "simulated" : "as processes",
+              progress.seconds()));
+    }
+    return runs;
+  }
+
+  /** Starts some of the given runs, and returns their results in order. */
+  private Stream<Run> start(List<List<String>> runs) {
+    List<Supplier<Run>> tasks = runs.stream().map(this::task).toList();
+    if (isSimulated) {
+      return SeedPool.inOrder(tasks.iterator());
+    }
+    int nodes = test(runs.getFirst()).options().nodes().size();
+    List<CompletableFuture<Run>> batch =
+        tasks.stream()
+            .limit(Math.max(1, MAX_PROCESSES / nodes))
+            .map(task -> CompletableFuture.supplyAsync(task, Thread.ofPlatform().daemon()::start))
+            .toList();
+    // A run on real time cannot be cancelled, and must not disturb the next challenge.
+    return batch.stream().map(CompletableFuture::join).toList().stream();
+  }
+
+  private Supplier<Run> task(List<String> options) {
+    SeedTest test = test(options);
+    long seed = test.options().seed();
+    RunObserver observer = new LogPrinter(terminal, flags(options), "seed " + seed + ": ");
+    return () -> {
+      var kept = new AtomicReference<SeedRun>();
+      Supplier<SeedRun> run =
+          () -> {
+            kept.set(SeedRun.of(test, Repetition.NEVER, observer));
+            return kept.get();
+          };
+      SeedOutcome outcome =
+          test.isSimulated() && mode == Mode.AUTOMATIC
+              ? TimedSeed.simulate(seed, run, MAX_SIMULATION_SECONDS, () -> false).orElseThrow()
+              : SeedOutcome.of(seed, run);
+      if (outcome.findings().contains(SeedOutcome.OUT_OF_TIME)) {
+        throw new Guest.Unsupported("Simulating this program is slower than running it.");
+      }
+      return new Run(options, outcome, Optional.ofNullable(kept.get()));
+    };
+  }
+
+  /** Returns the command line of {@code test} for a run, without the command's name. */
+  private List<String> words(List<String> options) {
+    List<String> words = new ArrayList<>(List.of("--bin", bin.toString()));
+    if (isSimulated) {
+      words.add("--simulate");
+    }
+    words.addAll(options);
+    if (!arguments.isEmpty()) {
+      words.add("--");
+      words.addAll(arguments);
+    }
+    return words;
+  }
+
+  private TestFlags flags(List<String> options) {
+    return TestFlags.parse(words(options), false);
+  }
+
+  private SeedTest test(List<String> options) {
+    TestFlags flags = flags(options);
+    return new SeedTest(flags.read(flags.seed), program, arguments);
+  }
+
+  /** Prints why a run is not valid, with the smallest failing run, and saves the run's files. */
+  void explain(Run failure) {
+    TestFlags flags = flags(failure.options());
+    String command = command(failure);
+    if (failure.run().isEmpty()) {
+      terminal.println("  - " + failure.outcome().reason());
+      terminal.println("  reproduce     " + command);
+      return;
+    }
+    SeedRun run = failure.run().get();
+    boolean isShrinkable =
+        isSimulated
+            && flags.isShrinkWanted()
+            && run.judgement().validity().isFailure()
+            && !run.record().history().isEmpty()
+            && !run.record().isAbortedStorm();
+    List<String> trace = run.trace().map(one -> one.text(Trace.MAX_PRINTED)).orElse(List.of());
+    terminal.println("  run           " + RunFiles.title(run.options()));
+    Summary.findings(run.judgement(), isShrinkable ? List.of() : trace).forEach(terminal::println);
+    Optional<Path> folder = save(failure);
+    if (isShrinkable) {
+      var shrinking = new ShrinkSession(terminal, bin, node, flags.shrinkSeconds);
+      if (shrinking.shrinkReported(SeedTest.of(plan(failure), program), run, folder)
+          == ShrinkSession.Result.SHRUNK) {
+        return;
+      }
+      trace.forEach(line -> terminal.println("    " + line));
+    }
+    folder.ifPresent(path -> terminal.println("  report        " + path.resolve(PageWriter.NAME)));
+    terminal.println("  reproduce     " + command);
+  }
+
+  private String command(Run run) {
+    return CommandText.of(Stream.concat(Stream.of("test"), words(run.options()).stream()).toList());
+  }
+
+  private Plan plan(Run run) {
+    return run.run().flatMap(it -> it.record().plan()).orElseGet(test(run.options())::toPlan);
+  }
+
+  /** Saves the files of a run, and returns their folder; empty if there is no store. */
+  Optional<Path> save(Run failure) {
+    Optional<Path> store = flags(failure.options()).store();
+    if (store.isEmpty() || failure.run().isEmpty()) {
+      return Optional.empty();
+    }
+    SeedRun run = failure.run().get();
+    try {
+      Path folder = RunFolder.create(store.get(), run.options().workload()).path();
+      new RunFiles().keep(folder, command(failure), run, plan(failure), List.of());
+      return Optional.of(folder);
+    } catch (IOException e) {
+      terminal.println(RunFiles.NOT_WRITTEN + e);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package glomers.bench.course;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.course.Harness.Run;
+import glomers.bench.run.RunFigures;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.Tally;
+import glomers.bench.suite.Figure;
+import glomers.bench.suite.Limits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+
+/** The runs that checked a solution of one challenge, and their verdict. */
+public final class ChallengeResult {
+
+  private final Challenge challenge;
+  private final Tally tally = Tally.ofTests();
+  private Stage stage;
+  private Run lastRun;
+  private RunFigures figures = RunFigures.NONE;
+  private Optional<String> stricterFinding = Optional.empty();
+
+  private ChallengeResult(Challenge challenge) {
+    this.challenge = challenge;
+  }
+
+  /** Runs the stages in order, and stops at the first run that does not pass. */
+  public static ChallengeResult of(Challenge challenge, List<Stage> stages, Harness harness) {
+    ChallengeResult result = new ChallengeResult(challenge);
+    for (Stage stage : stages) {
+      result.stage = stage;
+      harness.run(stage, result::isFailure).stream().filter(result::counts).forEach(result::add);
+      if (result.tally.seeds() > 0 && result.validity() != Validity.VALID) {
+        break;
+      }
+    }
+    return result;
+  }
+
+  /** A quick run may be too short for a verdict, which says nothing about the solution. */
+  private boolean counts(Run run) {
+    return stage.isScenario() || !run.outcome().isUndecided();
+  }
+
+  private boolean isFailure(Run run) {
+    return counts(run) && (!run.outcome().isValid() || !keepsLimits(run));
+  }
+
+  private boolean keepsLimits(Run run) {
+    return !stage.isScenario() || challenge.limits().areKept(run.outcome().figures());
+  }
+
+  private void add(Run run) {
+    tally.add(run.outcome(), keepsLimits(run));
+    boolean isFirstOfStage = stage.runs().getFirst().equals(run.options());
+    if (stage.isScenario() && (isFirstOfStage || !keepsLimits(run))) {
+      figures = run.outcome().figures();
+    }
+    if (run.outcome().isValid() && stricterFinding.isEmpty()) {
+      stricterFinding =
+          run.run()
+              .map(SeedRun::judgement)
+              .filter(judgement -> judgement.validity(RuleSet.ALL).isFailure())
+              .flatMap(judgement -> judgement.anomalies().stream().findFirst())
+              .map(Anomaly::reason)
+              .flatMap(reason -> reason.lines().findFirst());
+    }
+    lastRun = run;
+  }
+
+  public Validity validity() {
+    return tally.validity();
+  }
+
+  /** Returns the run that is not valid, if there is one. */
+  public Optional<Run> failure() {
+    return Optional.of(lastRun).filter(run -> !run.outcome().isValid());
+  }
+
+  /** Returns whether the nodes failed before any client had sent a request. */
+  public boolean failedAtStartup() {
+    return failure().flatMap(Run::run).filter(run -> run.record().history().isEmpty()).isPresent();
+  }
+
+  /** Returns whether all runs were valid, but one exceeded the challenge's limits. */
+  public boolean isOverLimit() {
+    return validity() != Validity.VALID && failure().isEmpty();
+  }
+
+  /** Returns the metrics of the last scenario that ran; none if a quick run failed. */
+  public RunFigures figures() {
+    return figures;
+  }
+
+  /** Returns the first violation that only the bench's stricter rules report. */
+  public Optional<String> stricterFinding() {
+    return stricterFinding;
+  }
+
+  /** Returns the consistency model that was checked, and any warnings. */
+  public List<String> notes() {
+    return tally.notes();
+  }
+
+  /** Says whether the solution passes, and if not, at which stage it fails. */
+  public String headline() {
+    if (isOverLimit()) {
+      return challenge.id() + " is correct, but exceeds the course's limits";
+    }
+    String where = stage.isScenario() ? "the course's scenario" : "a quick run";
+    return switch (validity()) {
+      case VALID -> format("%s passes all %d runs", challenge.id(), tally.seeds());
+      case UNKNOWN -> challenge.id() + " has no verdict in " + where;
+      case INVALID, CRASHED -> challenge.id() + " fails in " + where;
+    };
+  }
+
+  /** Shows the solution's metrics beside the course's limits and our solution's metrics. */
+  public List<String> comparison() {
+    Limits limits = challenge.limits();
+    Challenge.Reference ours = challenge.ours();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "  messages      "
+            + Figure.MESSAGES.text(figures.messagesPerOperation())
+            + " per operation"
+            + beside(
+                figures.messagesPerOperation(),
+                limits.messagesPerOperation(),
+                format("%.2f", ours.messagesPerOperation())));
+    if (ours.medianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s",
+              latency(figures.medianMillis(), limits.medianMillis(), ours.medianMillis()),
+              latency(figures.maxMillis(), limits.maxMillis(), ours.maxMillis())));
+    } else if (figures.medianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s until a value is in every read (no limit)",
+              Figure.STABLE_MEDIAN.text(figures.medianMillis()),
+              Figure.STABLE_MAXIMUM.text(figures.maxMillis())));
+    } else if (figures.operationMedianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s per operation (no limit)",
+              Figure.MEDIAN.text(figures.operationMedianMillis()),
+              Figure.MAXIMUM.text(figures.operationMaxMillis())));
+    }
+    return lines;
+  }
+
+  private static String latency(OptionalDouble millis, OptionalDouble limit, OptionalInt ours) {
+    String value = millis.isPresent() ? Figure.STABLE_MEDIAN.text(millis) : "not measured";
+    return value + beside(millis, limit, format("%,d", ours.getAsInt()));
+  }
+
+  private static String beside(OptionalDouble value, OptionalDouble limit, String ours) {
+    if (limit.isEmpty()) {
+      return " (no limit; ours " + ours + ")";
+    }
+    boolean isKept = value.isPresent() && value.getAsDouble() < limit.getAsDouble();
+    return format(
+        " (%s %s; ours %s)",
+        isKept ? "limit" : "OVER the limit of", Limits.grouped(limit.getAsDouble()), ours);
+  }
+}

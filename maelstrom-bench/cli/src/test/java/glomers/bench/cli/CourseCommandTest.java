@@ -1,0 +1,252 @@
+package glomers.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import glomers.bench.course.Challenge;
+import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** {@code maelstrom-bench 3c} and its relatives, in a learner's repository. */
+final class CourseCommandTest {
+
+  private static final Map<Character, String> PROGRAMS =
+      Map.of(
+          '1', "echo.EchoProgram",
+          '2', "uniqueids.UniqueIdsProgram",
+          '3', "broadcast.BroadcastProgram",
+          '4', "counter.CounterProgram",
+          '5', "kafka.KafkaProgram",
+          '6', "txn.TxnProgram");
+
+  @TempDir Path repository;
+
+  /** Writes a program that starts our solution of a challenge. */
+  private void solve(String challenge, String file) throws IOException {
+    String program = PROGRAMS.get(challenge.charAt(0));
+    Files.writeString(
+        repository.resolve(file),
+        "void main(String[] options) { glomers.%s.main(options); }".formatted(program));
+  }
+
+  private BenchCli run(String commandLine) {
+    String options = " -C " + repository + " --store " + repository.resolve("store");
+    return BenchCli.run(commandLine.replaceFirst("( |$)", options + "$1"));
+  }
+
+  @Test
+  void a_missing_retry_fails_in_a_quick_run_with_a_trace() throws IOException {
+    solve("3c", "Broadcast.java");
+    BenchCli bench = run("3c --simulate -- --step flood");
+    assertThat(bench.out())
+        .startsWith("3c Fault-tolerant broadcast: ./Broadcast.java (Java, chosen by its name)\n")
+        .contains(
+            "\nINVALID  3c fails in a quick run", "Smallest failing run", "dropped by partition")
+        .doesNotContain("scenario 3c");
+    assertThat(bench.status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_pass_shows_the_metrics_and_the_next_steps_and_leaves_no_files() throws IOException {
+    solve("3c", "Broadcast.java");
+    BenchCli bench = run("3c --simulate");
+    assertThat(bench.out())
+        .containsSubsequence(
+            "\nVALID  3c passes", "per operation (no limit; ours", "challenge 3d", "--deep");
+    assertThat(bench.status()).isZero();
+    assertThat(repository.toFile().list()).containsExactly("Broadcast.java");
+  }
+
+  @Test
+  @Tag("thorough")
+  void a_stricter_finding_follows_the_courses_verdict_and_counts_only_on_request()
+      throws IOException {
+    solve("6b", "Txn.java");
+    String command = "6b --simulate --time-limit 1 --no-shrink%s -- --step one-node";
+    BenchCli course = run(command.formatted(""));
+    assertThat(course.out())
+        .containsSubsequence("\nVALID  6b passes", "\n  stricter  ", "--rules all --");
+    assertThat(course.status()).isZero();
+    assertThat(run(command.formatted(" --rules all")).status()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("thorough")
+  void all_checks_every_solved_challenge_with_its_recorded_arguments() throws IOException {
+    solve("1", "Echo.java");
+    solve("3a", "Node.java");
+    assertThat(run("3 Node.java --save --simulate --no-quick --time-limit 1 -- --step list").out())
+        .startsWith("Recorded ./Node.java for 3 in ./maelstrom-bench.txt");
+    Files.writeString(
+        repository.resolve("maelstrom-bench.txt"),
+        "3d | Node.java -- --step flood\n",
+        StandardOpenOption.APPEND);
+    BenchCli bench = run("all --simulate --time-limit 2");
+    assertThat(bench.out())
+        .containsPattern("\\| 1  ./Echo.java +\\| VALID ")
+        .containsPattern("\\| 3a ./Node.java +\\| VALID ")
+        .containsPattern("\\| 3b ./Node.java +\\| INVALID ")
+        .containsPattern("\\| 3d ./Node.java +\\| OVER LIMIT ")
+        .contains("Found no solution of 2, 4, 5a, 5b, 5c, 6a, 6b, 6c.");
+    assertThat(bench.status()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("thorough")
+  void a_program_that_cannot_be_simulated_runs_as_processes() throws IOException {
+    Files.writeString(
+        repository.resolve("Echo.java"),
+        "void main() { System.err.println(\"usage: node CHALLENGE\"); }");
+    BenchCli bench = run("1");
+    assertThat(bench.out())
+        .containsSubsequence(
+            "so the nodes run as processes",
+            "as processes in",
+            "usage: node CHALLENGE",
+            "needs arguments");
+    assertThat(run("1 --simulate").status()).isEqualTo(254);
+  }
+
+  @Test
+  @Tag("thorough")
+  void several_clusters_of_processes_can_pass_side_by_side() throws IOException {
+    Path node = ShellNode.write(repository, ShellNode.echo());
+    BenchCli bench = run("1 " + node + " --processes --runs 3 --time-limit 1");
+    assertThat(bench.out()).contains("3 of 3 valid, as processes", "\nVALID  1 passes all 4 runs");
+  }
+
+  @Test
+  @Tag("thorough")
+  void a_deep_search_follows_a_pass_and_adds_no_fault_that_the_challenge_lacks()
+      throws IOException {
+    solve("3b", "Broadcast.java");
+    BenchCli bench = run("3b --deep --time 2 -- --step flood");
+    assertThat(bench.out())
+        .containsSubsequence("\nVALID  3b passes", "Searching with", "seeds valid");
+    assertThat(bench.status()).isZero();
+  }
+
+  @Test
+  @Tag("thorough")
+  @Timeout(300)
+  void watch_checks_again_after_a_save() throws IOException, InterruptedException {
+    Files.writeString(repository.resolve("Echo.java"), "void main( {");
+    var output = new PipedInputStream();
+    var terminal = new Terminal(new PrintStream(new PipedOutputStream(output), true), false, false);
+    List<String> words = List.of("1", "--watch", "--simulate", "-C", repository.toString());
+    Thread watching =
+        Thread.ofPlatform()
+            .start(() -> Main.run(words, terminal, new PrintWriter(Writer.nullWriter())));
+    try {
+      Iterator<String> lines = new Scanner(output).useDelimiter("\n");
+      assertThat(round(lines)).contains("does not compile");
+      solve("1", "Echo.java");
+      assertThat(round(lines)).containsSubsequence("Checking again", "VALID  1 passes");
+    } finally {
+      watching.interrupt();
+      watching.join();
+    }
+  }
+
+  private static String round(Iterator<String> lines) {
+    StringBuilder text = new StringBuilder();
+    while (text.indexOf("Watching for changes") < 0) {
+      text.append(lines.next()).append('\n');
+    }
+    return text.toString();
+  }
+
+  @ParameterizedTest
+  @FieldSource("glomers.bench.course.Challenge#ALL")
+  @Tag("thorough")
+  void our_solution_passes_with_about_the_metrics_that_are_shown_as_ours(Challenge challenge)
+      throws IOException {
+    solve(challenge.id(), "Node.java");
+    BenchCli bench = run(challenge.id() + " --simulate --runs 1 " + makefileOptions(challenge));
+    assertThat(bench.status()).as(bench.toString()).isZero();
+    assertThat(bench.out()).doesNotContain("stricter");
+    Pattern comparison = Pattern.compile("([\\d,.]+) [a-z ]+\\([^;)]*; ours ([\\d,.]+)\\)");
+    assertThat(comparison.matcher(bench.out()).results())
+        .isNotEmpty()
+        .allSatisfy(match ->
+            assertThat(number(match.group(1)))
+                .as(bench.out())
+                .isCloseTo(number(match.group(2)), within(0.011 + number(match.group(2)) / 4)));
+  }
+
+  /** Returns the options that the Makefile passes to our solution. */
+  private static String makefileOptions(Challenge challenge) throws IOException {
+    return Pattern.compile("call scenario,[^,]+," + challenge.id() + ",[^,)]+,([^)]+)")
+        .matcher(Files.readString(Path.of("../../Makefile")))
+        .results()
+        .map(match -> "-- " + match.group(1))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static double number(String text) {
+    return Double.parseDouble(text.replace(",", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "3c | Found no Go main package",
+        "all | Found no solution here",
+        "3c missing | There is no file or directory",
+        "3c a b | Name at most one program",
+        "3c --bin x | without --bin: maelstrom-bench 3c x",
+        "3c -w echo | --workload does not apply",
+        "3c --time 5 | use --time-limit",
+        "3c --runs 0 | --runs must be positive",
+        "3 --deep | --deep searches one challenge",
+        "all --save | --save needs a challenge",
+        "3f | Unknown command '3f'",
+      })
+  void a_wrong_command_line_is_explained(String commandLine, String sentence) {
+    BenchCli bench = run(commandLine);
+    assertThat(bench.err()).contains(sentence);
+    assertThat(bench.status()).isEqualTo(254);
+  }
+
+  @Test
+  @Tag("thorough")
+  void bash_completes_challenges_and_their_options() throws IOException {
+    Path script =
+        Files.writeString(repository.resolve("completion"), BenchCli.run("completion").out());
+    assertThat(complete(script, "3")).contains("3a", "3e").doesNotContain("4");
+    assertThat(complete(script, "3c --wat")).containsExactly("--watch");
+    assertThat(complete(script, "sw")).containsExactly("swarm");
+  }
+
+  private static List<String> complete(Path script, String words) throws IOException {
+    String commands =
+        """
+        . %s
+        COMP_LINE='maelstrom-bench %s'; COMP_WORDS=($COMP_LINE); COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+        _complete_maelstrom-bench; printf '%%s\\n' "${COMPREPLY[@]}"
+        """
+            .formatted(script, words);
+    return new ProcessBuilder("bash", "-c", commands).start().inputReader().readAllLines();
+  }
+}

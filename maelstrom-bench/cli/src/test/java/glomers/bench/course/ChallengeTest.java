@@ -1,0 +1,116 @@
+package glomers.bench.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.run.RunFigures;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedOutcome;
+import glomers.bench.suite.Course;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Which runs check a challenge, and how their outcomes combine. */
+final class ChallengeTest {
+
+  private final List<String> startedStages = new ArrayList<>();
+
+  private static Challenge challenge(String id) {
+    return Challenge.select(id).getFirst();
+  }
+
+  /** Checks a challenge on a harness in which every run has the same outcome. */
+  private ChallengeResult check(String id, Validity validity, int messages, int medianMillis) {
+    Map<String, ?> results =
+        Map.of(
+            "net", Map.of("servers", Map.of("msgs-per-op", messages)),
+            "workload", Map.of("stable-latencies", Map.of("0.5", medianMillis, "1", 550)));
+    RunFigures figures = RunFigures.of(validity == Validity.VALID, results);
+    var outcome = new SeedOutcome(0, validity, true, Set.of(), "", figures, Optional.empty());
+    return ChallengeResult.of(
+        challenge(id),
+        challenge(id).stages(List.of(), 0, 1),
+        (stage, _) -> {
+          startedStages.add(stage.name());
+          return List.of(new Harness.Run(stage.runs().getFirst(), outcome, Optional.empty()));
+        });
+  }
+
+  @Test
+  void every_challenge_of_the_course_can_be_selected() {
+    assertThat(Challenge.select("all")).map(Challenge::id).isEqualTo(Course.challenges());
+    assertThat(Challenge.select("5")).map(Challenge::id).containsExactly("5a", "5b", "5c");
+  }
+
+  @Test
+  void quick_runs_come_before_each_scenario_of_the_challenge() {
+    assertThat(check("6b", Validity.VALID, 1, 1).validity()).isEqualTo(Validity.VALID);
+    assertThat(startedStages).containsExactly("quick runs", "scenario 6b", "scenario 6b-partition");
+  }
+
+  @Test
+  void a_failed_quick_run_ends_the_check() {
+    assertThat(check("3c", Validity.INVALID, 1, 1).headline()).isEqualTo("3c fails in a quick run");
+    assertThat(startedStages).containsExactly("quick runs");
+  }
+
+  @Test
+  void a_quick_run_without_a_verdict_is_ignored_but_a_scenario_without_one_does_not_pass() {
+    assertThat(check("3c", Validity.UNKNOWN, 1, 1).headline())
+        .isEqualTo("3c has no verdict in the course's scenario");
+  }
+
+  @Test
+  void limits_apply_to_the_scenario_but_not_to_quick_runs() {
+    ChallengeResult result = check("3d", Validity.VALID, 25, 450);
+    assertThat(startedStages).containsExactly("quick runs", "scenario 3d");
+    assertThat(result.validity()).isEqualTo(Validity.INVALID);
+    assertThat(result.isOverLimit()).isTrue();
+    assertThat(String.join("\n", result.comparison()))
+        .contains(
+            "25.00 per operation (limit 30; ours ",
+            "450 ms (OVER the limit of 400; ours ",
+            "550 ms (limit 600");
+  }
+
+  @Test
+  void no_run_has_a_fault_or_a_cluster_size_that_the_scenario_lacks() {
+    for (Challenge challenge : Challenge.ALL) {
+      String scenario = String.join(" ", Course.scenarios(challenge.id()).getLast().arguments());
+      for (List<String> run : challenge.stages(List.of(), 0, 1).getFirst().runs()) {
+        assertThat(scenario)
+            .contains("--node-count " + run.get(run.indexOf("--node-count") + 1) + " ");
+        assertThat(run.contains("--nemesis")).isEqualTo(scenario.contains("--nemesis"));
+      }
+    }
+  }
+
+  @Test
+  void the_users_options_replace_those_of_the_scenario_but_quick_runs_stay_short() {
+    List<Stage> stages =
+        challenge("3b").stages(List.of("--time-limit", "60", "--node-count", "7"), 5, 2);
+    assertThat(stages.getFirst().runs().getFirst())
+        .containsSequence("--node-count", "7")
+        .containsSequence("--time-limit", "1")
+        .doesNotContain("60");
+    assertThat(stages.getLast().runs())
+        .map(run -> String.join(" ", run))
+        .containsExactly(
+            "-w broadcast --rate 10 --time-limit 60 --node-count 7 --seed 5",
+            "-w broadcast --rate 10 --time-limit 60 --node-count 7 --seed 6");
+  }
+
+  @Test
+  void a_search_has_the_challenges_faults_and_model() {
+    assertThat(challenge("6c").searchOptions())
+        .containsSequence("--consistency-models", "read-committed")
+        .containsSequence("--nemesis", "partition");
+    assertThat(challenge("3d").searchOptions()).containsSequence("--nemesis", "partition");
+    assertThat(challenge("5b").searchOptions())
+        .contains("--nemesis=")
+        .containsSequence("--loss", "0");
+  }
+}
