@@ -2,16 +2,18 @@
 #
 #   - uses: <owner>/<this repository>/.github/actions/bench@<tag>
 #
-# runs the fifteen scenarios of the course. Each node is started as ./run.sh with the challenge, such as 3a. Or one test:
+# runs `maelstrom-bench all`, which finds, builds and checks every challenge that the repository has solved. To check one:
 #
 #     with:
-#       arguments: test -w broadcast --bin ./my-node --node-count 5 --rate 10 --time-limit 20 --nemesis partition
+#       arguments: 3c
 name: maelstrom-bench
 description: Tests Maelstrom nodes with faults, and keeps the pages if one failed.
 
 inputs:
   arguments:
-    description: What to write behind maelstrom-bench, for example "test -w echo --bin ./node --time-limit 5"; the whole course if empty.
+    description: >-
+      The arguments of maelstrom-bench, for example "3c". The default is "all". If the repository has a ./run.sh, the default is
+      the course's fifteen scenarios instead, with each node started as ./run.sh and the challenge, such as 3a.
     default: ""
   version:
     description: Which release of the bench to take, by its tag, or latest; the action's own if empty.
@@ -36,7 +38,9 @@ runs:
       shell: bash
       run: |
         echo "id=$RANDOM" >>"$GITHUB_OUTPUT"
-        xargs "$RUNNER_TEMP/maelstrom-bench/bin/maelstrom-bench" <<<"${ARGUMENTS:-suite $RUNNER_TEMP/maelstrom-bench/course.txt}"
+        default=all
+        if [[ -x run.sh ]]; then default="suite $RUNNER_TEMP/maelstrom-bench/course.txt"; fi
+        xargs "$RUNNER_TEMP/maelstrom-bench/bin/maelstrom-bench" <<<"${ARGUMENTS:-$default}"
       env:
         ARGUMENTS: ${{ inputs.arguments }}
     - name: Keep the runs of a failure

@@ -402,9 +402,8 @@ function loadProgram() {
 function choose(one) {
   number = one;
   history.replaceState(null, "", `#${one}`);
-  const { title, task, flags, limits, lesson, program } = challenge();
+  const { title, task, lesson, program } = challenge();
   const { talk } = CHALLENGES[leadingTo(one).findLast((other) => CHALLENGES[other].talk)];
-  const command = `maelstrom-bench/target/maelstrom-bench.jar`;
   byId("task").replaceChildren(
     element("h1", {}, `${one}. ${title}`),
     paragraph(task),
@@ -415,8 +414,8 @@ function choose(one) {
       "details",
       {},
       element("summary", {}, "Solve it in Go or Rust"),
-      paragraph(element("a", { href: "languages.html", target: "_blank" }, "Build the test bench"), ", then test your executable with this command:"),
-      element("pre", {}, `${command} test ${flags} --bin ./my-node${limits ? `\n${command} limits store/latest ${limits}` : ""}`),
+      paragraph(element("a", { href: "languages.html", target: "_blank" }, "Install the test bench"), ", then run this command in your repository:"),
+      element("pre", {}, `maelstrom-bench ${one}`),
     ),
     paragraph(element("a", { href: LESSONS[lesson].page, target: "_blank" }, "The lesson and our solutions")),
   );
