@@ -59,7 +59,8 @@ final class DiskTest {
             .filter(one -> SeedRun.of(one, Repetition.NEVER).record().failure().isPresent())
             .findFirst()
             .orElseThrow();
-    assertThat(Shrinker.shrink(failed, Integer.MAX_VALUE, plan -> {}).orElseThrow().text())
+    assertThat(
+            Shrinker.shrink(failed, Integer.MAX_VALUE, Shrinker.Progress.NONE).orElseThrow().text())
         .anyMatch(line -> line.matches(".* n. and n. both lead in term \\d+.*"))
         .anyMatch(line -> line.matches(".* request_vote_result term=.* voteGranted=true .*"));
   }

@@ -147,7 +147,8 @@ final class OwnProgram {
    */
   String shrink(long seed) {
     return Json.line(
-        Shrinker.shrink(shortRun().orElseGet(() -> test(seed)), SHRINK_SECONDS, _ -> {})
+        Shrinker.shrink(
+                shortRun().orElseGet(() -> test(seed)), SHRINK_SECONDS, Shrinker.Progress.NONE)
             .map(run -> {
               List<String> nodes = run.plan().options().nodes();
               if (nodes.size() <= PlayApp.MAX_NODES) {

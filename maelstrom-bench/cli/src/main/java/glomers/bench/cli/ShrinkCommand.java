@@ -2,15 +2,10 @@ package glomers.bench.cli;
 
 import static glomers.bench.cli.UsageException.requirePositive;
 
-import glomers.bench.cli.ShrinkSession.Result;
 import glomers.bench.run.SeedTest;
-import glomers.bench.run.Validity;
-import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,17 +34,14 @@ final class ShrinkCommand extends Subcommand {
     requirePositive("--shrink-seconds", shrinkSeconds);
     SeedTest test = Programs.replay(Programs.plan(folder.resolve(RunFolder.PLAN)), bin, node);
     int usual = test.isSimulated() ? TestFlags.SHRINK_SECONDS : PROCESS_SECONDS;
-    var session =
-        new ShrinkSession(main.terminal, bin, node, shrinkSeconds == null ? usual : shrinkSeconds);
-    boolean mayFail =
-        !test.isSimulated()
-            || SeedRun.briefly(test, Repetition.NEVER).judgement().validity() != Validity.VALID;
-    Result result = mayFail ? session.shrink(test, Optional.of(folder)) : Result.NOTHING_TO_SHRINK;
-    if (result == Result.NOTHING_TO_SHRINK) {
+    var session = new ShrinkSession(main.terminal, shrinkSeconds == null ? usual : shrinkSeconds);
+    boolean isShrunk =
+        session.shrinkStored(new ShrinkSession.Program(test.program(), bin, node), test, folder);
+    if (!isShrunk) {
       print(
           "There is nothing to shrink: this run does not fail with this program, or it was aborted"
               + " because of a message storm.");
     }
-    return result == Result.SHRUNK ? 0 : 1;
+    return isShrunk ? 0 : 1;
   }
 }

@@ -1,114 +1,163 @@
 package glomers.bench.cli;
 
 import glomers.bench.engine.Clock;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.run.Judge;
 import glomers.bench.run.Plan;
-import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.RunReport;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * Shrinks failing runs, prints the smallest one, and saves its files.
- *
- * @param bin the program that ran
- * @param node the options that a replay needs in addition to the plan
- * @param maxSeconds the time limit for shrinking each run
+ * Shrinks failing runs within one time limit, prints the results, and saves their files. The limit
+ * counts from the creation of the session, which follows the verdict.
  */
-record ShrinkSession(Terminal terminal, Path bin, NodeOptions node, int maxSeconds) {
+final class ShrinkSession {
 
-  enum Result {
-    SHRUNK,
-    NOTHING_TO_SHRINK,
-    OUT_OF_TIME
+  /** How long a log waits for a line of progress. */
+  private static final long LOG_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final int MAX_UNSHRUNK_LINES = 10;
+
+  private final Terminal terminal;
+  private final int maxSeconds;
+  private final long startNanos = System.nanoTime();
+  private long progressNanos = startNanos;
+
+  /**
+   * The program under test.
+   *
+   * @param bin its file
+   * @param node the options that a replay needs in addition to the plan
+   */
+  record Program(ProgramSource source, Path bin, NodeOptions node) {}
+
+  ShrinkSession(Terminal terminal, int maxSeconds) {
+    this.terminal = terminal;
+    this.maxSeconds = maxSeconds;
   }
 
-  /** Shrinks a seed of a sweep. If there is a store, the whole run is first repeated into it. */
-  void shrinkSeed(SeedTest test, String command, Optional<Path> store) {
-    Optional<Path> whole = Optional.empty();
-    if (store.isPresent()) {
-      SeedRun run = SeedRun.of(test, Repetition.NEVER, RunObserver.NONE);
-      try {
-        Path folder = RunFolder.create(store.get(), test.options().workload()).path();
-        new RunFiles().keep(folder, command, run, test.toPlan(), List.of());
-        whole = Optional.of(folder);
-      } catch (IOException e) {
-        terminal.println(RunFiles.NOT_WRITTEN + e);
-      }
-    }
-    shrink(test, whole);
+  boolean isTimeUp() {
+    return System.nanoTime() - startNanos >= TimeUnit.SECONDS.toNanos(maxSeconds);
   }
 
   /**
-   * Makes a run smaller, and tells of it.
+   * Prints the evidence of a sweep's failing seed at once, and then shrinks it.
    *
-   * @param test one that was not valid
-   * @param whole the run's folder, in which the smaller one is kept, too; nowhere if empty
+   * @param record the run, with its messages and its plan
+   * @param store where to save both runs; nowhere if empty
    */
-  Result shrink(SeedTest test, Optional<Path> whole) {
-    Consumer<Plan> onTry = test.isSimulated() ? _ -> {} : this::showTry;
-    return report(test, whole, true, () -> Shrinker.shrink(test, maxSeconds, onTry));
-  }
+  void shrinkSeed(Program program, RunRecord record, String command, Optional<Path> store) {
+    // The hints read every message, which can take seconds, so the trace does not wait for them.
+    var failed = new SeedRun(record, Judge.judge(record, true, _ -> {}));
+    terminal.println("");
+    terminal.println(
+        PlainText.format(
+            "Seed %d before shrinking: %s, %,d operations",
+            failed.options().seed(),
+            RunReport.nodes(failed.options().nodes()),
+            failed.record().history().size()));
 
-  /** Shrinks a simulated run whose report, with its evidence, has just been printed. */
-  Result shrinkReported(SeedTest test, SeedRun failed, Optional<Path> whole) {
-    return report(test, whole, false, () -> Shrinker.shrink(test, failed, maxSeconds));
-  }
-
-  private Result report(
-      SeedTest test,
-      Optional<Path> whole,
-      boolean printsEvidence,
-      Supplier<Optional<Shrunk>> shrinker) {
-    if (test.isSimulated()) {
-      terminal.progress("  shrinking seed " + test.options().seed());
+    failed
+        .trace()
+        .ifPresent(
+            trace -> trace.text(MAX_UNSHRUNK_LINES).forEach(line -> terminal.println("  " + line)));
+    Optional<Shrunk> shrunk = shrink(program.source, failed);
+    shrunk.ifPresent(small -> print(small, true));
+    if (shrunk.isPresent() && store.isEmpty()) {
+      return;
     }
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(maxSeconds);
+    SeedRun explained = SeedRun.check(record, _ -> {});
+    if (shrunk.isEmpty()) {
+      explained.judgement().cause().ifPresent(cause -> terminal.println("  " + cause));
+      explained.judgement().evidence().forEach(line -> terminal.println("  " + line));
+    }
+    try {
+      if (store.isPresent()) {
+        Path folder = RunFolder.create(store.get(), failed.options().workload()).path();
+        Path page =
+            new RunFiles().keep(folder, command, explained, record.plan().orElseThrow(), List.of());
+        shrunk.ifPresentOrElse(
+            small -> keep(program, small, folder),
+            () -> terminal.println("  report        " + page));
+      }
+    } catch (IOException e) {
+      terminal.println(RunFiles.NOT_WRITTEN + e);
+    }
+  }
+
+  /**
+   * Shrinks a run whose report, with its evidence, has just been printed.
+   *
+   * @param whole the run's folder, in which the smaller run is saved too; nowhere if empty
+   */
+  void shrinkReported(Program program, SeedRun failed, Optional<Path> whole) {
+    shrink(program.source, failed)
+        .ifPresent(small -> {
+          print(small, false);
+          whole.ifPresent(folder -> keep(program, small, folder));
+        });
+  }
+
+  /** Repeats a stored run and shrinks it, and returns whether it failed in a way that shrinks. */
+  boolean shrinkStored(Program program, SeedTest test, Path folder) {
     Optional<Shrunk> shrunk;
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
-      shrunk = shrinker.get();
+      shrunk = Shrinker.shrink(test, maxSeconds, this::showProgress);
     }
-    if (shrunk.isPresent()) {
-      terminal.println("");
-      shrunk.get().text(printsEvidence).forEach(terminal::println);
-      whole.ifPresent(folder -> keep(shrunk.get(), folder.resolve("shrunk")));
-      return Result.SHRUNK;
-    }
-    if (System.nanoTime() - deadlineNanos < 0) {
-      return Result.NOTHING_TO_SHRINK;
-    }
-    terminal.println(
-        "No smaller failing run was found within %d s. Allow more time with --shrink-seconds."
-            .formatted(maxSeconds));
-    return Result.OUT_OF_TIME;
+    shrunk.ifPresent(small -> {
+      print(small, true);
+      keep(program, small, folder);
+    });
+    return shrunk.isPresent();
   }
 
-  private void showTry(Plan tried) {
-    terminal.progress(
-        "  trying: nodes %,d, operations %,d, faults %,d"
-            .formatted(
-                tried.options().nodes().size(), tried.operations().size(), tried.faults().size()));
+  private Optional<Shrunk> shrink(ProgramSource program, SeedRun failed) {
+    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      return Shrinker.shrink(program, failed, startNanos, maxSeconds, this::showProgress);
+    }
   }
 
-  private void keep(Shrunk shrunk, Path folder) {
+  private void showProgress(Plan smallest, int attempts) {
+    if (terminal.isInteractive() || System.nanoTime() - progressNanos >= LOG_PROGRESS_NANOS) {
+      progressNanos = System.nanoTime();
+      terminal.progress(
+          PlainText.format(
+              "  shrinking: %s, %,d operations, %,d faults after %,d attempts",
+              RunReport.nodes(smallest.options().nodes()),
+              smallest.operations().size(),
+              smallest.faults().size(),
+              attempts));
+    }
+  }
+
+  private void print(Shrunk shrunk, boolean hasEvidence) {
+    terminal.println("");
+    shrunk.text(hasEvidence).forEach(terminal::println);
+  }
+
+  private void keep(Program program, Shrunk shrunk, Path whole) {
+    Path folder = whole.resolve("shrunk");
     String plan = folder.resolve(RunFolder.PLAN).toString();
-    String command = node.replayCommand("test", bin, plan);
+    String command = program.node.replayCommand("test", program.bin, plan);
     try {
       Path page =
           new RunFiles().keep(folder, command, shrunk.run(), shrunk.plan(), shrunk.takenAway());
       terminal.println("  report        " + page);
       terminal.println("  reproduce     " + command);
       if (shrunk.plan().clock() == Clock.VIRTUAL) {
-        terminal.println("  play          " + node.replayCommand("play", bin, plan));
+        terminal.println(
+            "  play          " + program.node.replayCommand("play", program.bin, plan));
       }
     } catch (IOException e) {
       terminal.println(RunFiles.NOT_WRITTEN + e);

@@ -3,25 +3,33 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 import static glomers.bench.cli.UsageException.requirePositive;
 
+import glomers.bench.engine.Decisions;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.HarshCondition;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.search.ConfigurationSource;
 import glomers.bench.search.ConfigurationSource.Configuration;
 import glomers.bench.search.DeepConfigurations;
 import glomers.bench.search.FaultCoverage;
 import glomers.bench.search.Probe;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedOutcome;
 import glomers.bench.search.SeedRun;
 import glomers.bench.search.Tally;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SeedLine;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -184,12 +192,46 @@ final class SwarmCommand extends Subcommand {
           }
         }
       }
+      if (failedWith(result, HarshCondition.DUPLICATION)
+          && conditions.contains(HarshCondition.DUPLICATION)) {
+        result = Optional.of(withoutNeedlessDuplicates(result.get(), turn));
+      }
       schedule.end(turn, result.isPresent());
       if (hasFailed(result)) {
         Optional<Sweep.Seed> failure = result;
         schedule.failed(conditions.stream().anyMatch(condition -> failedWith(failure, condition)));
       }
       return result;
+    }
+
+    /**
+     * Replays a failure without its duplicates. Under adaptive timing, leaving out the option
+     * changes all later faults too, so only the plan can show that the duplicates are irrelevant.
+     */
+    private Sweep.Seed withoutNeedlessDuplicates(Sweep.Seed failed, SwarmSchedule.Turn turn) {
+      SeedTest test = failed.subject().test();
+      if (!test.options().adversity().isAdaptive()) {
+        return failed;
+      }
+      Supplier<SeedRun> replay =
+          () -> {
+            Plan plan = failed.record().flatMap(RunRecord::plan).orElseGet(test::toPlan);
+            SeedTest milder =
+                SeedTest.of(plan.without(plan.named(Set.of(Decisions.Kind.COPY))), test.program());
+            return SeedRun.briefly(milder, Repetition.NEVER);
+          };
+      SeedOutcome original = failed.line().outcome();
+      return TimedSeed.simulate(
+              original.seed(), replay, schedule.limitSeconds(turn, seedTimeSeconds), () -> false)
+          .filter(outcome ->
+              outcome.validity().isFailure()
+                  && !Collections.disjoint(outcome.findings(), original.findings()))
+          .map(_ ->
+              new Sweep.Seed(
+                  failed.subject(),
+                  failed.line().with(original.without(HarshCondition.DUPLICATION)),
+                  failed.record()))
+          .orElse(failed);
     }
 
     private static boolean hasFailed(Optional<Sweep.Seed> seed) {
@@ -211,17 +253,21 @@ final class SwarmCommand extends Subcommand {
       SeedTest test = new SeedTest(options, source.program(), configuration.nodeArguments());
       var subject = new Sweep.Subject(line, test, flags.bin, flags.wasm, words);
       var recorder = new FaultCoverage.Recorder(options.nodes());
+      var keeper = new Sweep.Keeper();
       long startNanos = System.nanoTime();
       return TimedSeed.simulate(
               options.seed(),
-              () -> SeedRun.withoutMessages(test, turn.repetition(), recorder, isBrief),
+              () ->
+                  keeper.keep(SeedRun.withoutMessages(test, turn.repetition(), recorder, isBrief)),
               schedule.limitSeconds(turn, seedTimeSeconds),
               schedule::isAbandoningSeeds)
           .map(outcome -> {
             SeedLine done = subject.line(index, configuration.features(), outcome, startNanos);
             // A seed that did not finish may still be running, and writing to its recorder.
             return new Sweep.Seed(
-                subject, outcome.details().isEmpty() ? done : done.with(recorder.coverage()));
+                subject,
+                outcome.details().isEmpty() ? done : done.with(recorder.coverage()),
+                keeper.record());
           });
     }
   }

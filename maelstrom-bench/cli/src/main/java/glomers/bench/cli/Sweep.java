@@ -3,12 +3,16 @@ package glomers.bench.cli;
 import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.network.MessageJournal;
 import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedOutcome;
 import glomers.bench.search.SeedPool;
+import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shard;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;
@@ -130,8 +134,42 @@ final class Sweep {
     }
   }
 
-  /** A simulated seed, and the line that reports it. */
-  record Seed(Subject subject, SeedLine line) {}
+  /**
+   * A simulated seed, and the line that reports it.
+   *
+   * @param record the record of a failed run, if it was kept with its messages and its plan
+   */
+  record Seed(Subject subject, SeedLine line, Optional<RunRecord> record) {
+
+    /** Returns the seed's record with its messages and its plan, and repeats it if necessary. */
+    RunRecord completeRecord() {
+      return record.orElseGet(() ->
+          subject
+              .test
+              .withSeed(line.outcome().seed())
+              .record(RunObserver.NONE, new MessageJournal()));
+    }
+  }
+
+  /** Performs a run, and keeps its record if that can spare the shrinker a repetition. */
+  static final class Keeper {
+
+    private volatile Optional<RunRecord> record = Optional.empty();
+
+    SeedRun keep(SeedRun run) {
+      record =
+          Optional.of(run.record())
+              .filter(kept ->
+                  run.judgement().validity().isFailure()
+                      && kept.plan().isPresent()
+                      && !kept.messages().isEmpty());
+      return run;
+    }
+
+    Optional<RunRecord> record() {
+      return record;
+    }
+  }
 
   void announce(String what) {
     terminal.println(
@@ -170,13 +208,21 @@ final class Sweep {
     Repetition repetition = Repetition.inSweep(place);
     long startNanos = System.nanoTime();
     SeedTest own = subject.test.withSeed(subject.test.options().seed() + place);
+    var keeper = new Keeper();
     if (!known.containsKey(key)) {
-      known.put(key, SeedOutcome.of(own.demanding(all), repetition));
+      known.put(
+          key,
+          SeedOutcome.of(
+              own.options().seed(),
+              () -> keeper.keep(SeedRun.briefly(own.demanding(all), repetition))));
     }
     SeedOutcome joint = known.get(key);
     SeedOutcome outcome =
         joint.isValid() || all.equals(subject.demands()) ? joint : SeedOutcome.of(own, repetition);
-    return new Seed(subject, subject.line(place, List.of(), outcome, startNanos));
+    return new Seed(
+        subject,
+        subject.line(place, List.of(), outcome, startNanos),
+        keeper.record().filter(_ -> all.equals(subject.demands())));
   }
 
   /**
@@ -256,13 +302,20 @@ final class Sweep {
     return results.validity().exitStatus();
   }
 
-  /** Shrinks the first seed of each kind of failure. */
+  /** Shrinks the first seed of each kind of failure, as long as the time limit allows. */
   void shrink(int maxSeconds, Optional<Path> store) {
-    for (Seed seed :
-        toShrinkByFinding.values().stream().sorted(MILDEST_FIRST).limit(MAX_SHRUNK).toList()) {
-      SeedTest test = seed.subject.test.withSeed(seed.line.outcome().seed());
-      new ShrinkSession(terminal, seed.subject.bin, seed.subject.node, maxSeconds)
-          .shrinkSeed(test, seed.line.command(), store);
+    var session = new ShrinkSession(terminal, maxSeconds);
+    List<Seed> seeds =
+        toShrinkByFinding.values().stream().sorted(MILDEST_FIRST).limit(MAX_SHRUNK).toList();
+    for (Seed seed : seeds) {
+      if (seed == seeds.getFirst() || !session.isTimeUp()) {
+        Subject subject = seed.subject;
+        session.shrinkSeed(
+            new ShrinkSession.Program(subject.test.program(), subject.bin, subject.node),
+            seed.completeRecord(),
+            seed.line.command(),
+            store);
+      }
     }
   }
 

@@ -175,34 +175,32 @@ final class TestCommand extends Subcommand {
     watch.close();
     Judgement judgement = run.judgement();
     boolean isValid = judgement.validity() == Validity.VALID;
-    Optional<Plan> plan =
-        isValid || folder.isEmpty()
-            ? Optional.empty()
-            : run.record().plan().or(() -> Optional.of(test.toPlan()));
-    String historyHash =
-        write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
-    ShrinkSession shrinking =
-        new ShrinkSession(main.terminal, flags.bin, flags.wasm, flags.shrinkSeconds);
     boolean isShrunk =
         isSimulated
             && !isValid
             && run.record().isRepeatable()
             && !run.record().history().isEmpty()
-            && !run.record().isAbortedStorm()
             && flags.isShrinkWanted();
+    if (!isValid && (folder.isPresent() || isShrunk)) {
+      run = run.completed(test);
+    }
+    Optional<Plan> plan = run.record().plan().filter(_ -> !isValid);
+    String historyHash =
+        write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
     List<String> story = run.trace().map(one -> one.text(Trace.MAX_PRINTED)).orElse(List.of());
-    print(Summary.lines(title, judgement, isShrunk ? List.of() : story, hasColor()));
+    print(Summary.lines(title, judgement, story, hasColor()));
     print(Limits.ofCourse(options, RunFigures.of(isValid, judgement.results())));
     folder.map(RunFolder::path).ifPresent(path -> tellFiles(path, judgement, isSimulated));
     if (isSimulated) {
       print("  reproduce     " + command);
       print("  history hash  " + historyHash);
     }
-    SeedTest planned = plan.map(known -> SeedTest.of(known, test.program())).orElse(test);
-    if (isShrunk
-        && shrinking.shrinkReported(planned, run, folder.map(RunFolder::path))
-            != ShrinkSession.Result.SHRUNK) {
-      print(story);
+    if (isShrunk) {
+      new ShrinkSession(main.terminal, flags.shrinkSeconds)
+          .shrinkReported(
+              new ShrinkSession.Program(test.program(), flags.bin, flags.wasm),
+              run,
+              folder.map(RunFolder::path));
     }
     if (isValid) {
       recommendSearch(options);

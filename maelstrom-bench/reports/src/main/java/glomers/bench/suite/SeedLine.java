@@ -44,6 +44,10 @@ public record SeedLine(
     this(test, place, outcome, seconds, features, command, Optional.empty());
   }
 
+  public SeedLine with(SeedOutcome other) {
+    return new SeedLine(test, place, other, seconds, features, command, coverage);
+  }
+
   public SeedLine with(FaultCoverage measured) {
     return new SeedLine(test, place, outcome, seconds, features, command, Optional.of(measured));
   }

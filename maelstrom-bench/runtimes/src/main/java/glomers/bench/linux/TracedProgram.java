@@ -135,6 +135,11 @@ public final class TracedProgram implements ProgramSource {
   }
 
   @Override
+  public boolean isCostlyToSimulate() {
+    return true;
+  }
+
+  @Override
   public Optional<String> uncontrolledInputs() {
     return Optional.of(
         "The program uses something that the bench does not control, such as the RDRAND instruction,"

@@ -14,7 +14,6 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.CheckedModels;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.bench.search.Repetition;
@@ -445,12 +444,15 @@ public final class Seeds {
         .ifPresent(models -> lines.add("  model         " + models.describe()));
     lines.add("  reproduce     " + command);
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
-    if (archive.isPresent()) {
-      SeedRun again = SeedRun.of(failed, Repetition.NEVER, RunObserver.NONE);
-      lines.add(page(archive.get(), folder, command, again, failed.toPlan(), List.of()));
-    }
+    SeedRun whole = SeedRun.recorded(failed);
+    archive.ifPresent(kept ->
+        lines.add(
+            page(kept, folder, command, whole, whole.record().plan().orElseThrow(), List.of())));
     int maxSeconds = Integer.getInteger(SHRINK_PROPERTY, DEFAULT_SHRINK_SECONDS);
-    if (Shrinker.shrink(failed, maxSeconds, _ -> {}).orElse(null) instanceof Shrunk small) {
+    if (Shrinker.shrink(
+                failed.program(), whole, System.nanoTime(), maxSeconds, Shrinker.Progress.NONE)
+            .orElse(null)
+        instanceof Shrunk small) {
       lines.addAll(small.text());
       Path inner = folder.resolve("shrunk");
       archive.ifPresent(kept ->

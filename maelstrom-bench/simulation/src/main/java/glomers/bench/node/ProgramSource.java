@@ -93,6 +93,14 @@ public interface ProgramSource {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether a run costs far more than recording its messages and decisions does. The bench
+   * then records every run, so that it need not simulate a failing one again.
+   */
+  default boolean isCostlyToSimulate() {
+    return false;
+  }
+
   /** Returns a source whose nodes all share one program object. */
   static ProgramSource of(NodeProgram<?, ?> program) {
     MessageCodec codec = NodeHost.codecFor(program);

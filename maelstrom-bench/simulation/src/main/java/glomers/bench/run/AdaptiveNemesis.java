@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * <p>Its partitions drop some messages and hold others back, to release them at a later fault. It
  * records all that as decisions about single messages, so a plan replays the run without it.
  */
-final class AdaptiveNemesis {
+public final class AdaptiveNemesis {
 
   // Times are in multiples of --nemesis-interval, which should be near the protocol's timeout.
 
@@ -58,6 +58,8 @@ final class AdaptiveNemesis {
 
   /** A node fault follows its trigger this closely, so a crash precedes the end of a sync. */
   private static final long MAX_NODE_FAULT_DELAY_NANOS = 1_000;
+
+  private static final String RANDOM_SOURCE = "adaptive nemesis";
 
   private record Event(Trigger trigger, String type) {}
 
@@ -118,14 +120,24 @@ final class AdaptiveNemesis {
     duplicateProbability = adversity.linkFaults().duplicateProbability();
     phases = new PhaseChanges((long) (QUIET * paceNanos));
     previousTarget = nodes.getFirst();
-    random = chance.source("adaptive nemesis");
-    strategy =
-        Strategy.sample(
-            kinds.contains(NemesisKind.KILL) || kinds.contains(NemesisKind.CLOCK), random);
+    random = chance.source(RANDOM_SOURCE);
+    strategy = sampleStrategy(adversity, random);
     holdProbability =
         strategy == Strategy.ARBITRARY ? random.nextDouble() : random.nextInt(2) * 0.2;
     downtime = random.nextInt(3) == 0 ? SLOW_RESTART : QUICK_RESTART;
     timeout = loop.after((long) (1e9 * adversity.nemesisDelaySeconds()), this::begin);
+  }
+
+  private static Strategy sampleStrategy(Adversity adversity, RandomGenerator random) {
+    Set<NemesisKind> kinds = adversity.nemeses();
+    return Strategy.sample(
+        kinds.contains(NemesisKind.KILL) || kinds.contains(NemesisKind.CLOCK), random);
+  }
+
+  /** Returns whether the nemesis would follow the same strategy in two tests. */
+  public static boolean haveSameStrategy(TestOptions one, TestOptions other) {
+    return sampleStrategy(one.adversity(), new Chance(one.seed()).source(RANDOM_SOURCE))
+        == sampleStrategy(other.adversity(), new Chance(other.seed()).source(RANDOM_SOURCE));
   }
 
   private void begin() {

@@ -18,7 +18,7 @@ final class Clients {
   private final TestRun run;
   private final List<Worker> workers = new ArrayList<>();
 
-  /** The unplanned operations that were invoked, recorded for the plan. */
+  /** The operations that were invoked or are waiting for their clients, recorded for the plan. */
   final List<PlannedOperation> asked = new ArrayList<>();
 
   /** Whether the time limit has passed, after which only planned operations start. */
@@ -26,6 +26,11 @@ final class Clients {
 
   /** How many operations must still complete. */
   private int open;
+
+  /** The planned operations that are not yet due. */
+  private List<PlannedOperation> planned = List.of();
+
+  private boolean isDone;
 
   Clients(TestRun run) {
     this.run = run;
@@ -39,38 +44,50 @@ final class Clients {
   }
 
   void start() {
-    long timeLimitNanos = TimeUnit.SECONDS.toNanos(run.options.load().timeLimitSeconds());
     Optional<Plan> plan = run.test.plan();
-    run.loop.after(
-        plan.map(Plan::endNanos).orElse(timeLimitNanos),
-        () -> {
-          isOver = true;
-          finishIfDone();
-        });
+    run.loop.after(run.endNanos, this::end);
     if (plan.isPresent()) {
-      open = plan.get().operations().size();
-      askNext(plan.get().operations());
+      planned = plan.get().operations();
+      askNext();
     } else if (run.options.load().rate() != 0) {
       run.loop.after(0, new Stagger()::ask);
     }
   }
 
+  /** Invokes no further operations. */
+  void stop() {
+    planned = List.of();
+    isOver = true;
+    run.loop.after(1, this::end);
+  }
+
+  private void end() {
+    isOver = true;
+    finishIfDone();
+  }
+
   /** Invokes the planned operations on schedule, or as soon as their clients are free. */
-  private void askNext(List<PlannedOperation> planned) {
+  private void askNext() {
+    if (!planned.isEmpty()) {
+      run.loop.after(
+          Math.max(0, planned.getFirst().atNanos() - run.elapsedNanos()), this::askFirst);
+    }
+  }
+
+  private void askFirst() {
     if (!planned.isEmpty()) {
       PlannedOperation next = planned.getFirst();
-      run.loop.after(
-          Math.max(0, next.atNanos() - run.elapsedNanos()),
-          () -> {
-            workers.stream()
-                .filter(worker -> worker.id == next.client())
-                .forEach(worker -> invoke(worker, next.invocation(), () -> {}));
-            askNext(planned.subList(1, planned.size()));
-          });
+      planned = planned.subList(1, planned.size());
+      asked.add(next);
+      workers.stream()
+          .filter(worker -> worker.id == next.client())
+          .forEach(worker -> invoke(worker, next.invocation(), () -> {}));
+      askNext();
     }
   }
 
   private void invoke(Worker worker, Invocation invocation, Runnable onEnd) {
+    open++;
     worker.invoke(
         invocation,
         0,
@@ -83,7 +100,8 @@ final class Clients {
   }
 
   private void finishIfDone() {
-    if (isOver && open == 0) {
+    if (isOver && open == 0 && planned.isEmpty() && !isDone) {
+      isDone = true;
       run.mainPhaseDone();
     }
   }
@@ -149,7 +167,6 @@ final class Clients {
         Worker worker = free.get(picks.at(number).nextInt(free.size()));
         Invocation invocation = run.workload.next(nowNanos, worker.id, asks.at(number));
         asked.add(new PlannedOperation(run.elapsedNanos(), worker.id, invocation));
-        open++;
         invoke(worker, invocation, this::askIfOverdue);
         dueNanos += gaps.at(number).nextLong(maxGapNanos);
       }

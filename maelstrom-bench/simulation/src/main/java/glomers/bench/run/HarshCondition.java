@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record HarshCondition(String name, String option, Optional<NemesisKind> fault) {
 
-  private static final HarshCondition DUPLICATION = ofOption("duplicated messages", "--duplicate");
+  public static final HarshCondition DUPLICATION = ofOption("duplicated messages", "--duplicate");
   private static final HarshCondition LOSS = ofOption("messages lost outside partitions", "--loss");
   private static final HarshCondition RETRIES = ofOption("retried client requests", "--retry");
   private static final HarshCondition FAILOVER =

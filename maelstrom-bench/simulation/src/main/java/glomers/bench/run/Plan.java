@@ -132,17 +132,31 @@ public record Plan(
         clock, options, arguments, rest, asked, faults, decisions, endNanos, hasFinalPhase);
   }
 
-  /** Returns a copy with only the given nodes and their clients. */
+  /**
+   * Returns a copy with only the given nodes and their clients. The nodes take the first names of
+   * the cluster, because a test never has a gap in its names, and a program may rely on that.
+   */
   public Plan withNodes(List<String> some) {
+    Map<String, String> names = new HashMap<>();
+    for (int i = 0; i < some.size(); i++) {
+      names.put(some.get(i), options.nodes().get(i));
+    }
+    return NodeRenaming.apply(restrictedTo(some), options.nodes(), names);
+  }
+
+  private Plan restrictedTo(List<String> some) {
     List<FaultSpan> left =
         faults.stream().map(fault -> fault.among(some)).filter(fault -> !fault.isEmpty()).toList();
     return withClients(client -> some.contains(clients.get(client)))
-        .withOptions(optionsAmong(some))
+        .withOptions(optionsAmong(options, some))
         .withFaults(left);
   }
 
-  /** Keeps the limit on nodes down at a minority, or below all nodes, if that is what it was. */
-  private TestOptions optionsAmong(List<String> some) {
+  /**
+   * Returns options with fewer nodes. The limit on nodes down stays a minority, or below all nodes,
+   * if that is what it was.
+   */
+  public static TestOptions optionsAmong(TestOptions options, List<String> some) {
     TestOptions fewer = options.withNodes(some);
     int maxDown = options.maxDownOrMinority();
     int nodes = options.nodes().size();

@@ -69,19 +69,20 @@ public record SeedTest(
 
   /** Runs the test to completion, and keeps as many messages as fit in the journal. */
   public RunRecord run(RunObserver observer, MessageJournal journal) {
-    return new TestRun(this, !isSimulated(), observer, journal).execute();
+    boolean isRecorded = plan.isEmpty() && (!isSimulated() || program.isCostlyToSimulate());
+    return new TestRun(this, isRecorded, observer, journal).execute();
+  }
+
+  /**
+   * Runs the test and records its plan. Of a given plan, only the parts that took effect remain.
+   */
+  public RunRecord record(RunObserver observer, MessageJournal journal) {
+    return new TestRun(this, true, observer, journal).execute();
   }
 
   /** Returns the test's plan. If the test has none, this runs the test to record one. */
   public Plan toPlan() {
-    return toPlan(RunObserver.NONE);
-  }
-
-  /**
-   * Returns the plan like {@link #toPlan()}, and lets an observer watch the run that records it.
-   */
-  public Plan toPlan(RunObserver observer) {
-    return plan.orElseGet(() ->
-        new TestRun(this, true, observer, new MessageJournal(0)).execute().plan().orElseThrow());
+    return plan.orElseGet(
+        () -> record(RunObserver.NONE, new MessageJournal(0)).plan().orElseThrow());
   }
 }

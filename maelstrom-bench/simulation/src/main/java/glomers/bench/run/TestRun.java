@@ -74,6 +74,10 @@ public final class TestRun {
   private String phase = "starting the nodes";
 
   private long startNanos = Long.MAX_VALUE;
+
+  /** When the clients stop invoking operations. */
+  long endNanos;
+
   private int completed;
   private int failures;
   private long messages;
@@ -91,9 +95,12 @@ public final class TestRun {
     this.chance = new Chance(options.seed());
     this.isRecorded = isRecorded;
     Optional<Plan> plan = test.plan();
-    Decisions drawn = Decisions.drawnFrom(chance);
-    this.decisions =
-        plan.map(Plan::toDecisions).orElse(isRecorded ? Plan.recording(drawn, decided) : drawn);
+    Decisions source = plan.map(Plan::toDecisions).orElseGet(() -> Decisions.drawnFrom(chance));
+    this.decisions = isRecorded ? Plan.recording(source, decided) : source;
+    this.endNanos =
+        plan.map(Plan::endNanos)
+            .orElse(TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds()));
+
     this.loop = test.program().newLoop();
     this.network =
         new Network(
@@ -150,7 +157,7 @@ public final class TestRun {
         loop.nowNanos(),
         exceptions,
         busyPart,
-        test.plan().or(() -> isRecorded ? Optional.of(plan()) : Optional.empty()),
+        isRecorded ? Optional.of(plan()) : test.plan(),
         cluster.logs(beganNanos),
         List.of());
   }
@@ -219,10 +226,22 @@ public final class TestRun {
     network.setLinkFaults(LinkFaults.NONE);
   }
 
+  /**
+   * Ends the main phase as soon as the open operations have completed. A recorded plan ends there
+   * too. Call it on the loop's thread.
+   */
+  public void stopClients() {
+    if (phase.isEmpty() && elapsedNanos() < endNanos) {
+      endNanos = elapsedNanos() + 1;
+
+      clients.stop();
+    }
+  }
+
   /** Ends the main phase, and starts the final phase if there is one. */
   void mainPhaseDone() {
     Optional<FinalPhase> finalPhase =
-        test.plan().map(Plan::hasFinalPhase).orElse(true)
+        hasFinalPhase()
             ? workload
                 .finalPhase(decisions)
                 .or(() -> FinalPhaseDriver.afterRestarts(this, cluster.memoryLosses))
@@ -261,8 +280,12 @@ public final class TestRun {
         clients.asked,
         nemesis.spans(),
         new TreeMap<>(decided),
-        TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds()),
-        true);
+        endNanos,
+        hasFinalPhase());
+  }
+
+  private boolean hasFinalPhase() {
+    return test.plan().map(Plan::hasFinalPhase).orElse(true);
   }
 
   // ------------------------------------------------------------------------- what its parts share

@@ -62,7 +62,8 @@ public record SeedOutcome(
   /**
    * What a finished seed contributes to the verdict of many seeds.
    *
-   * @param conditions the names of the {@link HarshCondition}s that occurred
+   * @param conditions the names of the {@link HarshCondition}s that occurred, unless a replay has
+   *     shown that the failure does not need them
    * @param warnings the sentence of each warning, by type
    * @param succeeded the functions of which an operation succeeded
    * @param neverSucceeded the first failure of each other function that is expected to succeed
@@ -197,5 +198,20 @@ public record SeedOutcome(
   /** Returns the conditions of the run that Maelstrom never produces. */
   public List<String> harshConditions() {
     return details.map(Details::conditions).orElse(List.of());
+  }
+
+  /** Returns a copy without a condition that the failure was shown not to need. */
+  public SeedOutcome without(HarshCondition condition) {
+    List<String> others =
+        harshConditions().stream().filter(name -> !name.equals(condition.name())).toList();
+    return new SeedOutcome(
+        seed,
+        validity,
+        isValidByOtherRules,
+        findings,
+        reason,
+        figures,
+        details.map(old ->
+            new Details(others, old.warnings, old.succeeded, old.neverSucceeded, old.models)));
   }
 }

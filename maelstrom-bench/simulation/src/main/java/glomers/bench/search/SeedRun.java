@@ -1,18 +1,24 @@
 package glomers.bench.search;
 
+import glomers.bench.engine.EventLoop;
 import glomers.bench.explain.Hints;
 import glomers.bench.explain.Trace;
 import glomers.bench.explain.Tracer;
 import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.Judge;
 import glomers.bench.run.Judgement;
+import glomers.bench.run.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.TestRun;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A run's record with its verdict. A sweep keeps only the {@link SeedOutcome}.
@@ -20,6 +26,9 @@ import java.util.function.Consumer;
  * @param judgement the verdict that {@link Judge} computed from the record
  */
 public record SeedRun(RunRecord record, Judgement judgement) {
+
+  /** How many message events of a costly run are repeated. */
+  private static final int REPEATED_EVENTS = 200;
 
   /**
    * Checks a run with all metrics, and explains its verdict.
@@ -54,9 +63,23 @@ public record SeedRun(RunRecord record, Judgement judgement) {
     return of(test, repetition, observer, false, isBrief);
   }
 
-  /** Runs a test once without the slow metrics, and keeps its messages if a hint needs them. */
-  public static SeedRun briefly(SeedTest test, boolean hasMessages, RunObserver observer) {
-    return of(test, Repetition.NEVER, observer, hasMessages, true);
+  /** Runs a test once, and keeps all that a report and the shrinker need: its messages and plan. */
+  public static SeedRun recorded(SeedTest test) {
+    return check(test.record(RunObserver.NONE, new MessageJournal()), _ -> {});
+  }
+
+  /**
+   * Returns this run of a test with its messages and plan, and repeats it only if it lacks them.
+   */
+  public SeedRun completed(SeedTest test) {
+    if (record.messages().isEmpty() && test.isSimulated()) {
+      return recorded(test);
+    }
+    Optional<Plan> plan = record.plan().or(() -> Optional.of(test.toPlan()));
+    return new SeedRun(
+        record.withEvents(
+            record.history(), record.faults(), record.messages(), record.logs().lines(), plan),
+        judgement);
   }
 
   /** Runs a test with its messages, all metrics and its hint. The observer sees no repetition. */
@@ -70,7 +93,10 @@ public record SeedRun(RunRecord record, Judgement judgement) {
       RunObserver observer,
       boolean hasMessages,
       boolean isBrief) {
-    MessageJournal messages = hasMessages ? new MessageJournal() : new MessageJournal(0);
+    MessageJournal messages =
+        hasMessages || test.program().isCostlyToSimulate()
+            ? new MessageJournal()
+            : new MessageJournal(0);
     RunRecord record = test.run(observer, messages);
     int operations = record.history().size();
     Judgement judgement =
@@ -87,6 +113,10 @@ public record SeedRun(RunRecord record, Judgement judgement) {
   /** Simulates the test again with freshly loaded classes; empty if both runs are identical. */
   private static Optional<Difference> repeat(
       SeedTest test, RunRecord first, MessageJournal firstMessages) {
+    if (test.program().isCostlyToSimulate()) {
+      requireSameStart(test, firstMessages);
+      return Optional.empty();
+    }
     MessageJournal secondMessages = new MessageJournal();
     RunRecord second = test.withFreshClasses().run(secondMessages::saw);
     Optional<Difference> difference =
@@ -94,15 +124,44 @@ public record SeedRun(RunRecord record, Judgement judgement) {
     if (difference.isEmpty()) {
       return difference;
     }
-    Optional<String> inputs = test.program().uncontrolledInputs();
-    if (inputs.isPresent()) {
-      throw new Guest.Unsupported(
-          "Two runs of seed " + test.options().seed() + " differ. " + inputs.get());
-    }
+
     // The first run may have kept only a hash of its messages. A third shows where they differ.
     MessageJournal thirdMessages = new MessageJournal();
     RunRecord third = test.run(thirdMessages::saw);
     return Difference.between(third, thirdMessages, second, secondMessages).or(() -> difference);
+  }
+
+  /**
+   * Repeats only the start of a costly run. The bench controls such a program from outside, so runs
+   * differ only through an uncontrolled input, which programs typically read when they start.
+   */
+  private static void requireSameStart(SeedTest test, MessageJournal first) {
+    MessageJournal second = new MessageJournal();
+    test.run(
+        new RunObserver() {
+          private EventLoop loop;
+
+          @Override
+          public void starts(TestRun run) {
+            loop = run.loop();
+          }
+
+          @Override
+          public void saw(Packet packet, Fate fate, long nowNanos) {
+            second.saw(packet, fate, nowNanos);
+            if (second.eventCount() >= REPEATED_EVENTS) {
+              loop.stop();
+            }
+          }
+        });
+    if (IntStream.range(0, REPEATED_EVENTS)
+        .anyMatch(index -> !first.event(index).equals(second.event(index)))) {
+      throw new Guest.Unsupported(
+          "Two runs of seed "
+              + test.options().seed()
+              + " differ. "
+              + test.program().uncontrolledInputs().orElse(""));
+    }
   }
 
   /** Returns the trace of the anomaly that decides the verdict, if any. */

@@ -1,346 +1,346 @@
 package glomers.bench.search;
 
-import glomers.bench.checker.Anomaly;
-import glomers.bench.checker.AnomalyType;
-import glomers.bench.checker.Rule;
-import glomers.bench.checker.RuleSet;
-import glomers.bench.client.Invocation;
+import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
-import glomers.bench.engine.EventLoop;
-import glomers.bench.explain.FailedRun;
-import glomers.bench.explain.Hint;
-import glomers.bench.explain.Hints;
-import glomers.bench.history.Operation;
-import glomers.bench.network.Packet;
-import glomers.bench.network.TracedMessage;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.FaultSpan;
+import glomers.bench.run.DecisionName;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
-import glomers.bench.run.Validity;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
- * Searches for the smallest run that reproduces a failure, by replacing the current plan with
- * smaller ones that fail in the same way (delta debugging: Zeller and Hildebrandt, "Simplifying and
- * Isolating Failure-Inducing Input", 2002). It removes external events first, then decisions about
- * single messages (Scott et al., "Minimizing Faulty Executions of Distributed Systems", NSDI 2016),
- * and then simplifies the rest.
+ * Searches for the smallest run that has the same {@link Symptom} as a failing run.
  *
- * <p>Simulated candidates run on all cores, with the same result as a sequential search. On real
- * time a plan is not deterministic, so each candidate is tried three times in sequence before it is
- * rejected, and single messages are not considered.
+ * <p>An attempt costs about as much as its run is long, so the steps that can remove the most come
+ * first: cutting the run off at the anomaly, keeping only what the anomaly involves, and searching
+ * among fresh tiny runs. Delta debugging removes the rest (Zeller and Hildebrandt, "Simplifying and
+ * Isolating Failure-Inducing Input", 2002), and a last step makes the result easier to read. On
+ * real time, decisions about single messages are not considered.
  */
 public final class Shrinker {
+
+  /** Receives the progress after each attempt. */
+  @FunctionalInterface
+  public interface Progress {
+
+    Progress NONE = (_, _) -> {};
+
+    /** Receives the smallest failing plan so far, and the number of attempts. */
+    void update(Plan smallest, int attempts);
+  }
+
+  /** Delta debugging is cheap for a run with this many operations. */
+  private static final int FEW_OPERATIONS = 10;
 
   /** The largest number of operations for which all pairs are tried. */
   private static final int MAX_PAIRED = 30;
 
-  /** How often a plan is tried on real time before it is rejected. */
-  private static final int REAL_TRIES = 3;
+  /** The numbers of operations in fresh runs, in the order in which they are tried. */
+  private static final List<Integer> TINY_SIZES = List.of(4, 12, 30, 80);
 
-  private static final int SEEDS_PER_SMALLER_TEST = 400;
+  private static final int SEEDS_PER_SIZE = 12;
+  private static final int SEEDS_PER_DEEP_SIZE = 600;
   private static final int SEEDS_PER_REMOVAL = 100;
 
-  private final long startNanos = System.nanoTime();
-  private final long endNanos;
+  private final Attempts attempts;
+  private final Symptom symptom;
+  private final long startNanos;
+  private final long budgetNanos;
   private final boolean isSimulated;
+  private final boolean isCostly;
 
-  /** Whether the whole run lost messages. If not, a smaller one must not lose any either. */
-  private boolean canLose;
+  /** Whether the whole run lost messages at random. If not, a smaller one must not either. */
+  private final boolean canLose;
 
-  private final ProgramSource program;
-  private final Consumer<Plan> onTry;
-  private final AtomicInteger attempts = new AtomicInteger();
-  private AnomalyType wanted;
+  private final TestOptions originalOptions;
 
-  /** Why the whole run failed, if that is known: a smaller one has to fail for the same reason. */
-  private Optional<Hint> cause = Optional.empty();
-
-  /** The smallest plan so far that reproduces the failure. */
-  private Plan plan;
-
-  /** A run of that plan. On virtual time, a run of the original plan is equivalent. */
-  private SeedRun shown;
-
-  private Shrinker(SeedTest test, int maxSeconds, Consumer<Plan> onTry) {
-
-    this.program = test.program();
-    this.onTry = onTry;
-    this.endNanos = startNanos + TimeUnit.SECONDS.toNanos(maxSeconds);
-    this.isSimulated = test.isSimulated();
+  private Shrinker(
+      ProgramSource program,
+      SeedRun failed,
+      Symptom symptom,
+      long startNanos,
+      int maxSeconds,
+      Progress progress) {
+    this.symptom = symptom;
+    this.startNanos = startNanos;
+    this.budgetNanos = TimeUnit.SECONDS.toNanos(maxSeconds);
+    this.attempts = new Attempts(program, failed, symptom, startNanos + budgetNanos, progress);
+    this.isSimulated = program.clock() == Clock.VIRTUAL;
+    this.isCostly = program.isCostlyToSimulate();
+    this.canLose = !plan().named(Set.of(Kind.LOSS)).isEmpty() && !plan().hasAdaptiveDrops();
+    this.originalOptions = plan().options();
   }
 
   /**
-   * Shrinks a failing run.
+   * Runs a test, and shrinks the run if it fails.
    *
-   * @param test a test that was not valid
-   * @param maxSeconds the wall-clock time limit. Runs in progress are then aborted, and the
-   *     smallest one is simulated once more
-   * @param onTry notified of each run that starts, on any thread
-   * @return the smallest run found; empty if the test is now valid, if its failure cannot be
-   *     reproduced, if time ran out before the whole run was repeated, or if it was aborted because
+   * @param maxSeconds the wall-clock time limit, which counts from the failure
+   * @return the smallest run found; empty if the test does not fail, or if it was aborted because
    *     of a message storm, which every smaller run would have as well
    */
-  public static Optional<Shrunk> shrink(SeedTest test, int maxSeconds, Consumer<Plan> onTry) {
-    Shrinker shrinker = new Shrinker(test, maxSeconds, onTry);
-    try {
-      return shrinker.reproduce(test) ? Optional.of(shrinker.shrink()) : Optional.empty();
-    } catch (CancellationException e) {
-      return Optional.empty();
+  public static Optional<Shrunk> shrink(SeedTest test, int maxSeconds, Progress progress) {
+    SeedRun run = SeedRun.recorded(test);
+    for (int tries = 1;
+        !test.isSimulated() && tries < Attempts.REAL_TIME_TRIES && Symptom.of(run).isEmpty();
+        tries++) {
+      run = SeedRun.recorded(test);
     }
+    return shrink(test.program(), run, System.nanoTime(), maxSeconds, progress);
   }
 
   /**
-   * Shrinks a simulated run that has just failed, without repeating it first.
+   * Shrinks a run that has failed, without repeating it first.
    *
-   * @param failed the test's run, with its messages
+   * @param failed a run whose record has its messages and its plan
+   * @param startNanos the value of {@link System#nanoTime} from which the time limit counts
    */
-  public static Optional<Shrunk> shrink(SeedTest test, SeedRun failed, int maxSeconds) {
-    Shrinker shrinker = new Shrinker(test, maxSeconds, _ -> {});
-    return shrinker.record(test) && shrinker.target(failed)
-        ? Optional.of(shrinker.shrink())
-        : Optional.empty();
+  public static Optional<Shrunk> shrink(
+      ProgramSource program, SeedRun failed, long startNanos, int maxSeconds, Progress progress) {
+    return Symptom.of(failed)
+        .filter(_ -> !failed.record().isAbortedStorm())
+        .map(symptom ->
+            new Shrinker(program, failed, symptom, startNanos, maxSeconds, progress).shrink());
   }
 
-  /** Finds the test's plan, and returns whether there was time for that. */
-  private boolean record(SeedTest test) {
-    Deadline deadline = new Deadline();
-    plan = test.toPlan(deadline);
-    canLose = !plan.named(Set.of(Kind.LOSS)).isEmpty();
-    return !deadline.hasExpired();
+  private Plan plan() {
+    return attempts.plan();
   }
 
-  /**
-   * Extracts the failure that smaller runs must reproduce, and returns whether it can be shrunk.
-   */
-  private boolean target(SeedRun whole) {
-    Optional<AnomalyType> decisive = decisive(whole);
-    if (decisive.isEmpty() || whole.record().isAbortedStorm()) {
-      return false;
+  private boolean isAdaptive() {
+    return originalOptions.adversity().isAdaptive();
+  }
+
+  private Shrunk shrink() {
+    takeBigSteps();
+    Optional<SeedRun> minimal = Optional.empty();
+    for (Plan before = null; !plan().equals(before) && !attempts.isTimeUp(); ) {
+      removeAllThatCanGo();
+      if (!attempts.isTimeUp()) {
+        minimal = Optional.of(attempts.best());
+      }
+      before = plan();
+      if (isSimulated) {
+        simplify();
+        if (plan().equals(before) && plan().operations().size() <= MAX_PAIRED) {
+          removeWhatCannotGoAlone();
+        }
+      }
     }
-    shown = whole;
-    wanted = decisive.get();
-    cause = Hints.shownBy(failed(whole));
-    return true;
+    // If time ran out during the last round, an earlier result may be just as small.
+    SeedRun smallest =
+        minimal
+            .filter(run ->
+                Shrunk.elements(run.record().plan().orElseThrow()) <= Shrunk.elements(plan()))
+            .orElse(attempts.best());
+    Plan plan = smallest.record().plan().orElseThrow();
+    Plan calm = plan.withFaults(List.of()).without(plan.named(Set.of(Kind.LOSS, Kind.COPY)));
+    boolean passesWithoutFaults = isSimulated && !calm.equals(plan) && attempts.passes(calm);
+    SeedRun explained = SeedRun.check(attempts.withMessages(smallest), _ -> {});
+    return new Shrunk(
+        plan,
+        explained,
+        symptom.in(explained).orElseThrow(),
+        attempts.count(),
+        (System.nanoTime() - startNanos) / 1e9,
+        minimal.filter(run -> run == smallest).isPresent(),
+        passesWithoutFaults);
   }
 
-  /** Runs the whole test again to find out what to look for, and returns whether to go on. */
-  private boolean reproduce(SeedTest test) {
-    if (!record(test)) {
-      return false;
+  // ------------------------------------------------------------------------------------ big steps
+
+  private Slices slices() {
+    return new Slices(attempts.best(), symptom);
+  }
+
+  private boolean isLarge() {
+    return plan().operations().size() > FEW_OPERATIONS && !attempts.isTimeUp();
+  }
+
+  private void takeBigSteps() {
+    if (!isSimulated) {
+      attempts.accept(List.of(slices().aboutTheSubject(), slices().cutOff()));
+      cutTheEnd();
+      return;
     }
-    for (int i = 0; i < tries(); i++) {
-      if (target(run(plan, new Deadline()))) {
+    if (attempts.accept(slices().tiny())) {
+      return;
+    }
+    // Without a cut-off, every attempt on the original run would be as slow as the run itself.
+    boolean searchesFirst = symptom.needsFinalPhase() && !isAdaptive();
+    if (searchesFirst) {
+      searchTinyRuns();
+    }
+    Plan slice = slices().aboutTheSubject();
+    attempts.accept(List.of(Simplifications.withoutTiming(slice), slice, slices().cutOff()));
+    attempts.accept(plan().withFaults(List.of()));
+    removeKindsOfDecisions();
+    if (!searchesFirst && searchTinyRuns()) {
+      attempts.accept(slices().cutOff());
+      removeKindsOfDecisions();
+    }
+    if (isAdaptive()) {
+      mergeIntoPartitions();
+    }
+    if (isLarge()) {
+      attempts.accept(slices().aboutTheSubject());
+    }
+    cutTheEnd();
+  }
+
+  /** Looks for the symptom in fresh runs with a few operations, and then with ever more. */
+  private boolean searchTinyRuns() {
+    var tests = new TinyTests(originalOptions, plan());
+    long endNanos = System.nanoTime() + budgetNanos / 2;
+    for (int size : TINY_SIZES) {
+      // Adaptive faults need several elections to find a deep bug, and succeed in few seeds.
+      int seeds =
+          isAdaptive() && size > TINY_SIZES.getFirst() ? SEEDS_PER_DEEP_SIZE : SEEDS_PER_SIZE;
+      long sizeEndNanos = endNanos - (endNanos - System.nanoTime()) / 4;
+      if (isLarge()
+          && 3 * size <= 2 * plan().operations().size()
+          && attempts.acceptSeed(seeds, index -> tests.get(size, index), size, sizeEndNanos)) {
         return true;
       }
     }
     return false;
   }
 
-  private Shrunk shrink() {
-    Plan whole = plan;
-    if (isSimulated && plan.options().adversity().isAdaptive()) {
-      searchSmallerSeeds();
-      mergeIntoPartitions();
+  /** Tries without all decisions, and then without all of each group, such as preemptions. */
+  private void removeKindsOfDecisions() {
+    if (!attempts.accept(plan().withDecisions(new TreeMap<>()))
+        && !attempts.accept(Simplifications.withoutTiming(plan()))) {
+      Simplifications.TIMING.forEach(kinds -> attempts.accept(plan().without(plan().named(kinds))));
     }
-    Plan before;
-    do {
-      before = plan;
-      takeAway();
-      if (isSimulated && !isTimeUp()) {
-        takeFromSingleThings();
-        simplify();
-        if (plan.equals(before) && plan.operations().size() <= MAX_PAIRED) {
-          if (plan.options().adversity().isAdaptive()) {
-            keepFewerWithOtherSeeds();
-          } else {
-            keepFewerPairs();
-          }
-        }
+    attempts.accept(Simplifications.duplicatingOnly(plan(), List.of()));
+  }
+
+  /** Replaces the many single messages that an adaptive nemesis stopped with a few partitions. */
+  private void mergeIntoPartitions() {
+    keepFewer(plan -> plan.named(Set.of(Kind.COPY)), Simplifications::duplicatingOnly);
+    keepFewer(Simplifications::heldMessages, Simplifications::holdingOnly);
+    if (plan().faults().stream().noneMatch(fault -> fault.kind() == NemesisKind.PARTITION)
+        && !attempts.isTimeUp()) {
+      merge(MergedLosses.in(plan(), attempts.withMessages(attempts.best()).messages()));
+    }
+  }
+
+  /** Applies all the partitions at once if it can, and otherwise each half separately. */
+  private void merge(List<MergedLosses> partitions) {
+    Plan merged = plan();
+    for (MergedLosses partition : partitions) {
+      merged = partition.applyTo(merged);
+    }
+    if (!attempts.accept(merged) && partitions.size() > 1) {
+      merge(partitions.subList(0, partitions.size() / 2));
+      merge(partitions.subList(partitions.size() / 2, partitions.size()));
+    }
+  }
+
+  /** Truncates the run to the shortest failing prefix among lengths that double. */
+  private void cutTheEnd() {
+    List<Plan> prefixes = new ArrayList<>();
+    for (int count = isSimulated ? 4 : 16;
+        count < plan().operations().size();
+        count *= isSimulated ? 2 : 4) {
+      prefixes.add(Simplifications.firstOf(plan(), count));
+    }
+    // An anomaly before the final phase has already determined where the run ends.
+    if (symptom.needsFinalPhase()) {
+      attempts.accept(prefixes);
+    }
+  }
+
+  // ------------------------------------------------------------------------------ delta debugging
+
+  /** Removes elements until no single one can be removed, or until time is up. */
+  private void removeAllThatCanGo() {
+    for (Plan before = null; !plan().equals(before) && !attempts.isTimeUp(); ) {
+      before = plan();
+      attempts.accept(slices().cutOff());
+      attempts.accept(plan().withFaults(List.of()));
+      if (!symptom.needsFinalPhase()) {
+        attempts.accept(plan().withoutFinalPhase());
       }
-    } while (!plan.equals(before) && !isTimeUp());
-    boolean isMinimal = !isTimeUp();
-    SeedRun smallest = isSimulated && plan != whole ? run(plan, RunObserver.NONE) : shown;
-    Anomaly anomaly = first(smallest, wanted).orElseThrow();
-    double seconds = (System.nanoTime() - startNanos) / 1e9;
-    return new Shrunk(
-        plan, smallest, anomaly, attempts.get(), seconds, isMinimal, passesWithoutFaults());
-  }
-
-  /** Tests whether the faults cause the failure, by simulating the smallest run without them. */
-  private boolean passesWithoutFaults() {
-    Plan calm = plan.withFaults(List.of()).without(plan.named(Set.of(Kind.LOSS, Kind.COPY)));
-    try {
-      return isSimulated
-          && !calm.equals(plan)
-          && !isTimeUp()
-          && runBriefly(calm).judgement().validity() == Validity.VALID;
-    } catch (CancellationException e) {
-      return false;
-    }
-  }
-
-  private int tries() {
-    return isSimulated ? 1 : REAL_TRIES;
-  }
-
-  private boolean isTimeUp() {
-    return System.nanoTime() >= endNanos;
-  }
-
-  // ---------------------------------------------------------------------------------------- trying
-
-  /** Aborts a run when time is up. The run is then never checked, because it is incomplete. */
-  private final class Deadline implements RunObserver {
-    /** A simulation this small ends almost at once, so it is allowed to finish. */
-    private static final int MAX_UNTIMED_EVENTS = 5_000;
-
-    private EventLoop loop;
-    private long events;
-
-    boolean hasExpired() {
-      return loop != null && (!isSimulated || events > MAX_UNTIMED_EVENTS) && isTimeUp();
-    }
-
-    @Override
-    public void starts(TestRun run) {
-      loop = run.loop();
-      if (!isSimulated) {
-        loop.after(Math.max(0, endNanos - System.nanoTime()), loop::stop);
+      attempts.accept(Simplifications.firstOf(plan(), plan().operations().size()));
+      if (isSimulated && plan().named(Set.of(Kind.LOSS)).size() > 1 && !isLarge()) {
+        attempts.accept(Simplifications.withCut(plan()));
       }
-    }
-
-    @Override
-    public void saw(Packet packet, Fate fate, long nowNanos) {
-      events++;
-      if (hasExpired()) {
-        loop.stop();
-      }
-    }
-
-    @Override
-    public void checks(String checker, int operations) {
-      if (hasExpired()) {
-        throw new CancellationException("the time limit for shrinking was reached");
+      keepSome(plan -> plan.options().nodes(), Plan::withNodes);
+      keepFewer(Plan::operations, Plan::withOperations);
+      keepFewer(Plan::faults, Plan::withFaults);
+      attempts.accept(Simplifications.withoutIdleClients(plan()));
+      keepFewer(
+          plan -> List.copyOf(plan.clients().keySet()),
+          (plan, kept) -> plan.withClients(new HashSet<>(kept)::contains));
+      if (isSimulated) {
+        removeKindsOfDecisions();
+        removeFromSingleElements();
+      } else {
+        attempts.accept(plan().withDecisions(new TreeMap<>()));
       }
     }
   }
 
-  /** Runs a plan, and keeps its messages. */
-  private SeedRun run(Plan tried, RunObserver observer) {
-    onTry.accept(tried);
-    return SeedRun.of(SeedTest.of(tried, program), Repetition.NEVER, observer);
-  }
-
-  private SeedRun runBriefly(Plan tried) {
-    onTry.accept(tried);
-    return SeedRun.briefly(SeedTest.of(tried, program), cause.isPresent(), new Deadline());
-  }
-
-  private boolean isShownBy(Plan candidate) {
-    // Without operations, a run can fail only if a node crashes by itself.
-    boolean isHopeless = candidate.operations().isEmpty() && shown.record().failure().isEmpty();
-    if (candidate.equals(plan) || !isSimulated && isHopeless) {
-      return false;
+  private void removeFromSingleElements() {
+    for (int index = plan().faults().size() - 2; index >= 0; index--) {
+      attempts.accept(Simplifications.joiningPartitions(plan(), index));
     }
-    attempts.incrementAndGet();
-    try {
-      for (int i = 0; i < tries() && (isSimulated || !isTimeUp()); i++) {
-        SeedRun run = isSimulated ? runBriefly(candidate) : run(candidate, new Deadline());
-        if (first(run, wanted).isPresent()
-            && cause.stream().allMatch(hint -> hint.in(failed(run)).isPresent())) {
-          shown = isSimulated ? shown : run;
-          return true;
-        }
-      }
-    } catch (CancellationException e) {
-      // Another one was found, or time is up.
+    for (int index = 0; index < plan().faults().size(); index++) {
+      int fault = index;
+      keepSome(
+          plan -> fault < plan.faults().size() ? plan.faults().get(fault).nodes() : List.of(),
+          (plan, kept) -> Simplifications.affecting(plan, fault, kept));
     }
-    return false;
-  }
-
-  /** Adopts the first candidate that reproduces the failure, if any, and returns its index. */
-  private OptionalInt accept(int count, IntFunction<Plan> candidates) {
-    Stream<Supplier<Optional<Plan>>> tries =
-        IntStream.range(0, count)
-            .takeWhile(unused -> !isTimeUp())
-            .mapToObj(place -> () -> Optional.of(candidates.apply(place)).filter(this::isShownBy));
-    try (Stream<Optional<Plan>> tried =
-        isSimulated ? SeedPool.inOrder(tries.iterator()) : tries.map(Supplier::get)) {
-      int place = 0;
-      for (Iterator<Optional<Plan>> each = tried.iterator(); each.hasNext(); place++) {
-        Optional<Plan> smaller = each.next();
-        if (smaller.isPresent()) {
-          plan = smaller.get();
-          return OptionalInt.of(place);
-        }
-      }
+    for (int index = 0; index < plan().operations().size() && !attempts.isTimeUp(); index++) {
+      int operation = index;
+      keepSome(
+          plan -> Simplifications.accesses(plan, operation),
+          (plan, kept) -> Simplifications.accessing(plan, operation, kept));
     }
-    return OptionalInt.empty();
-  }
-
-  private boolean accept(Plan candidate) {
-    return accept(1, place -> candidate).isPresent();
-  }
-
-  private void accept(List<Plan> candidates) {
-    accept(candidates.size(), candidates::get);
+    keepFewer(
+        plan -> List.copyOf(plan.decisions().keySet()),
+        (plan, kept) -> plan.deciding(all -> all.keySet().retainAll(new HashSet<>(kept))));
   }
 
   /**
    * Removes as many items as possible: large chunks first, then smaller ones, then single items.
    *
+   * @param items returns a plan's items
    * @param keep builds the plan that has only the given items
    */
-  private <E> void keepFewer(List<E> items, BiFunction<Plan, List<E>, Plan> keep) {
-    Plan whole = plan;
-    List<E> left = items;
-    for (int size = left.size(); size >= 1 && !isTimeUp(); size = size == 1 ? 0 : (size + 1) / 2) {
-      int from = 0;
-      while (from < left.size()) {
-        List<E> all = left;
+  private <E> void keepFewer(Function<Plan, List<E>> items, BiFunction<Plan, List<E>, Plan> keep) {
+    for (int size = items.apply(plan()).size();
+        size >= 1 && !attempts.isTimeUp();
+        size = size == 1 ? 0 : (size + 1) / 2) {
+      int chunk = size;
+      OptionalInt removed = OptionalInt.of(0);
+      for (int from = 0; removed.isPresent(); from += removed.orElse(0) * chunk) {
+        Plan plan = plan();
+        List<E> all = items.apply(plan);
         int first = from;
-        int piece = size;
-        OptionalInt found =
-            accept(
-                (left.size() - from + size - 1) / size,
-                place -> keep.apply(whole, without(all, first + place * piece, piece)));
-        if (found.isEmpty()) {
-          break;
-        }
-        from += found.getAsInt() * size;
-        left = without(left, from, size);
+        removed =
+            attempts.accept(
+                Math.ceilDiv(all.size() - first, chunk),
+                index -> keep.apply(plan, without(all, first + index * chunk, chunk)));
       }
     }
   }
 
   /** Removes as many items as possible, but keeps at least one. */
-  private <E> void keepSome(List<E> items, BiFunction<Plan, List<E>, Plan> keep) {
-    // isShownBy rejects the present plan, and so the empty list.
-    keepFewer(items, (whole, kept) -> kept.isEmpty() ? plan : keep.apply(whole, kept));
+  private <E> void keepSome(Function<Plan, List<E>> items, BiFunction<Plan, List<E>, Plan> keep) {
+    keepFewer(items, (plan, kept) -> kept.isEmpty() ? plan : keep.apply(plan, kept));
   }
 
   private static <E> List<E> without(List<E> items, int start, int count) {
@@ -350,212 +350,59 @@ public final class Shrinker {
   }
 
   /**
-   * Repeatedly removes two operations at once. When operations must stay balanced, like the ticks
-   * of two clocks, no single one can be removed.
+   * Removes operations that cannot be removed one at a time. Some must stay balanced, like the
+   * ticks of two clocks, so they are removed in pairs. Others matter only because they shift the
+   * nodes' random timeouts, so each other seed is another chance to keep the same elections.
    */
-  private void keepFewerPairs() {
-    for (int one = 0; one < plan.operations().size() - 1 && !isTimeUp(); one++) {
-      List<PlannedOperation> all = plan.operations();
-      int first = one;
-      OptionalInt found =
-          accept(
-              all.size() - one - 1,
-              place -> plan.withOperations(without(without(all, first + 1 + place, 1), first, 1)));
-      one -= found.isPresent() ? 1 : 0;
-    }
-  }
-
-  /**
-   * Removes operations while giving the nodes other random numbers. Removing an operation shifts
-   * the nodes' later random timeouts anyway, so each seed is another chance to keep the same
-   * elections.
-   */
-  private void keepFewerWithOtherSeeds() {
-    Plan before = plan;
-    for (int i = 1; i <= SEEDS_PER_REMOVAL && plan == before && !isTimeUp(); i++) {
-      TestOptions reseeded = before.options().withSeed(before.options().seed() + i);
-      keepFewer(
-          plan.operations(), (whole, kept) -> whole.withOperations(kept).withOptions(reseeded));
-    }
-  }
-
-  // --------------------------------------------------------------------------------- what is tried
-
-  /**
-   * Looks for the same anomaly in other seeds with fewer nodes, less time or fewer operations. In a
-   * protocol with random timeouts, any change to a plan alters all later elections, so a long run
-   * shrinks badly. A short run that fails in the first place is a better start.
-   */
-  private void searchSmallerSeeds() {
-    long searchEndNanos = startNanos + (endNanos - startNanos) / 2;
-    for (UnaryOperator<Plan> smaller : Simplifications.smallerOptions()) {
-      TestOptions options = smaller.apply(plan).options();
-      if (!options.equals(plan.options())) {
-        accept(
-            SEEDS_PER_SMALLER_TEST,
-            index ->
-                System.nanoTime() < searchEndNanos
-                    ? failingPlan(options.withSeed(options.seed() + index))
-                    : plan);
+  private void removeWhatCannotGoAlone() {
+    Plan before = plan();
+    List<PlannedOperation> all = before.operations();
+    if (isAdaptive()) {
+      int seeds = isCostly ? 0 : SEEDS_PER_REMOVAL;
+      for (int i = 1; i <= seeds && plan() == before && !attempts.isTimeUp(); i++) {
+        TestOptions reseeded = before.options().withSeed(before.options().seed() + i);
+        keepFewer(
+            Plan::operations, (plan, kept) -> plan.withOperations(kept).withOptions(reseeded));
+      }
+    } else if (all.size() > 2) {
+      for (int one = 0; one < all.size() - 1 && plan() == before; one++) {
+        int first = one;
+        attempts.accept(
+            all.size() - one - 1,
+            index -> before.withOperations(without(without(all, first + 1 + index, 1), first, 1)));
       }
     }
   }
 
-  /** Returns the plan of a seed if it shows the anomaly, and otherwise the present plan. */
-  private Plan failingPlan(TestOptions options) {
-    SeedTest test = new SeedTest(options, program, plan.arguments());
-    attempts.incrementAndGet();
-    try {
-      return first(SeedRun.briefly(test, false, new Deadline()), wanted).isPresent()
-          ? test.toPlan()
-          : plan;
-    } catch (CancellationException e) {
-      return plan;
-    }
-  }
-
-  /** Replaces the many single messages that an adaptive nemesis stopped with a few partitions. */
-  private void mergeIntoPartitions() {
-    accept(
-        plan.without(plan.named(Set.of(Kind.HANDLING, Kind.REACTION, Kind.LATENESS, Kind.SYNC))));
-    cutTheEnd(32);
-    keepFewer(plan.named(Set.of(Kind.COPY)), Simplifications::duplicatingOnly);
-    keepFewer(Simplifications.heldMessages(plan), Simplifications::holdingOnly);
-    if (plan.faults().stream().noneMatch(fault -> fault.kind() == NemesisKind.PARTITION)
-        && !isTimeUp()) {
-      List<TracedMessage> messages = run(plan, RunObserver.NONE).record().messages();
-      for (MergedLosses merged : MergedLosses.in(plan, messages)) {
-        accept(merged.applyTo(plan));
-      }
-    }
-  }
-
-  private void takeAway() {
-    if (!isSimulated) {
-      cutTheEnd(8); // first, to speed up all later steps
-    }
-    accept(plan.without(plan.decisions().keySet()));
-    accept(plan.withFaults(List.of()));
-    if (!showsAtTheEnd()) {
-      accept(plan.withoutFinalPhase());
-    }
-    if (isSimulated) {
-      cutTheEnd(32);
-    }
-    if (isSimulated && plan.named(Set.of(Kind.LOSS)).size() > 1) {
-      accept(Simplifications.withCut(plan));
-    }
-    keepSome(plan.options().nodes(), Plan::withNodes);
-    keepFewer(
-        List.copyOf(plan.clients().keySet()),
-        (whole, kept) -> whole.withClients(new HashSet<>(kept)::contains));
-    keepFewer(plan.faults(), Plan::withFaults);
-    keepFewer(plan.operations(), Plan::withOperations);
-  }
-
-  /**
-   * Truncates the run by binary search, to a precision of one in {@code pieces} of its operations.
-   */
-  private void cutTheEnd(int pieces) {
-    int tooFew = 0;
-    int enough = plan.operations().size();
-    int step = Math.max(1, enough / pieces);
-    while (enough - tooFew > step) {
-      int some = (tooFew + enough) / 2;
-      if (accept(Simplifications.firstOf(plan, some))) {
-        enough = some;
-      } else {
-        tooFew = some;
-      }
-    }
-    accept(Simplifications.firstOf(plan, plan.operations().size()));
-  }
-
-  private void takeFromSingleThings() {
-    for (FaultSpan fault : plan.faults()) {
-      keepSome(
-          fault.nodes(),
-          (whole, kept) ->
-              whole.withFaults(
-                  whole.faults().stream()
-                      .map(each -> each.equals(fault) ? fault.among(kept) : each)
-                      .toList()));
-    }
-    for (int place = 0; place < plan.operations().size() && !isTimeUp(); place++) {
-      int number = place;
-      Invocation asked = plan.operations().get(place).invocation();
-      if (asked.function().equals("txn")) {
-        keepSome(
-            asked.input().valueStream().toList(),
-            (whole, kept) -> Simplifications.accessing(whole, number, kept));
-      }
-    }
-    keepFewer(
-        List.copyOf(plan.decisions().keySet()),
-        (whole, kept) -> whole.deciding(all -> all.keySet().retainAll(new HashSet<>(kept))));
-  }
+  // ------------------------------------------------------------------------------- easier to read
 
   private void simplify() {
-    if (isTimeUp()) {
-      return;
-    }
     if (canLose) {
-      accept(Simplifications.withLoss(plan));
+      attempts.accept(Simplifications.withLoss(plan()));
     }
-    plan.named(Set.of(Kind.LOSS, Kind.COPY)).stream()
-        .takeWhile(unused -> !isTimeUp()) // a long run may have thousands
-        .filter(name -> plan.decisions().containsKey(name))
-        .forEach(name -> accept(Simplifications.earlier(plan, name)));
-    accept(Simplifications.withOnePreemption(plan));
-    accept(Simplifications.withShortValues(plan));
-    accept(Simplifications.withoutLatency(plan));
-    accept(Simplifications.renumbered(plan));
-    for (int place = 0; !isTimeUp() && place < Simplifications.times(plan).size(); place++) {
-      accept(Simplifications.withGap(plan, place));
+
+    attempts.accept(Simplifications.withOnePreemption(plan()));
+    attempts.accept(Simplifications.withSmallDiskLosses(plan()));
+    attempts.accept(Simplifications.withShortValues(plan()));
+    attempts.accept(Simplifications.withoutLatency(plan()));
+    attempts.accept(Simplifications.renumbered(plan()));
+    attempts.accept(Simplifications.withShortGaps(plan()));
+    // Adaptive faults are tied to the nodes' timeouts, so they can seldom move.
+    if (!isAdaptive() || !isCostly) {
+      moveEventsEarlier();
     }
   }
 
-  // ------------------------------------------------------------------------------ what a run shows
-
-  private static FailedRun failed(SeedRun run) {
-    return new FailedRun(run.record(), run.judgement().anomalies());
-  }
-
-  /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
-  private static List<Anomaly> anomalies(SeedRun run) {
-    return run.record()
-        .failure()
-        .map(failure -> {
-          var type = AnomalyType.ofMaelstrom(failure.type());
-          return List.of(new Anomaly(type, failure.sentence(), List.of()));
-        })
-        .orElse(run.judgement().anomalies());
-  }
-
-  /** Returns the decisive anomaly's type; empty if the run is valid or the failure cannot recur. */
-  static Optional<AnomalyType> decisive(SeedRun run) {
-    boolean countsAll = run.judgement().rules() == RuleSet.ALL;
-    return anomalies(run).stream()
-        .map(Anomaly::kind)
-        .filter(kind -> countsAll || kind.rule() == Rule.MAELSTROM)
-        .findFirst();
-  }
-
-  /** Returns the run's first anomaly of a type, if any. */
-  static Optional<Anomaly> first(SeedRun run, AnomalyType type) {
-    return anomalies(run).stream().filter(found -> found.kind().equals(type)).findFirst();
-  }
-
-  /**
-   * Returns whether the final phase reveals the anomaly. If so, that phase and the preceding
-   * recovery time must be kept: a node can be blamed for missing an update only after it has had
-   * time to receive it.
-   */
-  private boolean showsAtTheEnd() {
-    return shown.record().failure().isEmpty()
-        && anomalies(shown).stream()
-            .filter(found -> found.kind().equals(wanted))
-            .map(Anomaly::operations)
-            .anyMatch(shown -> shown.isEmpty() || shown.stream().anyMatch(Operation::isFinal));
+  private void moveEventsEarlier() {
+    for (DecisionName name : plan().named(Set.of(Kind.LOSS, Kind.COPY))) {
+      if (plan().decisions().containsKey(name) && !attempts.isTimeUp()) {
+        attempts.accept(Simplifications.earlier(plan(), name));
+      }
+    }
+    for (int index = 0;
+        !attempts.isTimeUp() && index < Simplifications.times(plan()).size();
+        index++) {
+      attempts.accept(Simplifications.withGap(plan(), index));
+    }
   }
 }

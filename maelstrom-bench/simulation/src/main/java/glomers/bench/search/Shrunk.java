@@ -71,7 +71,7 @@ public record Shrunk(
   /** Returns the report, which may omit the evidence if that of the whole run was just printed. */
   public List<String> text(boolean hasEvidence) {
     List<String> text = new ArrayList<>();
-    text.add("Smallest failing run: " + size());
+    text.add((isMinimal ? "Smallest failing run: " : "Partly shrunk failing run: ") + size());
     run.judgement().cause().ifPresent(cause -> text.add("  " + cause));
     anomaly.reason().lines().forEach(line -> text.add("  " + line));
     preemptions().forEach(line -> text.add("  " + line));
@@ -97,7 +97,9 @@ public record Shrunk(
     if (plan.faults().size() + losses + copies > 1) {
       return "these faults";
     }
-    return losses == 1 ? "the lost message" : copies == 1 ? "the duplicate message" : "this fault";
+    return losses == 1
+        ? (plan.hasAdaptiveDrops() ? "the dropped message" : "the lost message")
+        : copies == 1 ? "the duplicate message" : "this fault";
   }
 
   /** Describes what shrinking removed, one sentence per item. */
@@ -107,9 +109,20 @@ public record Shrunk(
         .toList();
   }
 
-  /** Describes the first points at which threads are preempted. The plan has all of them. */
+  /** Counts everything that shrinking can remove from a plan. */
+  static int elements(Plan plan) {
+    return plan.options().nodes().size()
+        + plan.operations().size()
+        + plan.faults().size()
+        + plan.decisions().size();
+  }
+
+  /**
+   * Describes the first points at which threads are preempted, if each was shown to matter. The
+   * plan has all of them.
+   */
   private List<String> preemptions() {
-    List<DecisionName> points = plan.named(Set.of(Kind.PREEMPTION));
+    List<DecisionName> points = isMinimal ? plan.named(Set.of(Kind.PREEMPTION)) : List.of();
     return points.stream()
         .limit(MAX_PREEMPTIONS)
         .map(point ->
@@ -129,14 +142,22 @@ public record Shrunk(
     counts.put("node", plan.options().nodes().size());
     counts.put("operation", plan.operations().size() + finalOperations());
     counts.put("fault", plan.faults().size());
-    counts.put("lost message", losses);
+    counts.put(plan.hasAdaptiveDrops() ? "dropped message" : "lost message", losses);
     counts.put("duplicate message", copies);
     counts.put("incomplete file", files);
-    counts.put("preemption", plan.named(Set.of(Kind.PREEMPTION)).size());
-    int scheduling =
-        plan.named(Set.of(Kind.THREAD_ORDER, Kind.PREEMPTION, Kind.PREEMPTION_STEPS)).size();
-    counts.put("random thread order", plan.named(Set.of(Kind.THREAD_ORDER)).size());
-    counts.put("delay", plan.decisions().size() - losses - copies - files - pieces - scheduling);
+    if (isMinimal) { // otherwise, most of the timing is probably irrelevant
+      counts.put("preemption", plan.named(Set.of(Kind.PREEMPTION)).size());
+      int scheduling =
+          plan.named(
+                  Set.of(
+                      Kind.THREAD_ORDER,
+                      Kind.PREEMPTION,
+                      Kind.PREEMPTION_STEPS,
+                      Kind.SCHEDULER_VERSION))
+              .size();
+      counts.put("random thread order", plan.named(Set.of(Kind.THREAD_ORDER)).size());
+      counts.put("delay", plan.decisions().size() - losses - copies - files - pieces - scheduling);
+    }
     counts.values().removeIf(count -> count == 0);
     return counts.entrySet().stream()
         .map(each ->
@@ -162,6 +183,8 @@ public record Shrunk(
         seconds,
         attempts,
         attempts == 1 ? "" : "s",
-        isMinimal ? "nothing more can be removed" : "time ran out, so a smaller run may fail too");
+        isMinimal
+            ? "nothing more can be removed"
+            : "time ran out (see --shrink-seconds), so a smaller run may fail too");
   }
 }

@@ -11,7 +11,6 @@ import glomers.bench.run.FaultSpan;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import glomers.bench.workload.Padding;
-import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -31,13 +31,75 @@ import tools.jackson.databind.JsonNode;
 final class Simplifications {
 
   private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
-  private static final List<Long> ROUND_GAPS_MILLIS =
-      List.of(1L, 2L, 5L, 10L, 20L, 50L, 100L, 200L, 500L, 1_000L, 2_000L, 5_000L);
+  private static final List<Long> ROUND_GAPS_MILLIS = List.of(1L, 10L, 100L, 500L, 1_000L, 5_000L);
 
   private static final int MAX_EARLIER = 16;
   private static final int MAX_PREEMPTIONS = 30;
 
+  /**
+   * The decisions that only change timing, in groups that are usually needed together or not at
+   * all.
+   */
+  static final List<Set<Kind>> TIMING =
+      List.of(
+          Set.of(Kind.PREEMPTION, Kind.PREEMPTION_STEPS),
+          Set.of(Kind.THREAD_ORDER),
+          Set.of(Kind.HANDLING, Kind.REACTION, Kind.LATENESS, Kind.START, Kind.SYNC),
+          Set.of(Kind.LATENCY),
+          Set.of(Kind.PAUSE));
+
   private Simplifications() {}
+
+  static Plan withoutTiming(Plan plan) {
+    return plan.deciding(all ->
+        all.keySet()
+            .removeIf(name -> TIMING.stream().anyMatch(kinds -> kinds.contains(name.kind()))));
+  }
+
+  static Plan withoutIdleClients(Plan plan) {
+    Set<Integer> active =
+        plan.operations().stream().map(PlannedOperation::client).collect(Collectors.toSet());
+    return plan.withClients(active::contains);
+  }
+
+  /** Returns a plan in which a fault affects only the given nodes. */
+  static Plan affecting(Plan plan, int index, List<String> nodes) {
+    List<FaultSpan> faults = new ArrayList<>(plan.faults());
+    faults.set(index, faults.get(index).among(nodes));
+    return plan.withFaults(faults);
+  }
+
+  /** Returns plans in which one of two successive partitions lasts for the time of both. */
+  static List<Plan> joiningPartitions(Plan plan, int index) {
+    List<FaultSpan> pair =
+        plan.faults().stream()
+            .skip(index)
+            .limit(2)
+            .filter(fault -> fault.kind() == NemesisKind.PARTITION)
+            .toList();
+    if (pair.size() < 2) {
+      return List.of();
+    }
+    return pair.stream()
+        .map(kept -> {
+          List<FaultSpan> faults = new ArrayList<>(plan.faults());
+          faults.remove(index + 1);
+          faults.set(index, kept.at(pair.getFirst().startNanos(), pair.getLast().stopNanos()));
+          return plan.withFaults(faults);
+        })
+        .toList();
+  }
+
+  /** Returns the reads and writes of an operation; empty unless it is a transaction. */
+  static List<JsonNode> accesses(Plan plan, int index) {
+    return plan.operations().stream()
+        .skip(index)
+        .limit(1)
+        .map(PlannedOperation::invocation)
+        .filter(invocation -> invocation.function().equals("txn"))
+        .flatMap(invocation -> invocation.input().valueStream())
+        .toList();
+  }
 
   /** Returns the plan truncated to the given number of operations. */
   static Plan firstOf(Plan plan, int count) {
@@ -98,19 +160,18 @@ final class Simplifications {
    * removed.
    */
   static List<Plan> withCut(Plan plan) {
-    TestOptions options = plan.options();
-    Plan whole = allowingPartitions(plan).without(plan.named(Set.of(Kind.LOSS)));
-    return options.nodes().stream()
-        .map(alone -> {
-          List<String> nodes = new ArrayList<>(options.nodes());
-          nodes.sort(Comparator.comparing(node -> !node.equals(alone))); // it is named first
-          Partition cut =
-              Partition.of(nodes, (one, other) -> one.equals(alone) || other.equals(alone));
-          List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan)); // partitions cannot overlap
-          faults.addFirst(new FaultSpan(0, plan.endNanos(), cut, ""));
-          return whole.withFaults(faults);
-        })
-        .toList();
+    Plan whole = plan.without(plan.named(Set.of(Kind.LOSS)));
+    return plan.options().nodes().stream().map(node -> isolating(whole, node)).toList();
+  }
+
+  /** Returns a plan whose only partition isolates one node for the whole run. */
+  static Plan isolating(Plan plan, String alone) {
+    List<String> nodes = new ArrayList<>(plan.options().nodes());
+    nodes.sort(Comparator.comparing(node -> !node.equals(alone))); // it is named first
+    Partition cut = Partition.of(nodes, (one, other) -> one.equals(alone) || other.equals(alone));
+    List<FaultSpan> faults = new ArrayList<>(withoutCuts(plan)); // partitions cannot overlap
+    faults.addFirst(new FaultSpan(0, plan.endNanos(), cut, ""));
+    return allowingPartitions(plan).withFaults(faults);
   }
 
   static Plan allowingPartitions(Plan plan) {
@@ -118,37 +179,6 @@ final class Simplifications {
     Set<NemesisKind> nemeses = EnumSet.of(NemesisKind.PARTITION);
     nemeses.addAll(options.adversity().nemeses());
     return plan.withOptions(options.withAdversity(options.adversity().withNemeses(nemeses)));
-  }
-
-  /** Returns changes to a plan's options that each give shorter runs, in the order to try them. */
-  static List<UnaryOperator<Plan>> smallerOptions() {
-    UnaryOperator<Plan> threeNodes = Simplifications::withThreeNodes;
-    UnaryOperator<Plan> halfTheTime =
-        plan ->
-            with(
-                plan,
-                "--time-limit "
-                    + Math.max(
-                        (long) plan.options().adversity().nemesisDelaySeconds() + 1,
-                        Math.ceilDiv(plan.options().load().timeLimitSeconds(), 2)));
-    UnaryOperator<Plan> halfTheRate =
-        plan -> with(plan, "--rate " + plan.options().load().rate() / 2);
-    return List.of(threeNodes, halfTheTime, halfTheRate, halfTheTime, halfTheTime);
-  }
-
-  private static Plan withThreeNodes(Plan plan) {
-    TestOptions options = plan.options();
-    if (options.nodes().size() <= 3) {
-      return plan;
-    }
-    int unit = Workloads.concurrencyUnit(options.workload(), 3);
-    int clients =
-        Math.ceilDiv(3 * options.load().concurrency(), options.nodes().size() * unit) * unit;
-    return with(plan.withNodes(options.nodes().subList(0, 3)), "--concurrency " + clients);
-  }
-
-  private static Plan with(Plan plan, String options) {
-    return plan.withOptions(plan.options().with(options));
   }
 
   /** Returns the messages that are held back, apart from duplicates. */
@@ -201,6 +231,12 @@ final class Simplifications {
         .toList();
   }
 
+  /** Returns a plan in which each killed node loses only its latest unsynced record. */
+  static Plan withSmallDiskLosses(Plan plan) {
+    return plan.deciding(all ->
+        all.replaceAll((name, count) -> name.kind() == Kind.UNSYNCED ? Math.min(count, 1) : count));
+  }
+
   static Plan withShortValues(Plan plan) {
     TestOptions options = plan.options();
     return plan.withOptions(options.withData(options.data().withValueBytes(0)));
@@ -224,6 +260,25 @@ final class Simplifications {
         plan.operations().stream()
             .map(one -> one.with(Padding.withValues(one.invocation().input(), renumber)))
             .toList());
+  }
+
+  /** Returns a plan that starts with its first operation, and ends with its last. */
+  static Plan compressed(Plan plan) {
+    long startNanos = plan.operations().getFirst().atNanos();
+    return retimed(
+        firstOf(plan, plan.operations().size()), nanos -> Math.max(0, nanos - startNanos));
+  }
+
+  /** Returns a plan that starts at once, and in which no gap between events exceeds 1 ms. */
+  static Plan withShortGaps(Plan plan) {
+    Map<Long, Long> shortened = new HashMap<>();
+    List<Long> times = times(plan);
+    long nanos = 0;
+    for (int i = 0; i < times.size(); i++) {
+      nanos += i == 0 ? 0 : Math.min(MILLISECOND, times.get(i) - times.get(i - 1));
+      shortened.put(times.get(i), nanos);
+    }
+    return retimed(plan, shortened::get);
   }
 
   /** Returns plans with a shorter gap before an event, shortest first. */

@@ -212,7 +212,9 @@ final class SimulatedDiskTest {
   void a_careless_node_is_found_and_its_loss_is_told(Flaw flaw, String loss) {
     SeedTest failed = failures(test(flaw, NemesisKind.KILL), 100).findFirst().orElseThrow();
     List<String> story =
-        Shrinker.shrink(failed, Integer.MAX_VALUE, plan -> {}).orElseThrow().text(false);
+        Shrinker.shrink(failed, Integer.MAX_VALUE, Shrinker.Progress.NONE)
+            .orElseThrow()
+            .text(false);
     assertThat(story).hasSizeLessThan(20).anyMatch(line -> line.endsWith(loss));
     assertThat(story).anyMatch(line -> line.contains("still lacks"));
   }

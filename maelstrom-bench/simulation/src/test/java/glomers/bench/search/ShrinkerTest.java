@@ -2,10 +2,13 @@ package glomers.bench.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RegisterFixtures;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.json.Json;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.node.ProgramSource;
@@ -18,19 +21,23 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
 import glomers.core.node.NodeProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 final class ShrinkerTest {
 
@@ -54,13 +61,13 @@ final class ShrinkerTest {
   private static SeedTest firstFailure(SeedTest test) {
     return LongStream.rangeClosed(1, 20)
         .mapToObj(test::withSeed)
-        .filter(failed -> Shrinker.decisive(SeedRun.of(failed, Repetition.NEVER)).isPresent())
+        .filter(failed -> SeedRun.of(failed, Repetition.NEVER).judgement().validity().isFailure())
         .findFirst()
         .orElseThrow();
   }
 
   private static Shrunk shrunk(SeedTest test) {
-    return Shrinker.shrink(firstFailure(test), MAX_SECONDS, tried -> {}).orElseThrow();
+    return Shrinker.shrink(firstFailure(test), MAX_SECONDS, Shrinker.Progress.NONE).orElseThrow();
   }
 
   static List<Arguments> broken() {
@@ -82,7 +89,7 @@ final class ShrinkerTest {
     assertThat(run.judgement().reasons().getFirst()).contains("Message storm", "in the cycle");
     assertThat(run.record().failure().orElseThrow().sentence())
         .startsWith("the simulation was aborted");
-    assertThat(Shrinker.shrink(storm, MAX_SECONDS, tried -> {})).isEmpty();
+    assertThat(Shrinker.shrink(storm, MAX_SECONDS, Shrinker.Progress.NONE)).isEmpty();
   }
 
   @ParameterizedTest
@@ -91,7 +98,7 @@ final class ShrinkerTest {
       SeedTest test, int operations, int nodes) {
     Shrunk shrunk = shrunk(test);
     assertThat(shrunk.isMinimal()).isTrue();
-    assertThat(Shrinker.first(shrunk.run(), shrunk.anomaly().kind())).contains(shrunk.anomaly());
+    assertThat(shrunk.run().judgement().anomalies()).contains(shrunk.anomaly());
     assertThat(shrunk.plan().operations()).hasSizeLessThanOrEqualTo(operations);
     assertThat(shrunk.plan().options().nodes()).hasSizeLessThanOrEqualTo(nodes);
     assertThat(shrunk.trace().hasLines()).isTrue();
@@ -102,26 +109,154 @@ final class ShrinkerTest {
   @MethodSource("broken")
   void nothing_more_can_be_taken_away_from_it(SeedTest test, int operations, int nodes) {
     Shrunk shrunk = shrunk(test);
+    Symptom symptom = Symptom.of(SeedRun.recorded(firstFailure(test))).orElseThrow();
     Plan plan = shrunk.plan();
     for (Plan smaller : smallerByOne(plan)) {
-      SeedRun run = SeedRun.of(SeedTest.of(smaller, test.program()), Repetition.NEVER);
-      assertThat(Shrinker.first(run, shrunk.anomaly().kind()))
-          .as("%s of %s", smaller, plan)
-          .isEmpty();
+      SeedRun run = SeedRun.recorded(SeedTest.of(smaller, test.program()));
+      assertThat(symptom.in(run)).as("%s of %s", smaller, plan).isEmpty();
     }
   }
 
-  @Tag("thorough")
   @Test
-  void who_has_no_time_for_a_long_run_is_not_kept_waiting() {
-    SeedTest test = test("unique-ids", Fixtures.idsThatRepeatAfterRestart(), NemesisKind.KILL);
-    SeedTest longTest =
-        new SeedTest(
-            test.options().withLoad(new Load(8, 1_000, 20, 10)), test.program(), List.of());
-    SeedTest failure = firstFailure(longTest);
-    List<Plan> tried = new CopyOnWriteArrayList<>();
-    assertThat(Shrinker.shrink(failure, 0, tried::add)).isEmpty();
-    assertThat(tried).as("not even the whole run is repeated").isEmpty();
+  void an_unfinished_result_is_not_called_smallest_and_lists_no_delays() {
+    SeedTest failure = firstFailure(test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY));
+    Shrunk unfinished = Shrinker.shrink(failure, 0, Shrinker.Progress.NONE).orElseThrow();
+    assertThat(unfinished.attempts()).isZero();
+    assertThat(unfinished.text().getFirst())
+        .startsWith("Partly shrunk failing run: 4 nodes")
+        .doesNotContain("delay");
+  }
+
+  @Test
+  void an_early_anomaly_is_shrunk_with_less_work_than_one_whole_run() {
+    AtomicInteger requests = new AtomicInteger();
+    ProgramSource inventsOnce =
+        SmallNode.program(node -> {
+          List<JsonNode> values = new ArrayList<>();
+          AtomicInteger reads = new AtomicInteger();
+          node.on(
+              "broadcast",
+              request -> {
+                requests.incrementAndGet();
+                values.add(request.get("message"));
+                request.reply();
+              });
+          node.on(
+              "read",
+              request -> {
+                requests.incrementAndGet();
+                List<JsonNode> invented =
+                    reads.incrementAndGet() == 3 ? List.of(Json.number(-1)) : List.of();
+                request.reply(
+                    "messages", Stream.concat(values.stream(), invented.stream()).toList());
+              });
+        });
+    TestOptions options = TestOptions.defaults("broadcast", 1).with("--time-limit 10 --rate 100");
+    SeedRun failed = SeedRun.recorded(new SeedTest(options, inventsOnce, List.of()));
+    int ofWholeRun = requests.getAndSet(0);
+    Shrunk shrunk =
+        Shrinker.shrink(inventsOnce, failed, System.nanoTime(), MAX_SECONDS, Shrinker.Progress.NONE)
+            .orElseThrow();
+    assertThat(shrunk.plan().operations()).hasSize(3);
+    assertThat(requests.get()).isLessThan(ofWholeRun);
+  }
+
+  /** A counter in lin-kv whose key n0 creates. Unless it is fixed, n2 never retries a lost race. */
+  private static ProgramSource counter(boolean isFixed) {
+    return SmallNode.program(node -> {
+      node.on(
+          "init",
+          request -> {
+            if (node.name.equals("n0")) {
+              node.ask("lin-kv", _ -> request.reply(), "write", "key", "sum", "value", 0);
+            } else {
+              request.reply();
+            }
+          });
+      node.on("add", request -> add(node, request, isFixed || !node.name.equals("n2")));
+      node.on(
+          "read",
+          request ->
+              node.ask(
+                  "lin-kv",
+                  reply -> request.reply("value", reply.path("value").asInt(0)),
+                  "read",
+                  "key",
+                  "sum"));
+    });
+  }
+
+  private static void add(SmallNode node, SmallNode.Incoming request, boolean retries) {
+    Consumer<JsonNode> onSwap =
+        reply -> {
+          if (retries && reply.path("code").asInt(0) == 22) {
+            add(node, request, true);
+          } else {
+            request.reply();
+          }
+        };
+    node.ask(
+        "lin-kv",
+        reply -> {
+          int old = reply.path("value").asInt(0);
+          node.ask(
+              "lin-kv",
+              onSwap,
+              "cas",
+              "key",
+              "sum",
+              "from",
+              old,
+              "to",
+              old + request.get("delta").asInt());
+        },
+        "read",
+        "key",
+        "sum");
+  }
+
+  @Test
+  void a_shrunk_cluster_has_no_gap_in_its_names_so_the_repaired_program_passes_its_plan() {
+    TestOptions options =
+        TestOptions.defaults("g-counter", 4).with("--time-limit 2 --rate 50 --latency 20");
+    Plan plan = shrunk(new SeedTest(options, counter(false), List.of())).plan();
+    assertThat(plan.options().nodes()).containsExactly("n0", "n1", "n2");
+    assertThat(SeedRun.recorded(SeedTest.of(plan, counter(true))).judgement().validity())
+        .isEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void an_overcount_does_not_become_an_undercount() {
+    // Each node counts only its own additions, and counts all but the first five four times.
+    ProgramSource program =
+        SmallNode.program(node -> {
+          int[] sumAndAdditions = new int[2];
+          node.on(
+              "add",
+              request -> {
+                sumAndAdditions[0] +=
+                    request.get("delta").asInt() * (++sumAndAdditions[1] > 5 ? 4 : 1);
+                request.reply();
+              });
+          node.on("read", request -> request.reply("value", sumAndAdditions[0]));
+        });
+    TestOptions options = TestOptions.defaults("pn-counter", 2).with("--time-limit 5 --rate 20");
+    for (long seed = 1; seed <= 4; seed++) {
+      var test = new SeedTest(options.withSeed(seed), program, List.of());
+      Shrunk shrunk = Shrinker.shrink(test, MAX_SECONDS, Shrinker.Progress.NONE).orElseThrow();
+      SeedRun whole = SeedRun.recorded(test);
+      assertThat(direction(shrunk.anomaly(), shrunk.run()))
+          .isEqualTo(direction(whole.judgement().anomalies().getFirst(), whole));
+    }
+  }
+
+  private static int direction(Anomaly wrongSum, SeedRun run) {
+    int sum =
+        run.record().history().stream()
+            .filter(one -> one.function().equals("add"))
+            .mapToInt(one -> one.input().asInt())
+            .sum();
+    return Integer.signum(wrongSum.operations().getFirst().output().asInt() - sum);
   }
 
   private static List<Plan> smallerByOne(Plan plan) {
@@ -173,6 +308,7 @@ final class ShrinkerTest {
   @Test
   void a_valid_run_has_nothing_to_make_smaller() {
     SeedTest valid = test("broadcast", BroadcastFixtures.GOOD).withSeed(1);
-    assertThat(Shrinker.shrink(valid, MAX_SECONDS, tried -> {})).isEqualTo(Optional.empty());
+    assertThat(Shrinker.shrink(valid, MAX_SECONDS, Shrinker.Progress.NONE))
+        .isEqualTo(Optional.empty());
   }
 }

@@ -1,0 +1,251 @@
+package glomers.bench.search;
+
+import glomers.bench.engine.Clock;
+import glomers.bench.engine.EventLoop;
+import glomers.bench.history.Operation;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.Judge;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.TestRun;
+import glomers.bench.run.Validity;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Runs the candidates of a {@link Shrinker} until a deadline, and keeps the latest one that had the
+ * symptom.
+ *
+ * <p>Simulated candidates run on all cores, with the same result as a sequential search. On real
+ * time a plan is not deterministic, so each candidate is tried three times before it is rejected.
+ */
+final class Attempts {
+
+  static final int REAL_TIME_TRIES = 3;
+
+  /** An in-process simulation this small ends almost at once, so it is allowed to finish. */
+  private static final int MAX_UNTIMED_EVENTS = 5_000;
+
+  /** Larger plans are seldom tried twice, and would take too much memory to remember. */
+  private static final int MAX_REMEMBERED_SIZE = 300;
+
+  private final ProgramSource program;
+  private final Symptom symptom;
+  private final long deadlineNanos;
+  private final Shrinker.Progress progress;
+  private final boolean isSimulated;
+  private final AtomicInteger count = new AtomicInteger();
+  private final Set<Plan> rejected = Collections.synchronizedSet(new HashSet<>());
+
+  /** The run of the smallest plan so far. Its record has that plan. */
+  private volatile SeedRun best;
+
+  /**
+   * Begins with a failed run, whose record must have its plan.
+   *
+   * @param deadlineNanos the value of {@link System#nanoTime} at which runs are aborted
+   */
+  Attempts(
+      ProgramSource program,
+      SeedRun failed,
+      Symptom symptom,
+      long deadlineNanos,
+      Shrinker.Progress progress) {
+    this.program = program;
+    this.best = failed;
+    this.symptom = symptom;
+    this.deadlineNanos = deadlineNanos;
+    this.progress = progress;
+    this.isSimulated = program.clock() == Clock.VIRTUAL;
+  }
+
+  SeedRun best() {
+    return best;
+  }
+
+  Plan plan() {
+    return best.record().plan().orElseThrow();
+  }
+
+  int count() {
+    return count.get();
+  }
+
+  boolean isTimeUp() {
+    return System.nanoTime() - deadlineNanos >= 0;
+  }
+
+  boolean accept(Plan candidate) {
+    return accept(List.of(candidate));
+  }
+
+  boolean accept(List<Plan> candidates) {
+    return accept(candidates.size(), candidates::get).isPresent();
+  }
+
+  /** Adopts the first candidate that has the symptom, if any, and returns its index. */
+  OptionalInt accept(int candidates, IntFunction<Plan> candidate) {
+    return adoptFirst(IntStream.range(0, candidates), index -> attempt(candidate.apply(index)));
+  }
+
+  /**
+   * Adopts the first of some fresh runs that has the symptom, and returns whether there was one.
+   *
+   * @param options returns the options of each run, including its seed
+   * @param maxOperations the number of operations after which the clients stop
+   * @param endNanos the value of {@link System#nanoTime} after which no further run starts
+   */
+  boolean acceptSeed(
+      int seeds, IntFunction<TestOptions> options, int maxOperations, long endNanos) {
+    List<String> arguments = plan().arguments();
+    IntStream indexes = IntStream.range(0, seeds).takeWhile(_ -> System.nanoTime() - endNanos < 0);
+    return adoptFirst(
+            indexes,
+            index -> run(new SeedTest(options.apply(index), program, arguments), maxOperations))
+        .isPresent();
+  }
+
+  private OptionalInt adoptFirst(IntStream indexes, IntFunction<Optional<SeedRun>> attempt) {
+    Stream<Supplier<Optional<SeedRun>>> tasks =
+        indexes.takeWhile(_ -> !isTimeUp()).mapToObj(index -> () -> attempt.apply(index));
+    try (Stream<Optional<SeedRun>> results =
+        isSimulated ? SeedPool.inOrder(tasks.iterator()) : tasks.map(Supplier::get)) {
+      int index = 0;
+      for (Iterator<Optional<SeedRun>> each = results.iterator(); each.hasNext(); index++) {
+        Optional<SeedRun> failed = each.next();
+        failed.ifPresent(run -> best = run);
+        progress.update(plan(), count());
+        if (failed.isPresent()) {
+          return OptionalInt.of(index);
+        }
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  private Optional<SeedRun> attempt(Plan candidate) {
+    // Without operations, processes can fail only if one of them crashes by itself.
+    boolean isHopeless =
+        !isSimulated && candidate.operations().isEmpty() && best.record().failure().isEmpty();
+    boolean isRemembered =
+        candidate.operations().size() + candidate.decisions().size() <= MAX_REMEMBERED_SIZE;
+    if (isHopeless || candidate.equals(plan()) || isRemembered && rejected.contains(candidate)) {
+      return Optional.empty();
+    }
+    Optional<SeedRun> failed = Optional.empty();
+    for (int i = 0;
+        failed.isEmpty() && i < (isSimulated ? 1 : REAL_TIME_TRIES) && !isTimeUp();
+        i++) {
+      failed = run(SeedTest.of(candidate, program), Integer.MAX_VALUE);
+    }
+    if (failed.isEmpty() && isRemembered && !Thread.currentThread().isInterrupted()) {
+      rejected.add(candidate);
+    }
+    // A candidate may differ from the plan only in parts that took no effect.
+    return failed.filter(run -> !run.record().plan().orElseThrow().equals(plan()));
+  }
+
+  /** Runs a test, and returns the run if it has the symptom. */
+  private Optional<SeedRun> run(SeedTest test, int maxOperations) {
+    count.incrementAndGet();
+    var earlyStop = new EarlyStop(test.options(), symptom, maxOperations);
+    boolean hasMessages =
+        !isSimulated || program.isCostlyToSimulate() || symptom.cause().isPresent();
+    Optional<SeedRun> failed =
+        run(test, hasMessages, earlyStop).filter(run -> symptom.in(run).isPresent());
+    // Events at the very moment of the stop may be ordered differently when the plan is replayed.
+    return failed.isPresent() && earlyStop.hasStopped() && isSimulated
+        ? run(
+                SeedTest.of(failed.get().record().plan().orElseThrow(), program),
+                hasMessages,
+                RunObserver.NONE)
+            .filter(run -> symptom.in(run).isPresent())
+        : failed;
+  }
+
+  /** Returns whether a plan passes; false if there is no time to find out. */
+  boolean passes(Plan plan) {
+    return !isTimeUp()
+        && run(SeedTest.of(plan, program), false, RunObserver.NONE)
+            .filter(run -> run.judgement().validity() == Validity.VALID)
+            .isPresent();
+  }
+
+  /** Returns a run's record with its messages. A run that kept none is repeated. */
+  RunRecord withMessages(SeedRun run) {
+    RunRecord record = run.record();
+    return record.messages().isEmpty() && isSimulated
+        ? SeedTest.of(record.plan().orElseThrow(), program)
+            .run(RunObserver.NONE, new MessageJournal())
+        : record;
+  }
+
+  private Optional<SeedRun> run(SeedTest test, boolean hasMessages, RunObserver observer) {
+    Deadline deadline = new Deadline(observer);
+    try {
+      RunRecord record =
+          test.record(deadline, hasMessages ? new MessageJournal() : new MessageJournal(0));
+      return deadline.hasExpired
+          ? Optional.empty()
+          : Optional.of(new SeedRun(record, Judge.judge(record, true, _ -> {})));
+    } catch (CancellationException e) {
+      return Optional.empty(); // an earlier candidate was adopted
+    }
+  }
+
+  /** Aborts a run when time is up. The run is then never checked, because it is incomplete. */
+  private final class Deadline implements RunObserver {
+
+    private final RunObserver next;
+    private EventLoop loop;
+    private long events;
+    private boolean hasExpired;
+
+    Deadline(RunObserver next) {
+      this.next = next;
+    }
+
+    @Override
+    public void starts(TestRun run) {
+      next.starts(run);
+      loop = run.loop();
+      if (!isSimulated) {
+        loop.after(Math.max(0, deadlineNanos - System.nanoTime()), this::expire);
+      }
+    }
+
+    @Override
+    public void operation(Operation operation) {
+      next.operation(operation);
+    }
+
+    @Override
+    public void saw(Packet packet, Fate fate, long nowNanos) {
+      if ((++events > MAX_UNTIMED_EVENTS || program.isCostlyToSimulate()) && isTimeUp()) {
+        expire();
+      }
+    }
+
+    private void expire() {
+      hasExpired = true;
+      loop.stop();
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package glomers.bench.search;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.checker.Rule;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.explain.FailedRun;
+import glomers.bench.explain.Hint;
+import glomers.bench.explain.Hints;
+import glomers.bench.history.Operation;
+import glomers.bench.run.RunRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * How a run failed. A smaller run replaces it only if it has the same symptom, so that shrinking
+ * does not switch to another bug.
+ *
+ * @param type the type of the decisive anomaly
+ * @param variant distinguishes different bugs that have the same type of anomaly
+ * @param cause the hint that explains the anomaly, if there is one
+ * @param needsFinalPhase whether the final phase reveals the anomaly. If so, that phase and the
+ *     preceding recovery time are kept: a node can be blamed for missing an update only after it
+ *     has had time to receive it
+ */
+record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean needsFinalPhase) {
+
+  /** Returns a run's symptom; empty if the run did not fail. The run must have its messages. */
+  static Optional<Symptom> of(SeedRun run) {
+    boolean countsAll = run.judgement().rules() == RuleSet.ALL;
+    return anomalies(run).stream()
+        .filter(anomaly -> countsAll || anomaly.rule() == Rule.MAELSTROM)
+        .findFirst()
+        .map(anomaly ->
+            new Symptom(
+                anomaly.kind(),
+                variant(anomaly, run.record()),
+                cause(anomaly, run.record()),
+                endNanos(anomaly, run.record()).isEmpty()));
+  }
+
+  /** Ignores a hint that applies whatever the anomaly is, such as one about a message storm. */
+  private static Optional<Hint> cause(Anomaly anomaly, RunRecord run) {
+    FailedRun failed = new FailedRun(run, List.of(anomaly));
+    return Hints.shownBy(failed)
+        .filter(hint -> hint.in(new FailedRun(failed.recorded(), List.of())).isEmpty());
+  }
+
+  /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
+  private static List<Anomaly> anomalies(SeedRun run) {
+    return run.record()
+        .failure()
+        .map(failure ->
+            List.of(
+                new Anomaly(
+                    AnomalyType.ofMaelstrom(failure.type()), failure.sentence(), List.of())))
+        .orElse(run.judgement().anomalies());
+  }
+
+  private static String variant(Anomaly anomaly, RunRecord run) {
+    if (run.failure().isPresent()) {
+      // Exceptions often quote indexes, lengths or addresses, which change with the run.
+      return run.exceptions()
+          .getOrDefault(run.failure().get().ended(), "")
+          .replaceAll("0x\\p{XDigit}+|\\d+", "");
+    }
+    if (anomaly.type().equals("wrong-sum") && !anomaly.operations().isEmpty()) {
+      long acknowledged =
+          run.history().stream()
+              .filter(one -> one.function().equals("add") && one.isOk())
+              .mapToLong(one -> one.input().asLong(0))
+              .sum();
+      return anomaly.operations().getFirst().output().asLong(0) > acknowledged
+          ? "too high"
+          : "too low";
+    }
+    return "";
+  }
+
+  /** Returns when an anomaly was complete; empty if it took the final phase. */
+  static OptionalLong endNanos(Anomaly anomaly, RunRecord run) {
+    if (run.failure().isPresent()) {
+      return OptionalLong.of(run.elapsedNanos() - run.beganNanos());
+    }
+    if (anomaly.type().equals("invariant") && !run.logs().conflicts().isEmpty()) {
+      return OptionalLong.of(run.logs().conflicts().getFirst().second().timeNanos());
+    }
+    // Of a history that is not linearizable, only the operations up to the gap matter.
+    List<Operation> evidence =
+        anomaly.operations().stream()
+            .filter(one ->
+                anomaly.noOrder().stream().allMatch(order -> order.unplaced() == one.index()))
+            .toList();
+    return evidence.stream().anyMatch(Operation::isFinal)
+        ? OptionalLong.empty()
+        : evidence.stream().mapToLong(Operation::completedNanos).max();
+  }
+
+  /** Returns the run's first anomaly that has this symptom, if any. */
+  Optional<Anomaly> in(SeedRun run) {
+    return anomalies(run).stream()
+        .filter(anomaly ->
+            anomaly.kind().equals(type) && variant(anomaly, run.record()).equals(variant))
+        .findFirst()
+        .filter(anomaly ->
+            cause.stream()
+                .allMatch(
+                    hint -> hint.in(new FailedRun(run.record(), List.of(anomaly))).isPresent()));
+  }
+}

@@ -1,0 +1,103 @@
+package glomers.bench.search;
+
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.AdaptiveNemesis;
+import glomers.bench.run.Plan;
+import glomers.bench.workload.Workloads;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Derives the options of tiny tests from those of a failing run. Searching such tests with fresh
+ * seeds is often faster than reducing the run. That holds most of all for a protocol with random
+ * timeouts, in which removing one operation changes all later elections.
+ */
+final class TinyTests {
+
+  private static final List<Integer> NODE_COUNTS = List.of(2, 3, 5);
+
+  /** Consensus needs three nodes, and a few of its bugs need five. */
+  private static final List<Integer> ADAPTIVE_NODE_COUNTS = List.of(3, 3, 3, 3, 3, 5);
+
+  /** At this rate, requests overlap even if there is no latency. */
+  private static final double BURST_RATE = 1_000;
+
+  /** Whether a native run preempts threads depends on its seed modulo this number. */
+  private static final int PREEMPTION_PERIOD = 4;
+
+  /** The seeds that are examined to find one with the failing run's adaptive strategy. */
+  private static final int SEEDS_PER_TEST = 200;
+
+  private final TestOptions original;
+  private final TestOptions base;
+  private final boolean preempts;
+
+  /** Creates tests that have only those kinds of fault that a failing plan still has. */
+  TinyTests(TestOptions original, Plan plan) {
+    this.original = original;
+    this.preempts = !plan.named(Set.of(Kind.PREEMPTION)).isEmpty();
+    Set<NemesisKind> kinds = new LinkedHashSet<>(original.adversity().nemeses());
+    kinds.removeIf(kind ->
+        kind.scheduled() != NemesisKind.PARTITION
+            && plan.faults().stream().noneMatch(fault -> fault.kind() == kind));
+    TestOptions options =
+        original
+            .withAdversity(original.adversity().withNemeses(kinds).withNemesisDelay(0))
+            .with("--idle 0");
+    this.base =
+        plan.named(Set.of(Kind.COPY)).isEmpty() ? options.with("--duplicate 0 --retry 0") : options;
+  }
+
+  /**
+   * Returns the options of one of many tests, which differ in their seed and their cluster size.
+   *
+   * @param operations the number of operations after which the test's clients will be stopped
+   */
+  TestOptions get(int operations, int index) {
+    long seed =
+        PREEMPTION_PERIOD * SEEDS_PER_TEST * (10_000L * operations + index)
+            + (preempts ? Math.floorMod(original.seed(), PREEMPTION_PERIOD) : 0);
+    return base.adversity().isAdaptive()
+        ? adaptive(index, seed)
+        : random(operations, index).withSeed(seed);
+  }
+
+  /** Shortens the faults with the run, and sends the requests of every other test in a burst. */
+  private TestOptions random(int operations, int index) {
+    double usualRate = Math.max(base.load().rate(), 1);
+    double rate = index / NODE_COUNTS.size() % 2 == 0 ? usualRate : Math.max(BURST_RATE, usualRate);
+    double interval = Math.min(base.adversity().nemesisIntervalSeconds(), operations / rate);
+    return withAtMost(NODE_COUNTS.get(index % NODE_COUNTS.size()))
+        .with("--rate " + rate + " --nemesis-interval " + interval);
+  }
+
+  /** Sends one request per timeout to a single key, under the strategy that found the failure. */
+  private TestOptions adaptive(int index, long firstSeed) {
+    TestOptions options =
+        withAtMost(ADAPTIVE_NODE_COUNTS.get(index % ADAPTIVE_NODE_COUNTS.size()))
+            .with(
+                "--key-count 1 --rate "
+                    + Math.min(base.load().rate(), 1 / base.adversity().nemesisIntervalSeconds()));
+    for (int i = 0; i < SEEDS_PER_TEST; i++) {
+      TestOptions seeded = options.withSeed(firstSeed + PREEMPTION_PERIOD * i);
+      if (AdaptiveNemesis.haveSameStrategy(seeded, original)) {
+        return seeded;
+      }
+    }
+    return options.withSeed(firstSeed);
+  }
+
+  private TestOptions withAtMost(int nodes) {
+    if (base.nodes().size() <= nodes) {
+      return base;
+    }
+    int unit = Workloads.concurrencyUnit(base.workload(), nodes);
+    long clients =
+        Math.ceilDiv((long) nodes * base.load().concurrency(), (long) base.nodes().size() * unit)
+            * unit;
+    return Plan.optionsAmong(base, base.nodes().subList(0, nodes)).with("--concurrency " + clients);
+  }
+}
