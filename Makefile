@@ -69,8 +69,8 @@ $(eval $(call scenario,unique-id,2,unique-ids))
 $(eval $(call scenario,snb,3a,broadcast))
 $(eval $(call scenario,mnb,3b,broadcast))
 $(eval $(call scenario,ftb,3c,broadcast))
-# With 260 ms rounds, the rounds cost 24 / (0.26 * 100) = 0.9 messages per operation. Reports to the hub add about 0.5.
-$(eval $(call scenario,eb-one,3d,broadcast,--round-millis 260))
+# With 105 ms rounds, the rounds cost 24 / (0.105 * 100) = 2.3 messages per operation. Reports to the hub add about 0.5.
+$(eval $(call scenario,eb-one,3d,broadcast,--round-millis 105))
 # With 1100 ms rounds, the rounds cost 24 / (1.1 * 100) = 0.22 messages per operation. Reports add at most 0.5.
 $(eval $(call scenario,eb-two,3e,broadcast,--round-millis 1100))
 $(eval $(call scenario,goc,4,g-counter))

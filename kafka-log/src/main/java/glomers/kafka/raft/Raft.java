@@ -127,8 +127,7 @@ final class Raft {
     }
     observeTerm(request.term());
 
-    // 1. The election of an earlier term is over, and this node no longer knows how it voted
-    // (§5.1).
+    // 1. An earlier term's election is over, and this node has forgotten how it voted (§5.1).
     if (request.term() < currentTerm) {
       return requestVoteResult(request, false);
     }
@@ -276,8 +275,7 @@ final class Raft {
     leaderId = Optional.of(context.self());
     report("leader of term " + currentTerm, context.self()); // Election Safety (Figure 3)
     electionTimer.onElectionWon();
-    // nextIndex is a guess that a rejection corrects. matchIndex decides commits, so it is never a
-    // guess.
+    // nextIndex is a guess that rejections correct. matchIndex decides commits, so it starts at 0.
     for (String peer : context.peers()) {
       nextIndex.put(peer, log.lastIndex() + 1);
       matchIndex.put(peer, 0L);
@@ -340,8 +338,7 @@ final class Raft {
     return n > commitIndex && log.termAt(n) == currentTerm ? n : commitIndex;
   }
 
-  // ------------------------------------------------------------------------------- For the other
-  // parts
+  // ------------------------------------------------------------------------------- Extensions
 
   /** Evaluates the commit rule as if a follower had already stored the log up to an index. */
   long commitIndexIf(String follower, long storedIndex) {

@@ -45,8 +45,7 @@ public final class LogPrefixes<E> {
 
   /** Returns whether this replica has entries that a replica with the given vector is missing. */
   public boolean hasUpdatesFor(VersionVector other) {
-    return logs.entrySet().stream()
-        .anyMatch(log -> other.get(log.getKey()) < log.getValue().size());
+    return !other.covers(known());
   }
 
   /**

@@ -138,6 +138,11 @@ public final class NodeHost {
     return Optional.ofNullable(node instanceof MemoryLimit<?, ?> limit ? limit.node() : node);
   }
 
+  /** Returns the number of nodes in the cluster, or 0 before {@code init}. */
+  int clusterSize() {
+    return context == null ? 0 : context.members().size();
+  }
+
   private void deliver(Message<?> message) {
     if (message.body() instanceof Init init) {
       start(message, init);

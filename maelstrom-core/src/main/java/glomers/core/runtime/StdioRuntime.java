@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -45,11 +46,18 @@ public final class StdioRuntime {
    */
   private static final int MAX_QUEUED_BYTES = 1 << 17;
 
+  /** From this size on, the JVMs of a cluster are likely to compete for the processor. */
+  private static final int LARGE_CLUSTER = 10;
+
+  /** Leaves most of the 10 s in which Maelstrom expects {@code init_ok}. */
+  private static final long WARM_UP_DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private static final int MAX_FINISH_SECONDS = 5;
   private static final int STATUS_OUTPUT_BROKEN = 1;
   private static final int STATUS_USAGE = 2;
   private static final int STATUS_NODE_FAILED = 3;
 
+  private final long startNanos = System.nanoTime();
   private final NodeProgram<?, ?> program;
   private final List<String> arguments;
   private final MessageCodec codec;
@@ -191,7 +199,6 @@ public final class StdioRuntime {
         gate.openIfDue();
         host.runTimers();
         if (!wasStarted && host.node().isPresent()) {
-          output.flush(); // init_ok has a deadline, so it must not wait for the warm-up
           warmUp();
         }
       }
@@ -215,9 +222,23 @@ public final class StdioRuntime {
     queue.add(END);
   }
 
+  /**
+   * Clients start as soon as all nodes have sent {@code init_ok}. A node in a large cluster
+   * therefore withholds that reply until it is warm; any other node replies first, and starts
+   * faster.
+   */
   private void warmUp() {
+    BooleanSupplier hasTimeLeft = () -> System.nanoTime() - startNanos < WARM_UP_DEADLINE_NANOS;
+    boolean isThorough = host.clusterSize() >= LARGE_CLUSTER && hasTimeLeft.getAsBoolean();
+    if (!isThorough) {
+      output.flush();
+    }
     try {
-      WarmUp.run(program, arguments, codec);
+      WarmUp warmUp = new WarmUp(program, arguments, codec);
+      warmUp.loadCode();
+      if (isThorough) {
+        warmUp.compileCode(hasTimeLeft);
+      }
     } catch (IOException | RuntimeException e) {
       err.println("the warm-up failed: " + e);
     }

@@ -1,50 +1,119 @@
 package glomers.core.runtime;
 
+import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Warms up the JVM while the cluster is starting, by passing one message of each type to a
- * throwaway node whose output is discarded. The first message of a type costs a cold JVM about 10
- * ms, which adds up when many nodes share few cores. The warm-up is safe because a node has no side
- * effects outside its {@code Context}.
+ * Warms up the JVM while the cluster is starting, by running throwaway nodes whose output is
+ * discarded. This is safe because a node has no side effects outside its {@code Context}.
+ *
+ * <p>A cold JVM pays twice. The first message of a type loads and links code, which takes about 10
+ * ms; {@link #loadCode} does that in advance. The next few hundred messages are interpreted while
+ * the JIT compiler works. When 25 JVMs do that at once on two cores, they delay each other's
+ * messages by hundreds of milliseconds; {@link #compileCode} moves that work before the load.
  */
 final class WarmUp implements Platform, Disk {
 
   /** The warm-up's input lines, starting with {@code init}. They also train the JVM's AOT cache. */
   static final String SCRIPT = "/META-INF/training.jsonl";
 
+  /** The first node often has a special role, and the other two show how the rest interact. */
+  private static final List<String> CLUSTER = List.of("n0", "n1", "n2");
+
+  /** Enough to compile the hottest code. More runs delay the start and gain little. */
+  private static final int CLUSTER_RUNS = 6;
+
+  private static final int TICKS_PER_RUN = 12;
+  private static final long TICK_MILLIS = 100;
+
+  private final NodeProgram<?, ?> program;
+  private final List<String> arguments;
+  private final MessageCodec codec;
+  private final byte[] script;
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final MessageEncoder encoder;
   private final RandomGenerator random = new SplittableRandom(0);
   private long nowMillis;
 
-  private WarmUp(MessageCodec codec) {
-    encoder = new MessageEncoder(codec, lines -> {});
-  }
-
   /**
-   * Runs the warm-up if the program has a script.
+   * Prepares a warm-up, which does nothing if the program has no script.
    *
    * @param codec the real node's codec, which keeps what it caches for each type
    */
-  static void run(NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec)
-      throws IOException {
-    try (InputStream script = WarmUp.class.getResourceAsStream(SCRIPT)) {
-      if (script != null) {
-        var platform = new WarmUp(codec);
-        var host = new NodeHost(program, Options.parse(arguments), platform);
-        LineDecoder.decode(codec, script.readAllBytes()).forEach(host::receive);
-        platform.nowMillis += 1_000;
-        host.runTimers();
-        platform.encoder.flush();
+  WarmUp(NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec) throws IOException {
+    this.program = program;
+    this.arguments = arguments;
+    this.codec = codec;
+    try (InputStream in = WarmUp.class.getResourceAsStream(SCRIPT)) {
+      script = in == null ? new byte[0] : in.readAllBytes();
+    }
+    encoder = new MessageEncoder(codec, output::writeBytes);
+  }
+
+  /** Passes the script, which has one message of each type, to a single node. */
+  void loadCode() {
+    NodeHost host = newHost();
+    LineDecoder.decode(codec, script).forEach(host::receive);
+    nowMillis += 1_000;
+    host.runTimers();
+    takeOutput();
+  }
+
+  /** Runs small clusters on the script's client requests, for as long as there is time left. */
+  void compileCode(BooleanSupplier hasTimeLeft) {
+    for (int run = 0;
+        run < CLUSTER_RUNS && script.length > 0 && hasTimeLeft.getAsBoolean();
+        run++) {
+      runCluster();
+    }
+  }
+
+  private void runCluster() {
+    List<NodeHost> hosts = new ArrayList<>();
+    for (String name : CLUSTER) {
+      hosts.add(newHost());
+      hosts
+          .getLast()
+          .receive(new Inbound.Delivered(new Message<>("c0", name, new Init(name, CLUSTER))));
+    }
+    for (int tick = 0; tick < TICKS_PER_RUN; tick++) {
+      for (Inbound line : LineDecoder.decode(codec, script)) {
+        if (line instanceof Inbound.Delivered delivered
+            && program.requestType().isInstance(delivered.message().body())) {
+          hosts.get(random.nextInt(hosts.size())).receive(line);
+        }
+      }
+      nowMillis += TICK_MILLIS;
+      hosts.forEach(NodeHost::runTimers);
+      for (Inbound line : LineDecoder.decode(codec, takeOutput())) {
+        if (line instanceof Inbound.Delivered delivered
+            && CLUSTER.contains(delivered.message().dest())) {
+          hosts.get(CLUSTER.indexOf(delivered.message().dest())).receive(line);
+        }
       }
     }
+    takeOutput();
+  }
+
+  private NodeHost newHost() {
+    return new NodeHost(program, Options.parse(arguments), this);
+  }
+
+  private byte[] takeOutput() {
+    encoder.flush();
+    byte[] lines = output.toByteArray();
+    output.reset();
+    return lines;
   }
 
   @Override

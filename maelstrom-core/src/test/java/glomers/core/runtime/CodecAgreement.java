@@ -50,7 +50,10 @@ public final class CodecAgreement {
     }
   }
 
-  /** Checks that the lines by which a program is warmed up are such as it meets when it runs. */
+  /**
+   * Checks that the lines by which a program is warmed up are such as it meets when it runs, and
+   * that both warm-ups succeed.
+   */
   public static void checkWarmUpScript(NodeProgram<?, ?> program) throws IOException {
     MessageCodec codec = NodeHost.codecFor(program);
     try (InputStream script = WarmUp.class.getResourceAsStream(WarmUp.SCRIPT)) {
@@ -66,6 +69,9 @@ public final class CodecAgreement {
         }
       }
     }
+    WarmUp warmUp = new WarmUp(program, List.of(), codec);
+    warmUp.loadCode(); // a failure would only be logged, and leave the JVM cold
+    warmUp.compileCode(() -> true);
   }
 
   private <B extends Body> boolean isRegular(JsonNode json, Class<B> type) {

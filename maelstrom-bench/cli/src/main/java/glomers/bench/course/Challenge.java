@@ -46,7 +46,7 @@ public record Challenge(String id, String title, int seeds, Reference ours) {
           new Challenge("3a", "Single-node broadcast", 1, new Reference(0)),
           new Challenge("3b", "Multi-node broadcast", 1, new Reference(1.8)),
           new Challenge("3c", "Fault-tolerant broadcast", 3, new Reference(1.8)),
-          new Challenge("3d", "Efficient broadcast, part 1", 1, new Reference(1.49, 140, 378)),
+          new Challenge("3d", "Efficient broadcast, part 1", 1, new Reference(3.0, 181, 258)),
           new Challenge("3e", "Efficient broadcast, part 2", 1, new Reference(0.55, 632, 1211)),
           new Challenge("4", "Grow-only counter", 2, new Reference(0.12)),
           new Challenge("5a", "Single-node log", 1, new Reference(0)),
