@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.course.Harness;
+import glomers.bench.course.Harness.Run;
 import glomers.bench.course.Stage;
 import glomers.bench.explain.Trace;
 import glomers.bench.node.Guest;
@@ -234,15 +235,15 @@ final class CourseHarness implements Harness {
             && !run.record().isAbortedStorm();
     List<String> trace = run.trace().map(one -> one.text(Trace.MAX_PRINTED)).orElse(List.of());
     terminal.println("  run           " + RunFiles.title(run.options()));
-    Summary.findings(run.judgement(), isShrinkable ? List.of() : trace).forEach(terminal::println);
+    Summary.findings(run.judgement(), trace).forEach(terminal::println);
     Optional<Path> folder = save(failure);
     if (isShrinkable) {
-      var shrinking = new ShrinkSession(terminal, bin, node, flags.shrinkSeconds);
-      if (shrinking.shrinkReported(SeedTest.of(plan(failure), program), run, folder)
-          == ShrinkSession.Result.SHRUNK) {
-        return;
-      }
-      trace.forEach(line -> terminal.println("    " + line));
+      var shrinking = new ShrinkSession(terminal, flags.shrinkSeconds);
+      shrinking.shrinkReported(
+          new ShrinkSession.Program(program, bin, node),
+          run.completed(test(failure.options())),
+          folder);
+      return;
     }
     folder.ifPresent(path -> terminal.println("  report        " + path.resolve(PageWriter.NAME)));
     terminal.println("  reproduce     " + command);
