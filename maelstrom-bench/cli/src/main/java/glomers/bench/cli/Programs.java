@@ -4,6 +4,7 @@ import static glomers.bench.cli.UsageException.require;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.exchange.UserText;
+import glomers.bench.linux.ScriptProbe;
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.Guest;
@@ -148,7 +149,7 @@ final class Programs {
         return loaded.get(bin).with(arguments);
       }
       if (node.trace || TracedProgram.isNative(bin)) {
-        return trace(bin, node);
+        return trace(bin, arguments, node);
       }
       if (SourceProgram.isSource(bin)) {
         SourceProgram compiled = SourceProgram.compile(bin);
@@ -181,43 +182,69 @@ final class Programs {
     }
   }
 
-  private static TracedProgram trace(Path bin, NodeOptions node) throws IOException {
+  private static TracedProgram trace(Path bin, List<String> arguments, NodeOptions node)
+      throws IOException {
     require(
         !isWasm(bin) && WasmSource.of(bin).isEmpty(),
         "--trace needs an executable. Build %s for this machine, or leave out --trace.",
         bin);
     requireExecutable(bin);
-    return TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
+    TracedProgram traced =
+        TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
+    if (!TracedProgram.isNative(bin)) {
+      traced.probe(arguments, _ -> false);
+    }
+    return traced;
   }
 
   /**
    * Loads a script. Python and Node.js run with their preludes, also if a wrapper script starts
-   * them, so that their seeds stay the same on all systems. Any other script is traced.
+   * them, so that their seeds stay the same on all systems. A prelude does not protect the user's
+   * files from the wrapper, so a wrapper that changes files is traced, like any other script.
    */
   private static ProgramSource script(Path bin, List<String> arguments, NodeOptions node)
       throws IOException {
-    if (LockstepProgram.namesKnownInterpreter(bin) || !Files.isExecutable(bin)) {
+    if (LockstepProgram.namesKnownInterpreter(bin)) {
       return LockstepProgram.start(bin, arguments, TemporaryFolder.create(), node.keepFiles);
     }
-    Guest.Unsupported refusal = null;
+    if (!Files.isExecutable(bin) || ProgramFile.obstacle(bin).isPresent()) {
+      return untracedWrapper(bin, arguments, node, "is not executable as it is");
+    }
+    TracedProgram traced;
     try {
-      TracedProgram traced =
-          TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
-      if (ProgramFile.obstacle(bin).isEmpty()
-          && !traced.executes(arguments, LockstepProgram::isKnownInterpreter)) {
-        return traced;
+      traced = TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
+    } catch (Guest.Unsupported noTracing) {
+      try {
+        return untracedWrapper(bin, arguments, node, "cannot be traced on this system");
+      } catch (IOException e) {
+        throw noTracing;
       }
-    } catch (Guest.Unsupported e) {
-      refusal = e;
+    }
+    ScriptProbe probe = traced.probe(arguments, LockstepProgram::isKnownInterpreter);
+    if (!probe.runsInterpreter()) {
+      return traced;
+    }
+    if (probe.changesFiles()) {
+      System.err.println(
+          bin
+              + " changes files before it starts its interpreter. To protect them, the bench traces it, as with --trace.");
+      return traced;
     }
     try {
-      return LockstepProgram.start(bin, arguments, TemporaryFolder.create(), node.keepFiles);
+      return untracedWrapper(
+          bin, arguments, node, "starts Python or Node.js, and --trace was not given");
     } catch (IOException e) {
-      if (refusal != null) {
-        throw refusal;
-      }
-      return trace(bin, node); // the script uses the interpreter only as a tool
+      return traced; // the script keeps the prelude from loading
     }
+  }
+
+  /** Warns that a wrapper script is about to run unprotected, and starts it. */
+  private static ProgramSource untracedWrapper(
+      Path bin, List<String> arguments, NodeOptions node, String reason) throws IOException {
+    System.err.printf(
+        "%s %s. Its own commands therefore run as ordinary processes, and can change your files.%n",
+        bin, reason);
+    return LockstepProgram.start(bin, arguments, TemporaryFolder.create(), node.keepFiles);
   }
 
   private static boolean isWasm(Path bin) {

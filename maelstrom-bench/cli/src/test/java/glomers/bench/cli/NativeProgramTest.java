@@ -230,6 +230,54 @@ final class NativeProgramTest {
     assertThat(bench.out()).as(bench.err()).contains("1 of 1 seeds valid");
   }
 
+  @Test
+  void a_refused_script_is_not_started_again_without_tracing() throws Exception {
+    Path notes = Files.writeString(folder.resolve("notes"), "kept");
+    Path script =
+        script("#!/bin/sh\nrm %s\nmkfifo pipe\nexec %s\n".formatted(notes, build("threads.c")));
+    BenchCli bench = BenchCli.run(SHORT + "--bin " + script);
+    assertThat(bench.err()).contains("made the system call mknod");
+    assertThat(notes).hasContent("kept");
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "rm NOTES; exec python3 PYTHON               | To protect them, the bench traces it",
+        "python3 -c pass; rm NOTES; exec NATIVE      | Simulating",
+        "cp -a NOTES NOTES.old; rm NOTES; exec NATIVE | Simulating",
+        "cat NOTES > /dev/null; python3 PYTHON       | can change your files"
+      })
+  void a_wrapper_script_is_traced_unless_a_warning_comes_first(String line, String start)
+      throws Exception {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "python3 -V").start().waitFor() == 0, "there is no python3");
+    Path notes = Files.writeString(folder.resolve("notes"), "kept");
+    Path python =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import json, sys
+            for number, m in enumerate(map(json.loads, sys.stdin)):
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
+                body.update({"id": [m["dest"], number]} if number else {})
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+            """);
+    Path script =
+        script(
+            "#!/bin/sh\n"
+                + line.replace("NOTES", notes.toString())
+                    .replace("PYTHON", python.toString())
+                    .replace("NATIVE", build("threads.c").toString()));
+    ProcessBuilder bench = new ProcessBuilder(bench(SHORT + "--bin " + script));
+    String output = outputOf(bench.redirectErrorStream(true).start());
+    assertThat(output.lines().findFirst().orElse("")).as(output).contains(start);
+    assertThat(output).contains("\nVALID");
+    assertThat(notes).hasContent("kept");
+  }
+
   @Tag("thorough")
   @ParameterizedTest
   @CsvSource({

@@ -115,7 +115,7 @@ final class ScriptsTest {
   void an_interpreter_that_starts_slowly_the_second_time_is_waited_for() throws IOException {
     Path node = Files.copy(NODES.resolve("gossip.py"), folder.resolve("gossip.py"));
     String script =
-        "#!/bin/sh\n[ -e %1$s.started ] && sleep 12\n: > %1$s.started\nexec python3 %1$s\n";
+        "#!/bin/sh\n[ -e %1$s.started ] && sleep 12\n[ -z \"$LOCKSTEP\" ] || : > %1$s.started\nexec python3 %1$s\n";
     BenchCli bench =
         simulate(
             ShellNode.write(folder, script.formatted(node)),

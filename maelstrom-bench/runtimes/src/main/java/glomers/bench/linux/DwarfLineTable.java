@@ -30,6 +30,11 @@ final class DwarfLineTable {
   private static final int COLUMN_PATH = 1;
   private static final int COLUMN_DIRECTORY = 2;
 
+  private static final int UNIT_COMPILE = 1;
+
+  /** What {@code -gsplit-dwarf} leaves of a unit, which includes its line table. */
+  private static final int UNIT_SKELETON = 4;
+
   private static final int FORM_IMPLICIT_CONST = 0x21;
 
   private final ElfFile elf;
@@ -53,21 +58,30 @@ final class DwarfLineTable {
     ByteBuffer units = elf.content(".debug_info");
     ByteBuffer abbreviations = elf.content(".debug_abbrev");
     while (reader.table.hasRemaining() && units.hasRemaining()) {
-      int end = units.getInt() + units.position();
+      int end = endOf(units, units.getInt());
       reader.readUnit(units, abbreviations);
       units.position(end);
     }
     return reader.lines;
   }
 
+  /** Returns where a part ends that starts at the current position. */
+  private static int endOf(ByteBuffer bytes, long length) {
+    if (length < 0 || length > bytes.remaining()) {
+      throw new IllegalArgumentException("a part exceeds its section");
+    }
+    return bytes.position() + (int) length;
+  }
+
   /** Reads the first entry of a compilation unit, which locates its line table (section 7.5.1). */
   private void readUnit(ByteBuffer unit, ByteBuffer abbreviations) {
     boolean isVersion5 = unit.getShort() >= 5;
-    if (isVersion5 && unit.getShort() % 256 != 1) {
-      return; // a type unit or a split unit
+    int type = isVersion5 ? unit.getShort() % 256 : UNIT_COMPILE;
+    if (type != UNIT_COMPILE && type != UNIT_SKELETON) {
+      return;
     }
     abbreviations.position(unit.getInt());
-    skip(unit, isVersion5 ? 0 : 1);
+    skip(unit, !isVersion5 ? 1 : type == UNIT_SKELETON ? Long.BYTES : 0);
     findAbbreviation(abbreviations, unsigned(unit));
     String directory = "";
     long offset = -1;
@@ -135,7 +149,7 @@ final class DwarfLineTable {
 
   /** Reads the header of a line table (section 6.2.4), and runs its program if it has own files. */
   private void readLines(ByteBuffer bytes, String compilationDirectory) {
-    int end = bytes.getInt() + bytes.position();
+    int end = endOf(bytes, bytes.getInt());
     int version = bytes.getShort();
     skip(bytes, version >= 5 ? 2 : 0);
     int program = bytes.getInt() + bytes.position();
@@ -172,7 +186,9 @@ final class DwarfLineTable {
       columns[i] = new long[] {unsigned(bytes), unsigned(bytes)};
     }
     List<FileEntry> entries = new ArrayList<>();
-    for (long left = unsigned(bytes); left > 0; left--) {
+    long count = unsigned(bytes);
+    endOf(bytes, count); // each entry takes at least one byte
+    for (long left = count; left > 0; left--) {
       String path = "";
       int directory = 0;
       for (long[] column : columns) {
@@ -222,7 +238,7 @@ final class DwarfLineTable {
       }
       switch (opcode >= firstSpecial ? 1 : opcode) {
         case 0 -> {
-          int next = (int) unsigned(bytes) + bytes.position();
+          int next = endOf(bytes, unsigned(bytes));
           byte extended = bytes.get();
           if (extended == 1) { // end_sequence
             lines.putAll(found.headMap(address));

@@ -1,6 +1,8 @@
 package glomers.bench.linux;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.zip.InflaterInputStream;
 
 /** Reads the sections of a 64-bit ELF file; see elf(5). */
 final class ElfFile implements AutoCloseable {
@@ -19,12 +22,16 @@ final class ElfFile implements AutoCloseable {
   private static final int SECTION_HEADER_BYTES = 64;
   private static final int SYMBOL_BYTES = 24;
   private static final long SHF_COMPRESSED = 0x800;
+  private static final int MAX_SECTION_BYTES = Integer.MAX_VALUE / 4;
+  private static final int COMPRESSION_HEADER_BYTES = 24;
+  private static final int ELFCOMPRESS_ZLIB = 1;
+  private static final int RELOCATION_BYTES = 24;
 
   private final RandomAccessFile file;
   private final long entryAddress;
   private final Map<String, Section> sections = new HashMap<>();
 
-  private record Section(long address, long offset, long bytes) {}
+  private record Section(long address, long offset, long bytes, boolean isCompressed) {}
 
   ElfFile(Path path) throws IOException {
     file = new RandomAccessFile(path.toFile(), "r");
@@ -44,17 +51,18 @@ final class ElfFile implements AutoCloseable {
     int namesHeader = namesIndex * SECTION_HEADER_BYTES;
     ByteBuffer names = read(headers.getLong(namesHeader + 24), headers.getLong(namesHeader + 32));
     for (int at = 0; at < headers.limit(); at += SECTION_HEADER_BYTES) {
-      if ((headers.getLong(at + 8) & SHF_COMPRESSED) == 0) {
-        sections.put(
-            string(names, headers.getInt(at)),
-            new Section(
-                headers.getLong(at + 16), headers.getLong(at + 24), headers.getLong(at + 32)));
-      }
+      sections.put(
+          string(names, headers.getInt(at)),
+          new Section(
+              headers.getLong(at + 16),
+              headers.getLong(at + 24),
+              headers.getLong(at + 32),
+              (headers.getLong(at + 8) & SHF_COMPRESSED) != 0));
     }
   }
 
   private ByteBuffer read(long offset, long bytes) throws IOException {
-    if (bytes < 0 || bytes > Math.min(file.length() - offset, Integer.MAX_VALUE / 4)) {
+    if (offset < 0 || bytes < 0 || bytes > Math.min(file.length() - offset, MAX_SECTION_BYTES)) {
       throw new IOException("a section is too large");
     }
     byte[] content = new byte[(int) bytes];
@@ -71,10 +79,36 @@ final class ElfFile implements AutoCloseable {
     return sections.containsKey(section);
   }
 
-  /** Returns the content of a section, which is empty if the section is missing or compressed. */
+  /** Returns the content of a section, which is empty if the section is missing. */
   ByteBuffer content(String name) throws IOException {
-    Section section = sections.getOrDefault(name, new Section(0, 0, 0));
-    return read(section.offset, section.bytes);
+    Section section = sections.getOrDefault(name, new Section(0, 0, 0, false));
+    ByteBuffer bytes = read(section.offset, section.bytes);
+    return section.isCompressed ? inflate(bytes) : bytes;
+  }
+
+  private static ByteBuffer inflate(ByteBuffer compressed) throws IOException {
+    if (compressed.getInt(0) != ELFCOMPRESS_ZLIB) {
+      throw new IOException("a section has an unknown compression");
+    }
+    try (InputStream in =
+        new InflaterInputStream(
+            new ByteArrayInputStream(
+                compressed.array(), COMPRESSION_HEADER_BYTES, compressed.limit()))) {
+      int bytes = Math.clamp(compressed.getLong(8), 0, MAX_SECTION_BYTES);
+      return ByteBuffer.wrap(in.readNBytes(bytes)).order(ByteOrder.LITTLE_ENDIAN);
+    }
+  }
+
+  /** Returns the pointer at an offset in a section, which a relocation may supply. */
+  long pointer(String name, int offset) throws IOException {
+    long address = sections.get(name).address + offset;
+    ByteBuffer relocations = content(has(".rela.dyn") ? ".rela.dyn" : ".rela");
+    for (int at = 0; at < relocations.limit(); at += RELOCATION_BYTES) {
+      if (relocations.getLong(at) == address) {
+        return relocations.getLong(at + 16);
+      }
+    }
+    return content(name).getLong(offset);
   }
 
   /** Returns where the code begins. */

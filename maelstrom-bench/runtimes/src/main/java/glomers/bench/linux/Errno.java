@@ -11,6 +11,7 @@ final class Errno {
   static final int EACCES = 13;
   static final int EEXIST = 17;
   static final int EINVAL = 22;
+  static final int ENOTTY = 25;
   static final int ERANGE = 34;
   static final int ENOSYS = 38;
   static final int ENOTEMPTY = 39;

@@ -1,7 +1,6 @@
 package glomers.bench.linux;
 
 import java.io.IOException;
-import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,37 +34,42 @@ record Executable(
   /** A file with more is an interpreter or a database, whose lines mean nothing to a learner. */
   private static final int MAX_LINES = 30_000;
 
-  /** Reads a file. One that cannot be understood still runs, without preemption at its lines. */
+  /** Reads a file. One that is damaged or unknown still runs, without preemption at its lines. */
   static Executable read(Path file) {
     try (ElfFile elf = new ElfFile(file)) {
       Optional<GoLineTable> go = GoLineTable.of(elf);
-      SortedMap<Long, String> names =
-          go.isPresent() ? go.get().ownLines() : DwarfLineTable.ownLines(elf);
-      Set<Long> mapWrites = go.map(GoLineTable::mapWrites).orElse(Set.of());
-      List<SourceLine> lines = new ArrayList<>();
-      Map<String, Integer> counts = new HashMap<>();
-      if (names.size() <= MAX_LINES) {
-        names.forEach((address, name) ->
-            lines.add(
-                new SourceLine(
-                    address,
-                    name,
-                    counts.merge(name, 1, Integer::sum) - 1,
-                    mapWrites.contains(address))));
-      }
       return new Executable(
           elf.entryAddress(),
-          List.copyOf(lines),
+          lines(elf, go),
           go.isPresent(),
           go.isPresent() ? elf.symbol("runtime.gomaxprocs").orElse(0) : 0,
           elf.mentions(RandomDevice.SYMBOL),
           go.map(GoLineTable::seedsFromTimestampCounter).orElse(true));
-    } catch (IOException
-        | IndexOutOfBoundsException
-        | BufferUnderflowException
-        | IllegalArgumentException e) {
+    } catch (IOException | RuntimeException e) { // the parsers rely on the checks of their buffers
       return UNKNOWN;
     }
+  }
+
+  private static List<SourceLine> lines(ElfFile elf, Optional<GoLineTable> go) {
+    SortedMap<Long, String> names;
+    try {
+      names = go.isPresent() ? go.get().ownLines() : DwarfLineTable.ownLines(elf);
+    } catch (IOException | RuntimeException e) {
+      return List.of();
+    }
+    Set<Long> mapWrites = go.map(GoLineTable::mapWrites).orElse(Set.of());
+    List<SourceLine> lines = new ArrayList<>();
+    Map<String, Integer> counts = new HashMap<>();
+    if (names.size() <= MAX_LINES) {
+      names.forEach((address, name) ->
+          lines.add(
+              new SourceLine(
+                  address,
+                  name,
+                  counts.merge(name, 1, Integer::sum) - 1,
+                  mapWrites.contains(address))));
+    }
+    return List.copyOf(lines);
   }
 
   /** Returns the source line that begins at an address of the file. */

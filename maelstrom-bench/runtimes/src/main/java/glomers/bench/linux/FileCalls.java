@@ -6,11 +6,11 @@ import glomers.bench.linux.Descriptor.Kind;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.SimulatedDisk;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -109,7 +109,7 @@ final class FileCalls {
 
   private void workingDirectory(TracedThread thread) {
     try {
-      Path visible = overlay.visible(Files.readSymbolicLink(thread.process.proc("cwd")));
+      Path visible = overlay.visibleDirectory(Files.readSymbolicLink(thread.process.proc("cwd")));
       byte[] path = (visible + "\0").getBytes(StandardCharsets.UTF_8);
       if (path.length > thread.argument(1)) {
         thread.setResult(-Errno.ERANGE);
@@ -118,7 +118,7 @@ final class FileCalls {
         thread.setResult(path.length);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      thread.setResult(-Errno.ENOENT);
     }
   }
 
@@ -132,7 +132,11 @@ final class FileCalls {
       directory.unlisted = new ArrayDeque<>();
       directory.unlisted.add(new FileOverlay.Entry(".", real));
       directory.unlisted.add(new FileOverlay.Entry("..", real));
-      directory.unlisted.addAll(overlay.list(overlay.visible(real)));
+      try {
+        directory.unlisted.addAll(overlay.list(overlay.visibleDirectory(real)));
+      } catch (NoSuchFileException e) {
+        directory.unlisted.clear(); // the node has removed the directory
+      }
     }
     ByteBuffer entries =
         ByteBuffer.allocate(Math.clamp(thread.intArgument(2), 0, Kernel.BUFFER_BYTES))

@@ -9,12 +9,15 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ final class FileOverlay {
   private static final Path DEV = Path.of("/dev");
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
   private static final int MAX_LINKS = 40;
+  private static final int MAX_RECORDED_CHANGES = 1_000;
 
   private final NodeFiles files;
   private final Path folder;
@@ -44,7 +48,11 @@ final class FileOverlay {
   /** Visible paths at and below which the machine's files are hidden. */
   private final Set<Path> removed = new HashSet<>();
 
-  private boolean hasChanges;
+  /** Where the node has moved directories of the machine, which it may still have open. */
+  private final Map<Path, Path> moved = new HashMap<>();
+
+  /** The first visible paths that the node has tried to change. */
+  private final Set<Path> changed = new HashSet<>();
 
   /** An entry of a directory. */
   record Entry(String name, Path real) {}
@@ -68,7 +76,8 @@ final class FileOverlay {
     files.killed(world);
     if (!files.areKept()) {
       removed.clear();
-      hasChanges = false;
+      moved.clear();
+      changed.clear();
       files.forgetDeleted();
     }
   }
@@ -77,11 +86,26 @@ final class FileOverlay {
    * Returns whether the node sees the machine's files as they are, but for its working directory.
    */
   boolean isUnchanged() {
-    return !hasChanges;
+    return changed.isEmpty();
+  }
+
+  /** Returns whether a real process would have left changes outside its working directory. */
+  boolean hidesChangesToMachine() {
+    return changed.stream()
+        .anyMatch(path ->
+            !path.startsWith(WORKING_DIRECTORY)
+                && (exists(path) || Files.exists(path, NOFOLLOW_LINKS)));
   }
 
   boolean isOwn(Path real) {
     return real.startsWith(folder);
+  }
+
+  /** Returns whether a path is the link in {@code /proc} to a file made with {@code O_TMPFILE}. */
+  boolean isUnnamedOwnFile(Path visible) throws IOException {
+    return visible.startsWith(PROC)
+        && Files.isSymbolicLink(visible)
+        && isOwn(Files.readSymbolicLink(visible));
   }
 
   /** Returns whether a path belongs to the kernel, and so cannot be copied. */
@@ -92,6 +116,25 @@ final class FileOverlay {
 
   Path visible(Path real) {
     return isOwn(real) ? ROOT.resolve(folder.relativize(real)) : real;
+  }
+
+  /**
+   * Returns the visible path of a directory that the node has open, or that is its working
+   * directory. The kernel does not know if the node has moved or removed one of the machine's.
+   */
+  Path visibleDirectory(Path real) throws NoSuchFileException {
+    if (isOwn(real) || !isRemoved(real)) {
+      return visible(real);
+    }
+    for (Path path = real; path != null; path = path.getParent()) {
+      if (moved.containsKey(path)) {
+        Path visible = moved.get(path).resolve(path.relativize(real));
+        if (Files.isDirectory(own(visible), NOFOLLOW_LINKS)) {
+          return visible;
+        }
+      }
+    }
+    throw new NoSuchFileException(real.toString());
   }
 
   private Path own(Path visible) {
@@ -170,8 +213,11 @@ final class FileOverlay {
    */
   Path forWriting(Path visible, boolean needsContent) throws IOException {
     Path own = own(visible);
+    requireNoLinkAbove(own);
     Path real = real(visible);
-    hasChanges = true;
+    if (changed.size() < MAX_RECORDED_CHANGES) {
+      changed.add(visible);
+    }
     if (real.equals(own) && Files.exists(own, NOFOLLOW_LINKS)) {
       return own;
     }
@@ -188,6 +234,17 @@ final class FileOverlay {
       copy(real, own, needsContent);
     }
     return own;
+  }
+
+  /**
+   * Resolved paths contain no links. One in the node's folder could lead to the machine's files.
+   */
+  private void requireNoLinkAbove(Path own) throws AccessDeniedException {
+    for (Path path = own.getParent(); path.startsWith(folder); path = path.getParent()) {
+      if (Files.isSymbolicLink(path)) {
+        throw new AccessDeniedException(own.toString());
+      }
+    }
   }
 
   private void copy(Path real, Path own, boolean needsContent) throws IOException {
@@ -210,6 +267,16 @@ final class FileOverlay {
       }
     }
     return own;
+  }
+
+  /** Records that the node has renamed a file or a directory. */
+  void renamed(Path from, Path to) {
+    moved.replaceAll((_, path) -> path.startsWith(from) ? to.resolve(from.relativize(path)) : path);
+    if (!isRemoved(from) && Files.isDirectory(from, NOFOLLOW_LINKS)) {
+      moved.put(from, to);
+    }
+    hide(from);
+    hide(to);
   }
 
   /** Hides what the machine has at a path, after the node has removed or replaced it. */

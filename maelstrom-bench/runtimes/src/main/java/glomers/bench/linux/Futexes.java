@@ -65,11 +65,9 @@ final class Futexes {
       thread.setResult(-Errno.EAGAIN);
       return;
     }
-    thread.wait =
-        Wait.sleep(
-            deadlineNanos,
-            () -> thread.setResult(-Errno.ETIMEDOUT),
-            () -> thread.setResult(-Errno.EINTR));
+    // Without a timeout the kernel gets the interrupted call, and restarts it for SA_RESTART.
+    Runnable onSignal = thread.argument(3) == 0 ? () -> {} : () -> thread.setResult(-Errno.EINTR);
+    thread.wait = Wait.sleep(deadlineNanos, () -> thread.setResult(-Errno.ETIMEDOUT), onSignal);
     waiters.removeIf(waiter -> waiter.thread.wait != waiter.parked);
     waiters.add(new Waiter(thread, thread.wait, address, expected, bits));
   }

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,9 @@ final class GoLineTable {
   private static final int VALUE_TABLES = 56;
   private static final int FUNCTIONS = 64;
 
+  /** The offset of {@code text} in {@code moduledata}. */
+  private static final int MODULE_TEXT = 176;
+
   // Offsets in the record of a function.
   private static final int NAME = 4;
   private static final int FILE_TABLE = 20;
@@ -51,6 +55,9 @@ final class GoLineTable {
   private final SortedMap<Long, String> lines = new TreeMap<>();
   private final Set<Long> mapWrites = new HashSet<>();
 
+  /** The total size of the functions read so far. */
+  private long codeBytes;
+
   private GoLineTable(ElfFile elf, ByteBuffer table) throws IOException {
     this.elf = elf;
     this.table = table;
@@ -63,7 +70,7 @@ final class GoLineTable {
 
   /** Returns the table of a Go program; empty for any other file. */
   static Optional<GoLineTable> of(ElfFile elf) throws IOException {
-    ByteBuffer table = elf.content(elf.has(".gopclntab") ? ".gopclntab" : ".data.rel.ro.gopclntab");
+    ByteBuffer table = elf.content(sectionName(elf));
     boolean isKnown =
         table.hasRemaining() && (table.getInt(0) == MAGIC_1_18 || table.getInt(0) == MAGIC_1_20);
     return isKnown ? Optional.of(new GoLineTable(elf, table)) : Optional.empty();
@@ -117,15 +124,30 @@ final class GoLineTable {
 
   /** Returns where Go's code begins; 0 if that is unknown. With cgo, C code may come before it. */
   private long textStart() throws IOException {
-    long declared = table.getLong(TEXT_START);
-    return elf.symbol("runtime.text")
-        .orElse(declared != 0 || elf.has(".init") ? declared : elf.textAddress());
+    OptionalLong symbol = elf.symbol("runtime.text");
+    if (symbol.isPresent()) {
+      return symbol.getAsLong();
+    }
+    // Go 1.26 moved the address from the table's header to the module's description.
+    long declared =
+        elf.has(".go.module")
+            ? elf.pointer(".go.module", MODULE_TEXT)
+            : elf.pointer(sectionName(elf), TEXT_START);
+    return declared != 0 || elf.has(".init") ? declared : elf.textAddress();
+  }
+
+  private static String sectionName(ElfFile elf) {
+    return elf.has(".gopclntab") ? ".gopclntab" : ".data.rel.ro.gopclntab";
   }
 
   private void addLines(int function, long entry, LongPredicate callsMapWriter) {
     NavigableMap<Long, Integer> files = values(table.getInt(function + FILE_TABLE), entry);
     NavigableMap<Long, Integer> numbers = values(table.getInt(function + LINE_TABLE), entry);
     String file = fileName(function, files.get(entry));
+    codeBytes += numbers.lastKey() - entry;
+    if (!elf.isInText(entry) || !elf.isInText(elf.textAddress() + codeBytes - 1)) {
+      throw new IllegalArgumentException("the functions do not fit into the code");
+    }
     for (long address = entry; file.endsWith(".go") && address < numbers.lastKey(); address++) {
       // Code from other files was inlined, and has no line in the learner's source.
       if (elf.isInText(address) && files.floorEntry(address).getValue().equals(files.get(entry))) {
@@ -158,7 +180,7 @@ final class GoLineTable {
     NavigableMap<Long, Integer> values = new TreeMap<>();
     table.position(table.getInt(VALUE_TABLES) + offset);
     int value = -1;
-    for (long address = entry; ; address += ElfFile.unsigned(table)) {
+    for (long address = entry; ; address += Integer.toUnsignedLong((int) ElfFile.unsigned(table))) {
       int change = (int) ElfFile.unsigned(table);
       if (change == 0 && address != entry) {
         values.put(address, value);

@@ -195,9 +195,4 @@ final class Kernel {
     long address = require(call(Syscall.MMAP, 0, bytes, 3, 1, fd, 0), "map shared memory");
     return MemorySegment.ofAddress(address).reinterpret(bytes);
   }
-
-  /** Returns a path through which a traced process can open one of the bench's descriptors. */
-  static String sharedPath(int fd) {
-    return "/proc/" + ProcessHandle.current().pid() + "/fd/" + fd;
-  }
 }

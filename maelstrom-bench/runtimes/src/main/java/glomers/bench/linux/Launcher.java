@@ -14,9 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
-/** Starts a node's first process, and attaches the calling thread to it as its tracer. */
+/**
+ * Starts a node's first process, and attaches the calling thread to it as its tracer.
+ *
+ * <p>The process inherits its restrictions from a thread that exists only for this node, because
+ * they cannot be lifted. That thread lives as long as the node: {@link Landlock} lets the node open
+ * the bench's descriptors only through a thread that has the same restrictions.
+ */
 final class Launcher {
 
   /**
@@ -40,6 +48,7 @@ final class Launcher {
 
   private static final int ADDR_NO_RANDOMIZE = 0x4_0000;
   private static final long QUERY_PERSONALITY = 0xffff_ffffL;
+  private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int OPAQUE_STRUCT_BYTES = 512;
 
   /**
@@ -54,7 +63,15 @@ final class Launcher {
 
   private static final List<String> ENVIRONMENT = environment();
 
-  private Launcher() {}
+  private final Kernel kernel;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  /** The directory of the restricted thread in {@code /proc}. */
+  private String threadDirectory;
+
+  Launcher(Kernel kernel) {
+    this.kernel = kernel;
+  }
 
   private static List<String> environment() {
     Map<String, String> variables = new TreeMap<>(System.getenv());
@@ -75,16 +92,14 @@ final class Launcher {
     return isAllowed;
   }
 
-  /** Returns the ID of a traced process that is about to execute the command. */
-  static int start(Kernel kernel, List<String> command, StandardStreams streams) {
-    long personality = kernel.call(Syscall.PERSONALITY, QUERY_PERSONALITY, 0, 0);
-    kernel.call(Syscall.PERSONALITY, personality | ADDR_NO_RANDOMIZE, 0, 0);
-    int pid;
-    try {
-      pid = spawnGate(kernel, command, streams);
-    } finally {
-      kernel.call(Syscall.PERSONALITY, personality, 0, 0);
-    }
+  /**
+   * Returns the ID of a traced process that is about to execute the command.
+   *
+   * @param folder the only directory in which the process may change files
+   */
+  int start(List<String> command, StandardStreams streams, Path folder) {
+    int pid = spawnRestricted(command, streams, folder);
+    disableCoreFiles(pid);
     kernel.read(streams.stdout.readFd());
     long attached = kernel.ptrace(Kernel.PTRACE_SEIZE, pid, 0, TRACE_EVENTS | KILL_ON_EXIT);
     if (attached < 0) {
@@ -95,6 +110,60 @@ final class Launcher {
     streams.stopBlocking();
     kernel.write(streams.stdin.writeFd(), ByteBuffer.wrap(new byte[] {'\n'}));
     return pid;
+  }
+
+  private int spawnRestricted(List<String> command, StandardStreams streams, Path folder) {
+    CompletableFuture<Integer> pid = new CompletableFuture<>();
+    // The thread borrows the tracer's Kernel while the tracer waits.
+    Runnable spawn =
+        () -> {
+          try {
+            threadDirectory =
+                "/proc/"
+                    + ProcessHandle.current().pid()
+                    + "/task/"
+                    + kernel.call(Syscall.GETTID, 0, 0, 0);
+            long personality = kernel.call(Syscall.PERSONALITY, QUERY_PERSONALITY, 0, 0);
+            kernel.call(Syscall.PERSONALITY, personality | ADDR_NO_RANDOMIZE, 0, 0);
+            kernel.call(Syscall.PRCTL, PR_SET_NO_NEW_PRIVS, 1, 0);
+            Landlock.restrictThread(kernel, folder);
+            pid.complete(spawnGate(kernel, command, streams));
+            closed.join();
+          } catch (RuntimeException | Error e) {
+            pid.completeExceptionally(e);
+          }
+        };
+    Thread.ofPlatform().daemon().name("launcher").start(spawn);
+    try {
+      return pid.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) e.getCause();
+    }
+  }
+
+  /** A limit of 1 byte also stops crash reporters, which ignore a limit of 0. */
+  private void disableCoreFiles(int pid) {
+    for (long bytes = 1; bytes >= 0; bytes--) {
+      kernel.buffer.setAtIndex(JAVA_LONG, 0, bytes);
+      kernel.buffer.setAtIndex(JAVA_LONG, 1, bytes);
+      if (kernel.call(Syscall.PRLIMIT64, pid, GuardedCalls.RLIMIT_CORE, kernel.buffer.address())
+          == 0) {
+        return;
+      }
+    }
+  }
+
+  /** Returns a path through which the node can open one of the bench's descriptors. */
+  String pathOf(int fd) {
+    return threadDirectory + "/fd/" + fd;
+  }
+
+  /** Ends the restricted thread, after the node's processes have ended. */
+  void close() {
+    closed.complete(null);
   }
 
   private static String whyTracingIsDenied(long error) {

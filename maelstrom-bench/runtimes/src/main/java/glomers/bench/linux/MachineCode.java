@@ -45,9 +45,9 @@ final class MachineCode {
     return assemble(
         "4c8d05" + int32(distance - 7), // lea r8, [rip + words]
         "4983401064 498b4010", // rax = advance += 100
-        "483d10270000 7727", // if (rax > 10,000) goto slow
+        "483d10270000 7728", // if (rax > 10,000) goto slow
         "490300 498900", // rax = now += rax
-        "85ff 7405 83ff05 7504", // if (clock is REALTIME or REALTIME_COARSE)
+        "b9" + int32(TimeCalls.WALL_CLOCKS) + "0fa3f9 7304", // if (clock is a wall clock)
         "49034008", //   rax += wallOffset
         "31d2 b900ca9a3b 48f7f1", // divide by 1,000,000,000
         "488906 48895608 31c0 c3", // store the timespec; return 0

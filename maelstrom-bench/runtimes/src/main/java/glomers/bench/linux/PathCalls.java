@@ -89,28 +89,26 @@ final class PathCalls {
       case STATX -> read(thread, call, 0, 1, follows(thread, 2));
       case FACCESSAT -> read(thread, call, 0, 1, true);
       case READLINKAT -> read(thread, call, 0, 1, false);
-      case TRUNCATE, CHMOD, CHOWN, UTIME, UTIMES, SETXATTR -> change(thread, call, CWD, 0, true);
-      case LCHOWN, LSETXATTR -> change(thread, call, CWD, 0, false);
+      case TRUNCATE, CHMOD, CHOWN, UTIME, UTIMES, SETXATTR, REMOVEXATTR ->
+          change(thread, call, CWD, 0, true);
+      case LCHOWN, LSETXATTR, LREMOVEXATTR -> change(thread, call, CWD, 0, false);
       case FCHMODAT -> change(thread, call, 0, 1, true);
       case FCHOWNAT -> change(thread, call, 0, 1, follows(thread, 4));
       case UTIMENSAT -> change(thread, call, 0, 1, follows(thread, 3));
-      case FCHMOD, FCHOWN, FSETXATTR -> changeOpenFile(thread);
-      case MKDIR -> create(thread, call, argument(thread, CWD, 0, false));
-      case MKDIRAT -> create(thread, call, argument(thread, 0, 1, false));
-      case SYMLINK -> create(thread, call, argument(thread, CWD, 1, false));
-      case SYMLINKAT -> create(thread, call, argument(thread, 1, 2, false));
-      case UNLINK, RMDIR -> remove(thread, call, argument(thread, CWD, 0, false));
-      case UNLINKAT -> remove(thread, call, argument(thread, 0, 1, false));
-      case LINK ->
-          link(thread, call, argument(thread, CWD, 0, false), argument(thread, CWD, 1, false));
+      case FCHMOD, FCHOWN, FSETXATTR, FREMOVEXATTR -> changeOpenFile(thread);
+      case MKDIR -> create(thread, call, entry(thread, CWD, 0));
+      case MKDIRAT -> create(thread, call, entry(thread, 0, 1));
+      case SYMLINK -> create(thread, call, entry(thread, CWD, 1));
+      case SYMLINKAT -> create(thread, call, entry(thread, 1, 2));
+      case UNLINK, RMDIR -> remove(thread, call, entry(thread, CWD, 0));
+      case UNLINKAT -> remove(thread, call, entry(thread, 0, 1));
+      case LINK -> link(thread, call, argument(thread, CWD, 0, false), entry(thread, CWD, 1));
       case LINKAT -> {
         boolean follows = (thread.argument(4) & AT_SYMLINK_FOLLOW) != 0;
-        link(thread, call, argument(thread, 0, 1, follows), argument(thread, 2, 3, false));
+        link(thread, call, argument(thread, 0, 1, follows), entry(thread, 2, 3));
       }
-      case RENAME ->
-          rename(thread, call, argument(thread, CWD, 0, false), argument(thread, CWD, 1, false));
-      case RENAMEAT, RENAMEAT2 ->
-          rename(thread, call, argument(thread, 0, 1, false), argument(thread, 2, 3, false));
+      case RENAME -> rename(thread, call, entry(thread, CWD, 0), entry(thread, CWD, 1));
+      case RENAMEAT, RENAMEAT2 -> rename(thread, call, entry(thread, 0, 1), entry(thread, 2, 3));
       default -> {
         return false;
       }
@@ -122,15 +120,28 @@ final class PathCalls {
     return (thread.argument(flagsIndex) & AT_SYMLINK_NOFOLLOW) == 0;
   }
 
+  /** Resolves the path of a file that a call uses. A trailing slash always follows a link. */
   private Argument argument(TracedThread thread, int directoryIndex, int index, boolean follows)
       throws IOException {
+    String path = thread.process.readString(thread.argument(index));
+    return resolve(thread, directoryIndex, index, path, follows || path.endsWith("/"));
+  }
+
+  /** Resolves the path of a directory entry that a call creates, removes or renames. */
+  private Argument entry(TracedThread thread, int directoryIndex, int index) throws IOException {
+    String path = thread.process.readString(thread.argument(index));
+    return resolve(thread, directoryIndex, index, path, false);
+  }
+
+  private Argument resolve(
+      TracedThread thread, int directoryIndex, int index, String path, boolean follows)
+      throws IOException {
     TracedProcess process = thread.process;
-    String path = process.readString(thread.argument(index));
     int directory = directoryIndex == CWD ? AT_FDCWD : thread.intArgument(directoryIndex);
     Path start = Path.of("/");
     if (!path.startsWith("/")) {
       start =
-          overlay.visible(
+          overlay.visibleDirectory(
               Files.readSymbolicLink(
                   process.proc(directory == AT_FDCWD ? "cwd" : "fd/" + directory)));
     }
@@ -138,6 +149,9 @@ final class PathCalls {
       throw new NoSuchFileException(path);
     }
     Path visible = overlay.resolve(process, start, path, follows);
+    if (visible.startsWith(process.proc("task")) && visible.endsWith("comm")) {
+      return new Argument(index, Path.of("/dev/null"), ""); // pthread_setname_np
+    }
     boolean isOthers =
         visible.startsWith("/proc")
             && visible.getNameCount() > 1
@@ -268,7 +282,9 @@ final class PathCalls {
   private void link(TracedThread thread, Syscall call, Argument from, Argument to)
       throws IOException {
     requireMissing(to.visible);
-    execute(thread, call, from, forWriting(from.visible, true), to, forWriting(to.visible, false));
+    Path source =
+        overlay.isUnnamedOwnFile(from.visible) ? from.visible : forWriting(from.visible, true);
+    execute(thread, call, from, source, to, forWriting(to.visible, false));
   }
 
   private void rename(TracedThread thread, Syscall call, Argument from, Argument to)
@@ -278,8 +294,7 @@ final class PathCalls {
     if (execute(
             thread, call, from, overlay.forMoving(from.visible), to, forWriting(to.visible, true))
         == 0) {
-      overlay.hide(from.visible);
-      overlay.hide(to.visible);
+      overlay.renamed(from.visible, to.visible);
     }
   }
 }

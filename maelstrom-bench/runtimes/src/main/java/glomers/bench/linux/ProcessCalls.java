@@ -53,12 +53,8 @@ final class ProcessCalls {
           thread.waitUninterruptibly(Wait.until(() -> node.threadsOf(process).size() == 1));
         }
       }
-      case WAIT4 -> awaitChild(thread, thread.intArgument(0), thread.argument(2));
-      case WAITID ->
-          awaitChild(
-              thread,
-              thread.intArgument(0) == P_PID ? thread.intArgument(1) : -1,
-              thread.argument(3));
+      case WAIT4 -> wait4(thread);
+      case WAITID -> waitid(thread);
       default -> {
         return false;
       }
@@ -74,6 +70,34 @@ final class ProcessCalls {
               + " called execve while it had several threads, which the bench does not simulate."
               + " Set --bin to the program that it starts.");
     }
+  }
+
+  private void wait4(TracedThread thread) {
+    long id = thread.argument(0);
+    thread.registers.setArgument(0, node.realPid((int) id));
+    awaitChild(thread, thread.intArgument(0), thread.argument(2));
+    thread.afterCall =
+        () -> {
+          long child = node.virtualPid((int) thread.registers.result());
+          thread.registers.setArgument(0, id);
+          thread.registers.changeResult(child);
+        };
+  }
+
+  private void waitid(TracedThread thread) {
+    long id = thread.argument(1);
+    long info = thread.argument(2);
+    thread.registers.setArgument(1, node.realPid((int) id));
+    awaitChild(
+        thread, thread.intArgument(0) == P_PID ? thread.intArgument(1) : -1, thread.argument(3));
+    thread.afterCall =
+        () -> {
+          thread.registers.setArgument(1, id);
+          if (info != 0 && thread.registers.result() == 0) {
+            long sender = info + Signals.SENDER_OFFSET;
+            thread.process.writeInt(sender, node.virtualPid(thread.process.readInt(sender)));
+          }
+        };
   }
 
   private void awaitChild(TracedThread thread, int pid, long options) {

@@ -21,7 +21,6 @@ final class ProgramSetup {
   private static final int PR_SET_TSC = 26;
   private static final int PR_TSC_ENABLE = 1;
   private static final int PR_TSC_SIGSEGV = 2;
-  private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int SECCOMP_SET_MODE_FILTER = 1;
 
   /** Without this flag, kernels before 5.16 slow a filtered process down to limit speculation. */
@@ -30,7 +29,7 @@ final class ProgramSetup {
   // Entries of the auxiliary vector; see getauxval(3).
   private static final long AT_ENTRY = 9;
   private static final long AT_RANDOM = 25;
-  private static final long AT_SYSINFO_EHDR = 33;
+  static final long AT_SYSINFO_EHDR = 33;
 
   /** The unused stack below the stack pointer holds the arguments of the setup's calls. */
   private static final int SCRATCH_BYTES = 8192;
@@ -69,6 +68,9 @@ final class ProgramSetup {
 
   /** Closes the descriptors that the node's first process has inherited from the JVM. */
   void closeInheritedDescriptors() {
+    if (call(Syscall.CLOSE_RANGE, StandardStreams.STDERR + 1, Integer.MAX_VALUE) == 0) {
+      return; // Linux 5.9 and later
+    }
     for (String name : process.proc("fd").toFile().list()) {
       if (Integer.parseInt(name) > StandardStreams.STDERR) {
         call(Syscall.CLOSE, Integer.parseInt(name));
@@ -85,9 +87,11 @@ final class ProgramSetup {
     long code = scratch + 2 * Long.BYTES;
     process.writeLongs(scratch, FILTER.length / SeccompFilter.INSTRUCTION_BYTES, code);
     process.write(code, FILTER);
-    call(Syscall.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
     long result =
         call(Syscall.SECCOMP, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, scratch);
+    if (result == -Errno.EINVAL) {
+      result = call(Syscall.SECCOMP, SECCOMP_SET_MODE_FILTER, 0, scratch); // gVisor lacks the flag
+    }
     Kernel.require(result, "install a seccomp filter");
   }
 
@@ -97,9 +101,9 @@ final class ProgramSetup {
   }
 
   /** Replaces the kernel's vDSO, and the random bytes that the kernel passes to each program. */
-  void replaceClockAndRandomness(SharedMemory shared, RandomGenerator random) {
+  void replaceClockAndRandomness(String sharedMemoryPath, RandomGenerator random) {
     String action = "share memory with a node";
-    long fd = Kernel.require(call(Syscall.OPEN, string(shared.path()), Kernel.O_RDWR), action);
+    long fd = Kernel.require(call(Syscall.OPEN, string(sharedMemoryPath), Kernel.O_RDWR), action);
     long hint = process.executable.isGo() ? LOW_ADDRESS : 0; // otherwise beside the C library
     long address = call(Syscall.MMAP, hint, SharedMemory.BYTES, PROT_READ_WRITE, MAP_SHARED, fd, 0);
     process.sharedAddress = Kernel.require(address, action);

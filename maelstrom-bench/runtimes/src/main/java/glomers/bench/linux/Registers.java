@@ -83,6 +83,11 @@ final class Registers {
     set(RAX, result);
   }
 
+  /** Changes the result of a call that the kernel has just executed. */
+  void changeResult(long result) {
+    set(RAX, result);
+  }
+
   /** Replaces the system call that the thread has entered. */
   void replaceCall(long number, long... arguments) {
     set(ORIG_RAX, number);

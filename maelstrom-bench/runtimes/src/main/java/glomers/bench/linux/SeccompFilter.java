@@ -1,9 +1,10 @@
 package glomers.bench.linux;
 
-import glomers.bench.linux.Syscall.Filter;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The BPF program that decides which system calls stop a node's thread; see seccomp(2).
@@ -31,6 +32,7 @@ final class SeccompFilter {
   private static final int NUMBER = 0;
   private static final int ARCHITECTURE = 4;
   private static final int FIRST_ARGUMENT = 16;
+  private static final int SECOND_ARGUMENT = 24;
   private static final int THIRD_ARGUMENT = 32;
 
   private final ByteBuffer code = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
@@ -43,18 +45,47 @@ final class SeccompFilter {
     filter.emit(JUMP_IF_EQUAL, 1, 0, Syscall.ARCHITECTURE);
     filter.emit(RETURN, 0, 0, FAIL_AS_MISSING);
     filter.emit(LOAD, 0, 0, NUMBER);
-    filter.emit(JUMP_IF_EQUAL, 1, 0, Syscall.FUTEX.number); // the most frequent call comes first
-    filter.emit(JUMP_IF_EQUAL, 0, 1, Syscall.READ.number);
-    filter.emit(RETURN, 0, 0, TRACE);
     filter.allowShortOutput();
-    for (Syscall call : Syscall.values()) {
-      if (call.filter != Filter.TRACE) {
-        filter.emit(JUMP_IF_EQUAL, 0, 1, call.number);
-        filter.emit(RETURN, 0, 0, call.filter == Filter.ALLOW ? ALLOW : FAIL_AS_MISSING);
-      }
-    }
-    filter.emit(RETURN, 0, 0, TRACE);
+    filter.allowBasicFcntl();
+    filter.search(
+        IntStream.rangeClosed(0, Syscall.NUMBERS)
+            .filter(number -> number == 0 || action(number) != action(number - 1))
+            .boxed()
+            .toList());
     return Arrays.copyOf(filter.code.array(), filter.code.position());
+  }
+
+  private static int action(int number) {
+    return switch (Syscall.filterOf(number)) {
+      case ALLOW -> ALLOW;
+      case MISSING -> FAIL_AS_MISSING;
+      case CHECK, TRACE, REFUSE -> TRACE;
+    };
+  }
+
+  /**
+   * Emits a binary search, which takes 2n - 1 instructions for n ranges. The kernel evaluates the
+   * filter for every call number when a node starts.
+   *
+   * @param starts the first number of each range of calls that have the same action
+   */
+  private void search(List<Integer> starts) {
+    int half = starts.size() / 2;
+    if (half == 0) {
+      emit(RETURN, 0, 0, action(starts.getFirst()));
+    } else {
+      emit(JUMP_IF_GREATER, 2 * half - 1, 0, starts.get(half) - 1);
+      search(starts.subList(0, half));
+      search(starts.subList(half, starts.size()));
+    }
+  }
+
+  private void allowBasicFcntl() {
+    emit(JUMP_IF_EQUAL, 0, 4, Syscall.FCNTL.number);
+    emit(LOAD, 0, 0, SECOND_ARGUMENT);
+    emit(JUMP_IF_GREATER, 1, 0, GuardedCalls.LAST_BASIC_FCNTL);
+    emit(RETURN, 0, 0, ALLOW);
+    emit(RETURN, 0, 0, TRACE);
   }
 
   private void allowShortOutput() {

@@ -84,9 +84,8 @@ final class SharedMemory {
     elf.putLong(bytes).putLong(bytes).putLong(Long.BYTES);
   }
 
-  /** Returns the path through which a process opens this memory. */
-  String path() {
-    return Kernel.sharedPath(fd);
+  int fd() {
+    return fd;
   }
 
   /** Returns the node's monotonic time. */

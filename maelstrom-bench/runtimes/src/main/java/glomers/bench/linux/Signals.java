@@ -22,14 +22,15 @@ final class Signals {
   static final int SIGKILL = 9;
   static final int SIGSEGV = 11;
   static final int SIGALRM = 14;
+  static final int SIGCHLD = 17;
   static final int SIGSTOP = 19;
 
   /** SIGCHLD, SIGCONT, SIGURG and SIGWINCH have no effect without a handler. */
-  private static final long IGNORED_BY_DEFAULT = bit(17) | bit(18) | bit(23) | bit(28);
+  private static final long IGNORED_BY_DEFAULT = bit(SIGCHLD) | bit(18) | bit(23) | bit(28);
 
   // The layout of a siginfo_t.
   private static final int CODE_OFFSET = 8;
-  private static final int SENDER_OFFSET = 16;
+  static final int SENDER_OFFSET = 16;
   private static final int VALUE_OFFSET = 24;
   private static final int INFO_BYTES = 128;
 
@@ -97,7 +98,9 @@ final class Signals {
                     || process.virtualPid == pid)
             .toList();
     sender.setResult(
-        targets.isEmpty() && !sender.process.endedChildren.contains(pid) ? -Errno.ESRCH : 0);
+        targets.isEmpty() && !sender.process.endedChildren.contains(node.realPid(pid))
+            ? -Errno.ESRCH
+            : 0);
     targets.forEach(target -> send(target, signal));
   }
 
@@ -177,12 +180,19 @@ final class Signals {
         sets.get("SigCgt"));
   }
 
-  /** Makes a signal from the bench look as if the process had sent it, which runtimes check. */
+  /**
+   * Replaces the real ID of a signal's sender. A signal from the bench looks as if the process had
+   * sent it, which runtimes check.
+   */
   void hideSender(TracedThread thread) {
     MemorySegment info = kernel.buffer;
     kernel.ptrace(Kernel.PTRACE_GETSIGINFO, thread.tid, 0, info.address());
-    if (info.get(JAVA_INT, SENDER_OFFSET) == BENCH_PID) {
-      info.set(JAVA_INT, SENDER_OFFSET, thread.process.virtualPid);
+    int sender = info.get(JAVA_INT, SENDER_OFFSET);
+    if (sender == BENCH_PID || info.get(JAVA_INT, 0) == SIGCHLD) {
+      info.set(
+          JAVA_INT,
+          SENDER_OFFSET,
+          sender == BENCH_PID ? thread.process.virtualPid : node.virtualPid(sender));
       kernel.ptrace(Kernel.PTRACE_SETSIGINFO, thread.tid, 0, info.address());
     }
   }

@@ -16,7 +16,6 @@ enum Syscall {
   RT_SIGACTION(13, Filter.ALLOW),
   RT_SIGPROCMASK(14, Filter.ALLOW),
   RT_SIGRETURN(15, Filter.ALLOW),
-  IOCTL(16, Filter.ALLOW),
   PREAD64(17, Filter.ALLOW),
   PIPE(22, Filter.ALLOW),
   MREMAP(25, Filter.ALLOW),
@@ -30,7 +29,6 @@ enum Syscall {
   SETSOCKOPT(54, Filter.ALLOW),
   GETSOCKOPT(55, Filter.ALLOW),
   UNAME(63, Filter.ALLOW),
-  FCNTL(72, Filter.ALLOW),
   FLOCK(73, Filter.ALLOW),
   FCHDIR(81, Filter.ALLOW),
   UMASK(95, Filter.ALLOW),
@@ -52,18 +50,13 @@ enum Syscall {
   RT_SIGPENDING(127, Filter.ALLOW),
   SIGALTSTACK(131, Filter.ALLOW),
   FSTATFS(138, Filter.ALLOW),
-  GETPRIORITY(140, Filter.ALLOW),
-  SCHED_GETPARAM(143, Filter.ALLOW),
-  SCHED_GETSCHEDULER(145, Filter.ALLOW),
   SCHED_GET_PRIORITY_MAX(146, Filter.ALLOW),
   SCHED_GET_PRIORITY_MIN(147, Filter.ALLOW),
   MLOCK(149, Filter.ALLOW),
   MUNLOCK(150, Filter.ALLOW),
   MLOCKALL(151, Filter.ALLOW),
   MUNLOCKALL(152, Filter.ALLOW),
-  PRCTL(157, Filter.ALLOW),
   ARCH_PRCTL(158, Filter.ALLOW),
-  SETRLIMIT(160, Filter.ALLOW),
   READAHEAD(187, Filter.ALLOW),
   FGETXATTR(193, Filter.ALLOW),
   FLISTXATTR(196, Filter.ALLOW),
@@ -83,12 +76,21 @@ enum Syscall {
   EPOLL_CREATE1(291, Filter.ALLOW),
   PIPE2(293, Filter.ALLOW),
   PREADV(295, Filter.ALLOW),
-  PRLIMIT64(302, Filter.ALLOW),
   MEMFD_CREATE(319, Filter.ALLOW),
   MEMBARRIER(324, Filter.ALLOW),
   PKEY_MPROTECT(329, Filter.ALLOW),
   PKEY_ALLOC(330, Filter.ALLOW),
   PKEY_FREE(331, Filter.ALLOW),
+
+  // Calls of which only some uses stay within the node.
+  IOCTL(16, Filter.CHECK),
+  FCNTL(72, Filter.CHECK),
+  GETPRIORITY(140, Filter.CHECK),
+  SCHED_GETPARAM(143, Filter.CHECK),
+  SCHED_GETSCHEDULER(145, Filter.CHECK),
+  PRCTL(157, Filter.CHECK),
+  SETRLIMIT(160, Filter.CHECK),
+  PRLIMIT64(302, Filter.CHECK),
 
   // Newer calls and optimizations. Runtimes fall back to older calls where these are missing.
   SENDFILE(40, Filter.MISSING),
@@ -105,6 +107,9 @@ enum Syscall {
   OPENAT2(437, Filter.MISSING),
   PIDFD_GETFD(438, Filter.MISSING),
   EPOLL_PWAIT2(441, Filter.MISSING),
+  LANDLOCK_CREATE_RULESET(444, Filter.MISSING),
+  LANDLOCK_ADD_RULE(445, Filter.MISSING),
+  LANDLOCK_RESTRICT_SELF(446, Filter.MISSING),
   FUTEX_WAITV(449, Filter.MISSING),
   FCHMODAT2(452, Filter.MISSING),
   MAP_SHADOW_STACK(453, Filter.MISSING),
@@ -171,6 +176,9 @@ enum Syscall {
   LGETXATTR(192),
   LISTXATTR(194),
   LLISTXATTR(195),
+  REMOVEXATTR(197),
+  LREMOVEXATTR(198),
+  FREMOVEXATTR(199),
   GETDENTS64(217),
   UTIMES(235),
   OPENAT(257),
@@ -247,28 +255,28 @@ enum Syscall {
   GETRANDOM(318),
 
   // Calls that are not simulated. They are listed so that a refusal can name them.
-  SHMGET(29),
-  ACCEPT(43),
-  LISTEN(50),
-  SEMGET(64),
-  MSGGET(68),
-  PTRACE(101),
-  RT_SIGQUEUEINFO(129),
-  MKNOD(133),
-  PERSONALITY(135),
-  CHROOT(161),
-  MOUNT(165),
-  IO_SETUP(206),
-  MQ_OPEN(240),
-  INOTIFY_INIT(253),
-  MKNODAT(259),
-  UNSHARE(272),
-  ACCEPT4(288),
-  INOTIFY_INIT1(294),
-  PERF_EVENT_OPEN(298),
-  SENDMMSG(307),
-  SECCOMP(317),
-  EXECVEAT(322);
+  SHMGET(29, Filter.REFUSE),
+  ACCEPT(43, Filter.REFUSE),
+  LISTEN(50, Filter.REFUSE),
+  SEMGET(64, Filter.REFUSE),
+  MSGGET(68, Filter.REFUSE),
+  PTRACE(101, Filter.REFUSE),
+  RT_SIGQUEUEINFO(129, Filter.REFUSE),
+  MKNOD(133, Filter.REFUSE),
+  PERSONALITY(135, Filter.REFUSE),
+  CHROOT(161, Filter.REFUSE),
+  MOUNT(165, Filter.REFUSE),
+  IO_SETUP(206, Filter.REFUSE),
+  MQ_OPEN(240, Filter.REFUSE),
+  INOTIFY_INIT(253, Filter.REFUSE),
+  MKNODAT(259, Filter.REFUSE),
+  UNSHARE(272, Filter.REFUSE),
+  ACCEPT4(288, Filter.REFUSE),
+  INOTIFY_INIT1(294, Filter.REFUSE),
+  PERF_EVENT_OPEN(298, Filter.REFUSE),
+  SENDMMSG(307, Filter.REFUSE),
+  SECCOMP(317, Filter.REFUSE),
+  EXECVEAT(322, Filter.REFUSE);
 
   /** What the seccomp filter does with a call. */
   enum Filter {
@@ -276,14 +284,24 @@ enum Syscall {
     ALLOW,
     /** It fails with {@code ENOSYS}, as on an older kernel. */
     MISSING,
+    /** The thread stops, and the bench checks the arguments. The thread's turn continues. */
+    CHECK,
     /** The thread stops, and the bench handles the call. */
-    TRACE
+    TRACE,
+    /** The thread stops, and the bench refuses to simulate the program. */
+    REFUSE
   }
 
   /** {@code AUDIT_ARCH_X86_64}: the architecture to which these numbers belong. */
   static final int ARCHITECTURE = 0xc000_003e;
 
-  private static final Syscall[] BY_NUMBER = new Syscall[512];
+  /** All listed calls have lower numbers. */
+  static final int NUMBERS = 512;
+
+  /** Calls with higher numbers date from Linux 5.1 or later, so programs can do without them. */
+  static final int LAST_OLD_NUMBER = 334;
+
+  private static final Syscall[] BY_NUMBER = new Syscall[NUMBERS];
 
   static {
     for (Syscall call : values()) {
@@ -306,6 +324,13 @@ enum Syscall {
   static Optional<Syscall> of(long number) {
     return Optional.ofNullable(
         number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[(int) number] : null);
+  }
+
+  /** Returns how the filter treats a number. An old call that is not listed is refused. */
+  static Filter filterOf(int number) {
+    return of(number)
+        .map(call -> call.filter)
+        .orElse(number > LAST_OLD_NUMBER ? Filter.MISSING : Filter.REFUSE);
   }
 
   /** Returns the name of a call as its manual page has it, or else its number. */

@@ -15,6 +15,7 @@ final class SystemCalls {
   private final StreamCalls streams;
   private final PathCalls paths;
   private final ProcessCalls processes;
+  private final GuardedCalls guarded;
 
   SystemCalls(TracedNode node, TimeCalls time) {
     this.node = node;
@@ -23,15 +24,23 @@ final class SystemCalls {
     this.streams = new StreamCalls(node, time, files);
     this.paths = new PathCalls(node);
     this.processes = new ProcessCalls(node);
+    this.guarded = new GuardedCalls(node);
   }
 
-  void handle(TracedThread thread) {
+  /** Handles the call that a thread has entered, and returns whether that ends its turn. */
+  boolean handle(TracedThread thread) {
     long number = thread.registers.syscallNumber();
-    if (!Syscall.of(number).map(call -> handle(thread, call)).orElse(false)) {
+    Syscall call = Syscall.of(number).orElse(null);
+    if (call != null && call.filter == Syscall.Filter.CHECK) {
+      guarded.handle(thread, call);
+      return false;
+    }
+    if (call == null || !handle(thread, call)) {
       throw new Guest.Unsupported(
           "%s made the system call %s%s, which the bench does not simulate. To run it as processes, leave out --simulate."
               .formatted(node.name(), Syscall.nameOf(number), detail(thread)));
     }
+    return true;
   }
 
   private boolean handle(TracedThread thread, Syscall call) {

@@ -15,8 +15,9 @@ final class TimeCalls {
   /** The flag with which a timeout is a point in time instead of a duration. */
   static final int ABSOLUTE = 1;
 
-  private static final int CLOCK_REALTIME = 0;
-  private static final int CLOCK_REALTIME_COARSE = 5;
+  /** A bit for each of CLOCK_REALTIME, REALTIME_COARSE, REALTIME_ALARM and TAI. */
+  static final int WALL_CLOCKS = 1 | 1 << 5 | 1 << 8 | 1 << 11;
+
   private static final long CLOCK_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** Longer timeouts never expire. The limit keeps sums of times within 64 bits. */
@@ -141,7 +142,7 @@ final class TimeCalls {
   }
 
   static boolean isWallClock(long clockId) {
-    return (int) clockId == CLOCK_REALTIME || (int) clockId == CLOCK_REALTIME_COARSE;
+    return (WALL_CLOCKS >> (int) clockId & 1) != 0;
   }
 
   /** Reads a {@code timespec} or {@code timeval}. Returns {@link Wait#NEVER} for a null address. */

@@ -121,7 +121,7 @@ final class Timers {
       case TIMERFD_CREATE -> {
         TimerFd timer = new TimerFd(TimeCalls.isWallClock(thread.argument(0)));
         descriptorsByName.put(node.kernel.nameOf(timer.pipe), timer);
-        long path = node.share(thread, 0, Kernel.sharedPath(timer.pipe.readFd()));
+        long path = node.share(thread, 0, node.launcher.pathOf(timer.pipe.readFd()));
         thread.substitute(
             Syscall.OPEN, path, thread.argument(1) & (Kernel.O_NONBLOCK | Kernel.O_CLOEXEC));
       }

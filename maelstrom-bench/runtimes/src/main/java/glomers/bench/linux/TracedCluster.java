@@ -7,6 +7,7 @@ import glomers.bench.node.ServerNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ final class TracedCluster implements ProgramSource {
   private final PreemptionPolicy policy;
   private final Function<Path, Executable> onExecute;
   private final Supplier<NodeFiles> newFiles;
+  private final Consumer<TracedNode> beforeTurn;
   private int nextProcessId = FIRST_PROCESS_ID;
   private double preemptionShare;
   private boolean usesFirstScheduler;
@@ -28,7 +30,9 @@ final class TracedCluster implements ProgramSource {
       List<String> command,
       PreemptionPolicy policy,
       Function<Path, Executable> onExecute,
-      Supplier<NodeFiles> newFiles) {
+      Supplier<NodeFiles> newFiles,
+      Consumer<TracedNode> beforeTurn) {
+    this.beforeTurn = beforeTurn;
     this.command = command;
     this.policy = policy;
     this.onExecute = onExecute;
@@ -62,6 +66,10 @@ final class TracedCluster implements ProgramSource {
   /** See {@link glomers.bench.engine.Decisions#needFirstScheduler}. */
   boolean usesFirstScheduler() {
     return usesFirstScheduler;
+  }
+
+  void beforeTurn(TracedNode node) {
+    beforeTurn.accept(node);
   }
 
   /** Returns what is known about a file that a node has begun to execute. */

@@ -69,6 +69,7 @@ final class TracedGuest extends StreamGuest {
       if (next == null) {
         return Math.min(timerNanos, node.scheduler.wakeUpNanos());
       }
+      cluster.beforeTurn(node);
       tracer.runTurn(next);
       if (turns % TURNS_PER_DRAIN == 0) {
         node.drainOutput();

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ final class TracedNode {
   final TracedCluster cluster;
   final Guest.World world;
   final FileOverlay overlay;
+  final Launcher launcher = new Launcher(kernel);
   final SharedMemory shared;
   final StandardStreams streams;
   final SplittableRandom entropy;
@@ -38,6 +41,10 @@ final class TracedNode {
   final List<TracedProcess> processes = new ArrayList<>();
 
   private final Map<String, Kind> kindsByName;
+
+  /** The virtual ID of each process that the node has had, by its real ID. */
+  private final Map<Integer, Integer> virtualPids = new HashMap<>();
+
   private int nextThreadId = FIRST_THREAD_ID;
 
   /** How the node's first process has ended; empty while it runs. */
@@ -95,6 +102,7 @@ final class TracedNode {
   TracedThread addProcess(int pid, TracedProcess parent) {
     TracedProcess process = new TracedProcess(kernel, pid, cluster.newProcessId(), parent);
     processes.add(process);
+    virtualPids.put(pid, process.virtualPid);
     scheduler.threads.add(new TracedThread(kernel, pid, process.virtualPid, process));
     return scheduler.threads.getLast();
   }
@@ -102,6 +110,27 @@ final class TracedNode {
   TracedThread addThread(int tid, TracedProcess process) {
     scheduler.threads.add(new TracedThread(kernel, tid, nextThreadId++, process));
     return scheduler.threads.getLast();
+  }
+
+  /** Returns the thread with a real or virtual ID. A process's ID is that of its first thread. */
+  Optional<TracedThread> thread(int id) {
+    return scheduler.threads.stream()
+        .filter(thread -> thread.tid == id || thread.virtualTid == id)
+        .findFirst();
+  }
+
+  /** Returns the virtual ID of one of the node's processes, and any other number unchanged. */
+  int virtualPid(int pid) {
+    return virtualPids.getOrDefault(pid, pid);
+  }
+
+  /** Returns the real ID of one of the node's processes, and any other number unchanged. */
+  int realPid(int id) {
+    return virtualPids.entrySet().stream()
+        .filter(entry -> entry.getValue() == id)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(id);
   }
 
   List<TracedThread> threadsOf(TracedProcess process) {
@@ -224,6 +253,7 @@ final class TracedNode {
       kill(last);
       removeZombie(last);
     }
+    launcher.close();
     timers.close();
     streams.close();
     shared.close();

@@ -36,6 +36,9 @@ final class TracedProcess {
 
   Breakpoints breakpoints = new Breakpoints();
 
+  /** The file that the process executes. */
+  Path program = Path.of("");
+
   Executable executable = Executable.UNKNOWN;
 
   /** Null unless this is a Go program whose monitor thread has started. */
@@ -64,6 +67,7 @@ final class TracedProcess {
     this.parent = parent;
     this.pidfd = (int) kernel.call(Syscall.PIDFD_OPEN, pid, 0, 0);
     if (parent != null) {
+      program = parent.program;
       executable = parent.executable;
       loadOffset = parent.loadOffset;
       sharedAddress = parent.sharedAddress;

@@ -6,7 +6,6 @@ import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,10 +13,12 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -74,7 +75,7 @@ public final class TracedProgram implements ProgramSource {
     requireLinuxOnX86(System.getProperty("os.name"), System.getProperty("os.arch"));
     Path realFolder = folder.toRealPath();
     new TracedProgram(Path.of(SHELL), realFolder, false, PreemptionPolicy.NEVER)
-        .executes(List.of("-c", ":"), _ -> false);
+        .probe(List.of("-c", ":"), _ -> false);
     return new TracedProgram(file.toRealPath(), realFolder, keepsFiles, policy);
   }
 
@@ -100,22 +101,22 @@ public final class TracedProgram implements ProgramSource {
   }
 
   /**
-   * Starts one node, and returns whether it executes a certain kind of file during a short run. The
-   * run ends before that file's first instruction.
+   * Starts one node of a script, and reports what it does until it has answered {@code init}.
+   *
+   * @param isInterpreter recognizes the executables that can also be simulated without tracing
+   * @throws Guest.Unsupported if the node makes an unsupported call while no such executable runs
    */
-  public boolean executes(List<String> arguments, Predicate<Path> isWanted) {
-    boolean[] isFound = {false};
-    Function<Path, Executable> watch =
-        path -> {
-          isFound[0] = isWanted.test(path);
-          if (isFound[0]) {
-            throw new Guest.Breakdown("executed " + path);
-          }
-          return executable(path);
-        };
+  public ScriptProbe probe(List<String> arguments, Predicate<Path> isInterpreter) {
+    ScriptProbe probe = new ScriptProbe(isInterpreter);
     TestOptions options = Flags.with(TestOptions.defaults("echo", 1), Map.of("--time-limit", "1"));
-    new SeedTest(options, cluster(arguments, watch), arguments).run(RunObserver.NONE);
-    return isFound[0];
+    try {
+      new SeedTest(options, cluster(arguments, probe::beforeTurn), arguments).run(probe);
+    } catch (Guest.Unsupported e) {
+      if (!probe.runsInterpreter()) {
+        throw e;
+      }
+    }
+    return probe;
   }
 
   private Executable executable(Path path) {
@@ -127,11 +128,21 @@ public final class TracedProgram implements ProgramSource {
 
   @Override
   public Optional<String> remark() {
-    return Launcher.canFixAddresses(Kernel.ofThread())
-        ? Optional.empty()
-        : Optional.of(
-            "This system does not let the bench turn off address randomization (in Docker, add --security-opt"
-                + " seccomp=unconfined). Runs are still reproducible unless the program's behavior depends on addresses.");
+    List<String> notices = new ArrayList<>();
+    if (!Launcher.canFixAddresses(Kernel.ofThread())) {
+      notices.add(
+          "This system does not let the bench turn off address randomization (in Docker, add --security-opt"
+              + " seccomp=unconfined). Runs are still reproducible unless the program's behavior depends on addresses.");
+    }
+    executable(file); // the probe has recorded the executables that a script starts
+    if (policy != PreemptionPolicy.NEVER
+        && executables.values().stream().allMatch(each -> each.lines().isEmpty())) {
+      notices.add(
+          "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races."
+                  .formatted(file.getFileName())
+              + " For C, C++ or Rust, build with debug information and without remapped paths.");
+    }
+    return notices.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", notices));
   }
 
   @Override
@@ -149,16 +160,17 @@ public final class TracedProgram implements ProgramSource {
 
   @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
-    return cluster(arguments, this::executable).starter(arguments);
+    return cluster(arguments, _ -> {}).starter(arguments);
   }
 
   @Override
   public ServerNode.Factory nodes(int count, List<String> arguments) {
-    return cluster(arguments, this::executable).nodes(count, arguments);
+    return cluster(arguments, _ -> {}).nodes(count, arguments);
   }
 
-  private TracedCluster cluster(List<String> arguments, Function<Path, Executable> onExecute) {
+  private TracedCluster cluster(List<String> arguments, Consumer<TracedNode> beforeTurn) {
     List<String> command = Stream.concat(Stream.of(file.toString()), arguments.stream()).toList();
-    return new TracedCluster(command, policy, onExecute, () -> new NodeFiles(folder, keepsFiles));
+    return new TracedCluster(
+        command, policy, this::executable, () -> new NodeFiles(folder, keepsFiles), beforeTurn);
   }
 }

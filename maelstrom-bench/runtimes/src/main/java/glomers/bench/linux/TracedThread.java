@@ -22,6 +22,11 @@ final class TracedThread {
   /** Null if the thread can run. */
   Wait wait;
 
+  /**
+   * Runs when the kernel has executed the thread's present call; null if there is nothing to do.
+   */
+  Runnable afterCall;
+
   /** The signals that are blocked during the wait, if the call sets a mask of its own. */
   OptionalLong signalMaskOfWait = OptionalLong.empty();
 
@@ -115,8 +120,14 @@ final class TracedThread {
     monitor.end();
     isBeforeCall = stop.event() == Stop.SECCOMP;
     registers.isModified = false;
-    if (kernel.ptrace(Kernel.PTRACE_GETREGS, tid, 0, kernel.buffer.address()) == 0) {
+    long result = kernel.ptrace(Kernel.PTRACE_GETREGS, tid, 0, kernel.buffer.address());
+    if (result == 0) {
       MemorySegment.copy(kernel.buffer, JAVA_LONG, 0, registers.values, 0, Registers.COUNT);
+    } else if (result != -Errno.ESRCH) {
+      throw new Guest.Unsupported(
+          ("The system does not let the bench read the registers of a node (errno %d). The usual cause is a"
+                  + " processor emulator, such as Rosetta in an amd64 container on a Mac. %s")
+              .formatted(-result, TracedProgram.ALTERNATIVES));
     }
     return stop;
   }

@@ -53,7 +53,10 @@ final class Tracer {
     try {
       Path directory = node.overlay.start();
       TracedThread first =
-          node.addProcess(Launcher.start(node.kernel, node.cluster.command(), node.streams), null);
+          node.addProcess(
+              node.launcher.start(
+                  node.cluster.command(), node.streams, node.overlay.files().folder()),
+              null);
       Stop stop = first.awaitStop();
       while (!stop.hasEnded() && stop.event() != Stop.EXEC && stop.event() != Stop.EXIT) {
         stop = first.resume(Kernel.PTRACE_CONT, 0);
@@ -76,10 +79,10 @@ final class Tracer {
 
   private void beginProgram(TracedThread thread, ProgramSetup setup) {
     try {
-      Executable executable =
-          node.cluster.executable(Files.readSymbolicLink(thread.process.proc("exe")));
+      thread.process.program = Files.readSymbolicLink(thread.process.proc("exe"));
+      Executable executable = node.cluster.executable(thread.process.program);
       thread.process.executable = executable;
-      setup.replaceClockAndRandomness(node.shared, node.entropy);
+      setup.replaceClockAndRandomness(node.launcher.pathOf(node.shared.fd()), node.entropy);
       setup.trapTimestampCounter(executable.mayUseTimestampCounter());
       thread.process.loadOffset = setup.entryAddress() - executable.entryAddress();
       preemptions.beginProgram(thread.process);
@@ -115,9 +118,8 @@ final class Tracer {
     signal = 0;
     Stop stop;
     do {
-      stop =
-          thread.resume(
-              preemptions.countsCalls() ? Kernel.PTRACE_SYSCALL : Kernel.PTRACE_CONT, signal);
+      boolean stopsAtCalls = preemptions.countsCalls() || thread.afterCall != null;
+      stop = thread.resume(stopsAtCalls ? Kernel.PTRACE_SYSCALL : Kernel.PTRACE_CONT, signal);
       signal = 0;
       node.wakeQueue.apply(thread.process, node.futexes);
     } while (!endsTurn(thread, stop));
@@ -135,7 +137,7 @@ final class Tracer {
           isRepeatingCall = false;
           return false;
         }
-        node.calls.handle(thread);
+        return node.calls.handle(thread);
       }
       case Stop.FORK, Stop.VFORK, Stop.CLONE -> adoptChild(thread, stop);
       case Stop.EXEC -> {
@@ -152,6 +154,11 @@ final class Tracer {
         }
       }
       default -> {
+        if (stop.isAtSyscall() && thread.afterCall != null) {
+          thread.afterCall.run();
+          thread.afterCall = null;
+          return false;
+        }
         // At the entry of a system call, the kernel has preset its result to ENOSYS.
         return stop.isAtSyscall()
             ? !isRepeatingCall
@@ -171,6 +178,9 @@ final class Tracer {
             ? node.addProcess(tid, parent.process)
             : node.addThread(tid, parent.process);
     child.awaitStop();
+    if (child.process != parent.process) {
+      parent.afterCall = () -> parent.registers.changeResult(child.process.virtualPid);
+    }
     child.exitFutex = (flags & CLONE_CHILD_CLEARTID) == 0 ? 0 : parent.argument(3);
     if (stop.event() == Stop.VFORK) {
       child.process.suspendsParent = true;

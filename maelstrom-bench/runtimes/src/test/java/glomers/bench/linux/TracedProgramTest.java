@@ -1,12 +1,19 @@
 package glomers.bench.linux;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.node.Guest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tests that trace programs are in the command line's module: {@code NativeProgramTest}. */
+/** Tests how the bench reacts to other systems, by mocking the calls that fail there. */
 final class TracedProgramTest {
 
   @ParameterizedTest
@@ -19,5 +26,31 @@ final class TracedProgramTest {
     assertThatThrownBy(() -> TracedProgram.requireLinuxOnX86(system, processor))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContainingAll(system + " on " + processor, step);
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void an_emulator_that_hides_registers_is_named(@TempDir Path folder) throws Exception {
+    Path program = Files.createFile(folder.resolve("program"));
+    assertThatThrownBy(() ->
+            NativePrograms.whileFailing(
+                Syscall.PTRACE,
+                0,
+                Kernel.PTRACE_GETREGS,
+                Errno.EIO,
+                () -> NativePrograms.load(program)))
+        .hasMessageContaining("Rosetta")
+        .hasMessageNotContaining("32-bit");
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void a_kernel_without_the_speculation_flag_can_trace(@TempDir Path folder) throws Exception {
+    Path script = Files.writeString(folder.resolve("run"), "#!/bin/sh\necho $$ >&2\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    assertThat(
+            NativePrograms.whileFailing(
+                Syscall.SECCOMP, 1, 4, Errno.EINVAL, () -> NativePrograms.simulate(script)))
+        .containsExactly("5000000"); // the virtual process ID shows that the filter is installed
   }
 }

@@ -1,0 +1,56 @@
+package glomers.bench.linux;
+
+import glomers.bench.engine.EventLoop;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.Guest;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.TestRun;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+
+/** Watches a traced script until it has answered {@code init}, to find out what it starts. */
+public final class ScriptProbe implements RunObserver {
+
+  private final Predicate<Path> isInterpreter;
+  private EventLoop loop;
+  private boolean runsInterpreter;
+  private boolean changesFiles;
+
+  ScriptProbe(Predicate<Path> isInterpreter) {
+    this.isInterpreter = isInterpreter;
+  }
+
+  /** Returns whether the node is one of the interpreters, rather than a program that used one. */
+  public boolean runsInterpreter() {
+    return runsInterpreter;
+  }
+
+  /** Returns whether the script would change the machine's files before it starts the node. */
+  public boolean changesFiles() {
+    return changesFiles;
+  }
+
+  @Override
+  public void starts(TestRun run) {
+    loop = run.loop();
+  }
+
+  @Override
+  public void began(long loopNanos) {
+    loop.stop();
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {}
+
+  void beforeTurn(TracedNode node) {
+    runsInterpreter =
+        node.processes.stream().anyMatch(process -> isInterpreter.test(process.program));
+    if (!runsInterpreter) {
+      changesFiles = node.overlay.hidesChangesToMachine();
+    } else if (isInterpreter.test(node.processes.getFirst().program)) {
+      throw new Guest.Breakdown("has become an interpreter"); // nothing of the script is left
+    }
+  }
+}
