@@ -7,6 +7,7 @@ import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RegisterFixtures;
+import glomers.bench.fixture.SetFixtures;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.Latency;
@@ -223,6 +224,45 @@ final class ShrinkerTest {
     assertThat(plan.options().nodes()).containsExactly("n0", "n1", "n2");
     assertThat(SeedRun.recorded(SeedTest.of(plan, counter(true))).judgement().validity())
         .isEqualTo(Validity.VALID);
+  }
+
+  static List<Arguments> plantedBugs() {
+    List<Arguments> bugs = new ArrayList<>();
+    for (BroadcastFixtures bug :
+        List.of(
+            BroadcastFixtures.NEVER_GOSSIPS,
+            BroadcastFixtures.GOSSIPS_WITHOUT_RETRY,
+            BroadcastFixtures.GIVES_UP,
+            BroadcastFixtures.SPARES_THE_FIRST_NODE,
+            BroadcastFixtures.FORGETS,
+            BroadcastFixtures.INVENTS)) {
+      bugs.add(Arguments.of(test("broadcast", bug, NemesisKind.PARTITION), BroadcastFixtures.GOOD));
+    }
+    bugs.add(Arguments.of(test("g-counter", CounterFixtures.GOSSIPS_SUMS), CounterFixtures.GOOD));
+    bugs.add(
+        Arguments.of(
+            test("g-counter", CounterFixtures.COUNTS_A_RETRIED_ADD_TWICE), CounterFixtures.GOOD));
+    bugs.add(
+        Arguments.of(
+            test("g-set", SetFixtures.TELLS_ONCE, NemesisKind.PARTITION), SetFixtures.GOOD));
+    bugs.add(Arguments.of(test("g-set", SetFixtures.TAKES_OVER), SetFixtures.GOOD));
+    bugs.add(
+        Arguments.of(test("unique-ids", Fixtures.idsByPerNodeCounter()), Fixtures.goodUniqueIds()));
+    bugs.add(
+        Arguments.of(
+            test("unique-ids", Fixtures.idsThatRepeatAfterRestart(), NemesisKind.KILL),
+            Fixtures.goodUniqueIds()));
+    return bugs;
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("plantedBugs")
+  void the_repaired_program_passes_the_shrunk_plan(SeedTest test, NodeProgram<?, ?> repaired) {
+    SeedRun replay = SeedRun.recorded(SeedTest.of(shrunk(test).plan(), ProgramSource.of(repaired)));
+    assertThat(replay.judgement().validity().isFailure())
+        .as("%s", replay.judgement().reasons())
+        .isFalse();
   }
 
   @Test
