@@ -293,12 +293,12 @@ final class SolutionCheck {
     Program program = solution.choice.program();
     String advice =
         program.simulationObstacle().isPresent()
-            ? "on x86-64 Linux, you can also simulate it as a jar"
+            ? "on Linux, you can also simulate it as a jar"
             : TracedProgram.isSupported()
                 ? "add --simulate to insist on simulation"
                 : program.compilesToWebAssembly()
-                    ? "add --simulate to simulate it as WebAssembly"
-                    : "use an x86-64 Linux machine to simulate it";
+                    ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
+                    : "use Linux or the bench's dev container to simulate it";
     solution
         .harness
         .whyNotSimulated()

@@ -30,7 +30,7 @@ enum WasmSource {
 
   private static final String NATIVE_ADVICE =
       "\nWebAssembly has no threads or sockets, so libraries such as tokio do not compile to it."
-          + " On x86-64 Linux or in WSL2, build the program as usual and pass the executable to --bin.";
+          + " On Linux or in WSL2, build the program as usual and pass the executable to --bin.";
 
   private final String suffix;
   private final String toInstall;

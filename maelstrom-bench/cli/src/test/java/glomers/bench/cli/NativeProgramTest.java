@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Simulates native programs in C and Go by tracing them. A test without its compiler is skipped.
  */
-@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@EnabledOnOs(
+    value = OS.LINUX,
+    architectures = {"amd64", "aarch64"})
 final class NativeProgramTest {
 
   private static final String TEST = "test -w unique-ids --simulate --seed 1 ";
@@ -375,16 +377,17 @@ final class NativeProgramTest {
   @ParameterizedTest
   @ValueSource(strings = {"timerfd", "fork"})
   void without_pidfd_and_affinity_calls_a_seed_gives_the_same_run(String mode) throws Exception {
-    assertThat(hash(runDenying("434,438,203", mode))).isEqualTo(hash(runDenying("999", mode)));
+    assertThat(hash(runDenying("pidfd_open,pidfd_getfd,sched_setaffinity", mode)))
+        .isEqualTo(hash(runDenying("nothing", mode)));
   }
 
   @Tag("thorough")
   @ParameterizedTest
   @CsvSource({
-    "135, does not let the bench turn off address randomization, VALID  unique-ids",
-    "101, does not let the bench trace its child processes, as WebAssembly",
-    "317, did not let the bench install a seccomp filter, as WebAssembly",
-    "319, did not let the bench create shared memory, as WebAssembly"
+    "personality, does not let the bench turn off address randomization, VALID  unique-ids",
+    "ptrace, does not let the bench trace its child processes, as WebAssembly",
+    "seccomp, did not let the bench install a seccomp filter, as WebAssembly",
+    "memfd_create, did not let the bench create shared memory, as WebAssembly"
   })
   void a_denied_system_call_is_explained(String syscall, String reason, String outcome)
       throws Exception {

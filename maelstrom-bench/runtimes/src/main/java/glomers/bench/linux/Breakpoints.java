@@ -1,5 +1,6 @@
 package glomers.bench.linux;
 
+import glomers.bench.linux.Processor.Instruction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -9,7 +10,7 @@ final class Breakpoints {
 
   private final Map<Long, Breakpoint> byAddress = new HashMap<>();
 
-  private record Breakpoint(byte originalCode, Predicate<TracedThread> onHit) {}
+  private record Breakpoint(Instruction originalCode, Predicate<TracedThread> onHit) {}
 
   /**
    * Returns the breakpoints of a child process, whose code is a copy. They have no effect there.
@@ -33,21 +34,21 @@ final class Breakpoints {
    */
   void set(TracedThread thread, long address, Predicate<TracedThread> onHit) {
     if (!byAddress.containsKey(address)) {
-      byte original = (byte) thread.patchCode(address, MachineCode.BREAKPOINT, 1);
+      Instruction original = thread.patchCode(address, Processor.HOST.breakpoint());
       byAddress.put(address, new Breakpoint(original, onHit));
     }
   }
 
   /** Returns whether a thread that has stopped with {@code SIGTRAP} has hit a breakpoint. */
   boolean isHitBy(TracedThread thread) {
-    return isSet(thread.registers.instructionPointer() - 1);
+    return isSet(thread.registers.breakpointAddress());
   }
 
   /** Removes the breakpoint that a thread has hit, and returns whether its turn is over. */
   boolean fire(TracedThread thread) {
-    long address = thread.registers.instructionPointer() - 1;
+    long address = thread.registers.breakpointAddress();
     Breakpoint breakpoint = byAddress.remove(address);
-    thread.patchCode(address, breakpoint.originalCode, 1);
+    thread.patchCode(address, breakpoint.originalCode);
     thread.registers.jumpTo(address);
     return breakpoint.onHit.test(thread);
   }

@@ -153,7 +153,8 @@ final class DwarfLineTable {
     int version = bytes.getShort();
     skip(bytes, version >= 5 ? 2 : 0);
     int program = bytes.getInt() + bytes.position();
-    skip(bytes, version >= 4 ? 3 : 2); // on x86-64, the unit of addresses is one byte
+    int addressUnit = Byte.toUnsignedInt(bytes.get());
+    skip(bytes, version >= 4 ? 2 : 1);
     int lineBase = bytes.get();
     int lineRange = Byte.toUnsignedInt(bytes.get());
     byte[] operandCounts = new byte[Byte.toUnsignedInt(bytes.get()) - 1];
@@ -171,7 +172,7 @@ final class DwarfLineTable {
     if (lineRange > 0 && ownNames.stream().anyMatch(name -> !name.isEmpty())) {
       bytes.position(program);
       while (bytes.position() < end) {
-        runSequence(bytes, ownNames, lineBase, lineRange, operandCounts);
+        runSequence(bytes, ownNames, addressUnit, lineBase, lineRange, operandCounts);
       }
     }
   }
@@ -222,7 +223,12 @@ final class DwarfLineTable {
    * first instruction of each line.
    */
   private void runSequence(
-      ByteBuffer bytes, List<String> ownNames, int lineBase, int lineRange, byte[] operandCounts) {
+      ByteBuffer bytes,
+      List<String> ownNames,
+      int addressUnit,
+      int lineBase,
+      int lineRange,
+      byte[] operandCounts) {
     int firstSpecial = operandCounts.length + 1;
     SortedMap<Long, String> found = new TreeMap<>();
     Set<String> seen = new HashSet<>();
@@ -233,7 +239,7 @@ final class DwarfLineTable {
     while (true) {
       int opcode = Byte.toUnsignedInt(bytes.get());
       if (opcode >= firstSpecial) {
-        address += (opcode - firstSpecial) / lineRange;
+        address += (opcode - firstSpecial) / lineRange * addressUnit;
         line += lineBase + (opcode - firstSpecial) % lineRange;
       }
       switch (opcode >= firstSpecial ? 1 : opcode) {
@@ -256,10 +262,10 @@ final class DwarfLineTable {
             found.put(address, name);
           }
         }
-        case 2 -> address += unsigned(bytes); // advance_pc
+        case 2 -> address += unsigned(bytes) * addressUnit; // advance_pc
         case 3 -> line += signed(bytes); // advance_line
         case 4 -> file = (int) unsigned(bytes); // set_file
-        case 8 -> address += (255 - firstSpecial) / lineRange; // const_add_pc
+        case 8 -> address += (255 - firstSpecial) / lineRange * addressUnit; // const_add_pc
         case 9 -> address += bytes.getChar(); // fixed_advance_pc
         default -> {
           for (int i = 0; i < operandCounts[opcode - 1]; i++) {

@@ -21,8 +21,5 @@ final class Errno {
   /** Only a tracer sees this: a signal interrupted a blocked call, which may be restarted. */
   static final int ERESTARTSYS = 512;
 
-  /** Only a tracer sees this: a signal was pending, and the call will start again. */
-  static final int ERESTARTNOINTR = 513;
-
   private Errno() {}
 }

@@ -18,8 +18,8 @@ import java.util.SortedMap;
  * @param isGo whether it is a Go program
  * @param goProcessorCountAddress where Go keeps {@code GOMAXPROCS}; 0 if that is unknown
  * @param usesRandomDevice whether it uses {@code std::random_device} of C++
- * @param mayUseTimestampCounter whether its behavior may depend on {@code rdtsc}. Trapping that
- *     instruction makes every turn slower
+ * @param mayUseTimestampCounter whether its behavior may depend on the timestamp counter. Trapping
+ *     it makes every turn slower
  */
 record Executable(
     long entryAddress,
@@ -43,7 +43,7 @@ record Executable(
           lines(elf, go),
           go.isPresent(),
           go.isPresent() ? elf.symbol("runtime.gomaxprocs").orElse(0) : 0,
-          elf.mentions(RandomDevice.SYMBOL),
+          Processor.HOST instanceof Amd64 && elf.mentions(RandomDevice.SYMBOL),
           go.map(GoLineTable::seedsFromTimestampCounter).orElse(true));
     } catch (IOException | RuntimeException e) { // the parsers rely on the checks of their buffers
       return UNKNOWN;

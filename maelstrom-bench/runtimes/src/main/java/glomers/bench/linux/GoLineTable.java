@@ -26,6 +26,7 @@ final class GoLineTable {
   private static final int MAGIC_1_20 = 0xffff_fff1;
 
   // Offsets in the header.
+  private static final int ADDRESS_UNIT = 6;
   private static final int FUNCTION_COUNT = 8;
   private static final int TEXT_START = 24;
   private static final int FUNCTION_NAMES = 32;
@@ -117,7 +118,7 @@ final class GoLineTable {
           function,
           text + table.getInt(function),
           address ->
-              MachineCode.callDistance(code, (int) (address - elf.textAddress())).stream()
+              Processor.HOST.callDistance(code, (int) (address - elf.textAddress())).stream()
                   .anyMatch(distance -> mapWriters.contains(address + distance)));
     }
   }
@@ -145,7 +146,9 @@ final class GoLineTable {
     NavigableMap<Long, Integer> numbers = values(table.getInt(function + LINE_TABLE), entry);
     String file = fileName(function, files.get(entry));
     codeBytes += numbers.lastKey() - entry;
-    if (!elf.isInText(entry) || !elf.isInText(elf.textAddress() + codeBytes - 1)) {
+    if (numbers.firstKey() != entry
+        || !elf.isInText(entry)
+        || !elf.isInText(elf.textAddress() + codeBytes - 1)) {
       throw new IllegalArgumentException("the functions do not fit into the code");
     }
     for (long address = entry; file.endsWith(".go") && address < numbers.lastKey(); address++) {
@@ -180,7 +183,10 @@ final class GoLineTable {
     NavigableMap<Long, Integer> values = new TreeMap<>();
     table.position(table.getInt(VALUE_TABLES) + offset);
     int value = -1;
-    for (long address = entry; ; address += Integer.toUnsignedLong((int) ElfFile.unsigned(table))) {
+    for (long address = entry;
+        ;
+        address +=
+            table.get(ADDRESS_UNIT) * Integer.toUnsignedLong((int) ElfFile.unsigned(table))) {
       int change = (int) ElfFile.unsigned(table);
       if (change == 0 && address != entry) {
         values.put(address, value);

@@ -31,8 +31,11 @@ final class Kernel {
   static final int PTRACE_GETEVENTMSG = 0x4201;
   static final int PTRACE_GETSIGINFO = 0x4202;
   static final int PTRACE_SETSIGINFO = 0x4203;
+  static final int PTRACE_GETREGSET = 0x4204;
+  static final int PTRACE_SETREGSET = 0x4205;
   static final int PTRACE_SEIZE = 0x4206;
 
+  static final int AT_FDCWD = -100;
   static final int O_RDWR = 2;
   static final int O_NONBLOCK = 0x800;
   static final int O_CLOEXEC = 0x8_0000;
@@ -139,7 +142,7 @@ final class Kernel {
 
   int open(String path, int flags) {
     buffer.setString(0, path, StandardCharsets.UTF_8);
-    return (int) call(Syscall.OPEN, buffer.address(), flags | O_CLOEXEC, 0);
+    return (int) call(Syscall.OPENAT, AT_FDCWD, buffer.address(), flags | O_CLOEXEC);
   }
 
   void close(long fd) {
@@ -170,7 +173,9 @@ final class Kernel {
   boolean isReady(int fd, int events) {
     buffer.set(JAVA_INT, 0, fd);
     buffer.set(JAVA_INT, Integer.BYTES, events & 0xffff);
-    return call(Syscall.POLL, buffer.address(), 1, 0) > 0;
+    buffer.set(JAVA_LONG, Long.BYTES, 0); // a timeout of zero
+    buffer.set(JAVA_LONG, 2 * Long.BYTES, 0);
+    return call(Syscall.PPOLL, buffer.address(), 1, buffer.address() + Long.BYTES) > 0;
   }
 
   /** Reads as much as the buffer holds. Returns no bytes if the read fails or would block. */

@@ -1,5 +1,6 @@
 package glomers.bench.linux;
 
+import static glomers.bench.linux.Kernel.AT_FDCWD;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import glomers.bench.node.Guest;
@@ -17,14 +18,13 @@ import java.util.regex.Pattern;
 /** Redirects the system calls that take a path into the node's {@link FileOverlay}. */
 final class PathCalls {
 
-  private static final int AT_FDCWD = -100;
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int AT_SYMLINK_FOLLOW = 0x400;
   private static final int O_ACCESS_MODE = 3;
   private static final int O_CREAT = 0x40;
   private static final int O_EXCL = 0x80;
   private static final int O_TRUNC = 0x200;
-  private static final int O_NOFOLLOW = 0x2_0000;
+  private static final int O_NOFOLLOW = Processor.HOST.abi().openNoFollow();
 
   /** In place of the index of a directory descriptor: the path starts in the working directory. */
   private static final int CWD = -1;

@@ -1,5 +1,6 @@
 package glomers.bench.linux;
 
+import glomers.bench.linux.Processor.Instruction;
 import glomers.bench.node.Guest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ final class ProgramSetup {
   private final TracedThread thread;
   private final TracedProcess process;
   private final long instruction;
-  private final long originalCode;
+  private final Instruction originalCode;
   private final long scratch;
   private long entryAddress;
 
@@ -49,12 +50,12 @@ final class ProgramSetup {
     this.process = thread.process;
     thread.resume(Kernel.PTRACE_SYSCALL, 0); // to the end of execve, which overwrites a register
     if (!thread.registers.is64Bit()) {
-      throw new Guest.Unsupported("A 32-bit program cannot be simulated. Build it for x86-64.");
+      throw new Guest.Unsupported("A 32-bit program cannot be simulated. Build it for 64 bits.");
     }
     process.beginProgram();
     instruction = thread.registers.instructionPointer();
     scratch = thread.registers.stackPointer() - SCRATCH_BYTES;
-    originalCode = thread.patchCode(instruction, MachineCode.SYSCALL, MachineCode.SYSCALL_BYTES);
+    originalCode = thread.patchCode(instruction, Processor.HOST.syscall());
   }
 
   private long call(Syscall call, long... arguments) {
@@ -103,7 +104,9 @@ final class ProgramSetup {
   /** Replaces the kernel's vDSO, and the random bytes that the kernel passes to each program. */
   void replaceClockAndRandomness(String sharedMemoryPath, RandomGenerator random) {
     String action = "share memory with a node";
-    long fd = Kernel.require(call(Syscall.OPEN, string(sharedMemoryPath), Kernel.O_RDWR), action);
+    long fd =
+        Kernel.require(
+            call(Syscall.OPENAT, Kernel.AT_FDCWD, string(sharedMemoryPath), Kernel.O_RDWR), action);
     long hint = process.executable.isGo() ? LOW_ADDRESS : 0; // otherwise beside the C library
     long address = call(Syscall.MMAP, hint, SharedMemory.BYTES, PROT_READ_WRITE, MAP_SHARED, fd, 0);
     process.sharedAddress = Kernel.require(address, action);
@@ -148,7 +151,7 @@ final class ProgramSetup {
 
   void finish() {
     process.write(scratch, new byte[SCRATCH_BYTES]); // the paths in it differ from run to run
-    thread.patchCode(instruction, originalCode, MachineCode.SYSCALL_BYTES);
+    thread.patchCode(instruction, originalCode);
     thread.setResult(0);
   }
 }

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes {@code std::random_device} of C++ follow the seed. GNU's library implements it with the
- * {@code RDRAND} instruction, which cannot be trapped, so the bench replaces the function.
+ * Makes {@code std::random_device} of C++ follow the seed. On x86-64, GNU's library implements it
+ * with the {@code RDRAND} instruction, which cannot be trapped, so the bench replaces the function.
  */
 final class RandomDevice {
 
@@ -57,7 +57,7 @@ final class RandomDevice {
   }
 
   private static void patch(TracedThread thread, long address) {
-    byte[] code = MachineCode.randomInt();
+    byte[] code = Amd64.randomInt();
     for (int i = 0; i < code.length; i++) {
       thread.patchCode(address + i, code[i], 1);
     }

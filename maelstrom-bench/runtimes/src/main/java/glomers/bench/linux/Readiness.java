@@ -62,11 +62,12 @@ final class Readiness {
     int copy = descriptor.name().equals(SIGNALFD) ? -1 : thread.process.copyDescriptor(fd);
     if (copy < 0) {
       ByteBuffer request =
-          ByteBuffer.allocate(Long.BYTES)
+          ByteBuffer.allocate(3 * Long.BYTES) // a pollfd, and a timeout of zero
               .order(ByteOrder.LITTLE_ENDIAN)
               .putInt(fd)
               .putShort((short) events);
-      return thread.executeFirst(Syscall.POLL, node.share(thread, 0, request.array()), 1, 0) > 0;
+      long address = node.share(thread, 0, request.array());
+      return thread.executeFirst(Syscall.PPOLL, address, 1, address + Long.BYTES) > 0;
     }
     boolean isReady = kernel.isReady(copy, events);
     kernel.close(copy);

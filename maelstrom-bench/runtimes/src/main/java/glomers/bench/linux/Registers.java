@@ -2,118 +2,112 @@ package glomers.bench.linux;
 
 import java.util.Arrays;
 
-/** The general-purpose registers of a stopped x86-64 thread: {@code struct user_regs_struct}. */
-final class Registers {
+/** The general-purpose registers of a stopped thread, and the system call that it is in. */
+abstract sealed class Registers permits Amd64Registers, Arm64Registers {
 
-  static final int COUNT = 27;
   static final int ARGUMENT_COUNT = 6;
 
-  private static final int RAX = 10;
-  private static final int RCX = 11;
-  private static final int RDX = 12;
-  private static final int ORIG_RAX = 15;
-  private static final int RIP = 16;
-  private static final int CS = 17;
-  private static final int RSP = 19;
-
-  /** The indexes of rdi, rsi, rdx, r10, r8 and r9. */
-  private static final int[] ARGUMENTS = {14, 13, 12, 7, 9, 8};
-
-  private static final int CODE_SEGMENT_64_BIT = 0x33;
-
-  final long[] values = new long[COUNT];
+  protected final long[] values;
 
   /** Whether the values have to be written back before the thread resumes. */
-  boolean isModified;
+  private boolean isModified;
 
-  long instructionPointer() {
-    return values[RIP];
+  protected Registers(int count) {
+    values = new long[count];
   }
 
-  long stackPointer() {
-    return values[RSP];
+  /** Reads the registers of a thread that has stopped. Returns 0 or a negated {@link Errno}. */
+  final long load(Kernel kernel, int tid, Stop stop) {
+    isModified = false;
+    return read(kernel, tid, stop);
   }
 
-  boolean is64Bit() {
-    return values[CS] == CODE_SEGMENT_64_BIT;
+  /** Applies any changes to the thread. */
+  final void store(Kernel kernel, int tid) {
+    if (isModified) {
+      write(kernel, tid);
+    }
   }
 
-  /** Returns the number of the system call that the thread is in; negative if it is in none. */
-  long syscallNumber() {
-    return values[ORIG_RAX];
-  }
+  protected abstract long read(Kernel kernel, int tid, Stop stop);
 
-  long argument(int index) {
-    return values[ARGUMENTS[index]];
-  }
+  protected abstract void write(Kernel kernel, int tid);
 
-  long result() {
-    return values[RAX];
-  }
+  abstract long instructionPointer();
+
+  abstract void jumpTo(long address);
+
+  abstract long stackPointer();
+
+  abstract boolean is64Bit();
+
+  /** Returns the address of the breakpoint at which the thread would have stopped. */
+  abstract long breakpointAddress();
 
   /** Returns a hash of the general-purpose registers and the instruction and stack pointers. */
-  long hash() {
-    long hash = values[RSP];
-    for (int i = 0; i <= RIP; i++) {
-      hash = Long.rotateLeft((hash ^ (i == ORIG_RAX ? 0 : values[i])) * 0x9e37_79b9_7f4a_7c15L, 31);
-    }
-    return hash;
-  }
+  abstract long hash();
 
-  long[] save() {
-    return values.clone();
-  }
+  /** Returns the number of the system call that the thread is in; negative if it is in none. */
+  abstract long syscallNumber();
 
-  void restore(long[] saved) {
-    System.arraycopy(saved, 0, values, 0, COUNT);
-    isModified = true;
-  }
+  protected abstract void setSyscallNumber(long number);
 
-  void jumpTo(long address) {
-    set(RIP, address);
-  }
+  /** Returns whether a thread in a system call stop enters the call, rather than leaves it. */
+  abstract boolean isEnteringCall();
 
-  void setArgument(int index, long value) {
-    set(ARGUMENTS[index], value);
-  }
+  /**
+   * Returns the number of the call that an interrupt has cut short, and that the kernel will
+   * restart; negative if there is none.
+   *
+   * @param wasAsleep whether the thread was seen sleeping in the kernel before the interrupt
+   */
+  abstract long interruptedCall(boolean wasAsleep);
 
-  /** Skips the system call that the thread is about to make, and sets its result. */
-  void setResult(long result) {
-    set(ORIG_RAX, -1);
-    set(RAX, result);
-  }
+  abstract long argument(int index);
+
+  abstract void setArgument(int index, long value);
+
+  abstract long result();
 
   /** Changes the result of a call that the kernel has just executed. */
-  void changeResult(long result) {
-    set(RAX, result);
+  abstract void changeResult(long result);
+
+  /** Makes the thread execute the system call instruction at an address, with its arguments. */
+  abstract void enterCall(long number, long instruction);
+
+  /** Executes an instruction if it reads the timestamp counter, and returns whether it does. */
+  abstract boolean emulateTimestampRead(int instruction, long nanos);
+
+  /** Skips the system call that the thread is about to make, and sets its result. */
+  final void setResult(long result) {
+    setSyscallNumber(-1);
+    changeResult(result);
   }
 
   /** Replaces the system call that the thread has entered. */
-  void replaceCall(long number, long... arguments) {
-    set(ORIG_RAX, number);
-    long[] all = Arrays.copyOf(arguments, ARGUMENTS.length);
+  final void replaceCall(long number, long... arguments) {
+    setSyscallNumber(number);
+    long[] all = Arrays.copyOf(arguments, ARGUMENT_COUNT);
     for (int i = 0; i < all.length; i++) {
       setArgument(i, all[i]);
     }
   }
 
-  /** Makes the thread execute the system call instruction at an address, with its arguments. */
-  void enterCall(long number, long instruction) {
-    setResult(number);
-    jumpTo(instruction);
+  final long[] save() {
+    return values.clone();
   }
 
-  /** Sets the registers as {@code rdtsc} does, or {@code rdtscp} on processor 0. */
-  void setTimestampCounter(long ticks, boolean withProcessor) {
-    set(RAX, ticks & 0xffff_ffffL);
-    set(RDX, ticks >>> 32);
-    if (withProcessor) {
-      set(RCX, 0);
-    }
+  final void restore(long[] saved) {
+    System.arraycopy(saved, 0, values, 0, values.length);
+    isModified = true;
   }
 
-  private void set(int index, long value) {
+  protected final void set(int index, long value) {
     values[index] = value;
     isModified = true;
+  }
+
+  protected static long mix(long hash, long value) {
+    return Long.rotateLeft((hash ^ value) * 0x9e37_79b9_7f4a_7c15L, 31);
   }
 }

@@ -42,7 +42,7 @@ final class SeccompFilter {
   static byte[] compile() {
     SeccompFilter filter = new SeccompFilter();
     filter.emit(LOAD, 0, 0, ARCHITECTURE);
-    filter.emit(JUMP_IF_EQUAL, 1, 0, Syscall.ARCHITECTURE);
+    filter.emit(JUMP_IF_EQUAL, 1, 0, Processor.HOST.abi().auditArchitecture());
     filter.emit(RETURN, 0, 0, FAIL_AS_MISSING);
     filter.emit(LOAD, 0, 0, NUMBER);
     filter.allowShortOutput();

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class SharedMemory {
 
-  static final int PAGE_BYTES = 4096;
+  static final int PAGE_BYTES = Kernel.ofThread().libc("getpagesize");
   static final int BYTES = 4 * PAGE_BYTES;
 
   // Offsets in the vDSO.
@@ -30,7 +30,7 @@ final class SharedMemory {
   private static final int VERSIONS = 0x280;
   private static final int CLOCK_GETTIME = 0x300;
 
-  private static final String FUNCTION_NAME = "__vdso_clock_gettime";
+  private static final String FUNCTION_NAME = Processor.HOST.abi().clockGettimeName();
   private static final String NAMES = "\0" + FUNCTION_NAME + "\0linux-vdso.so.1\0";
   private static final int SYMBOL_BYTES = 24;
 
@@ -57,7 +57,7 @@ final class SharedMemory {
   /** Writes the smallest shared library that glibc, musl and Go accept; see elf(5). */
   private static void writeVdso(ByteBuffer elf) {
     elf.putInt(ElfFile.MAGIC).putInt(0x01_0102).putLong(0); // 64 bits, little-endian, version 1
-    elf.putShort((short) 3).putShort((short) MachineCode.ELF_MACHINE).putInt(1); // ET_DYN
+    elf.putShort((short) 3).putShort((short) Processor.HOST.abi().elfMachine()).putInt(1); // ET_DYN
     elf.putLong(0).putLong(PROGRAM_HEADERS).putLong(0).putInt(0);
     elf.putShort((short) 64).putShort((short) 56).putShort((short) 2); // two program headers
     elf.position(PROGRAM_HEADERS);
@@ -72,7 +72,7 @@ final class SharedMemory {
     elf.putLong(14).putLong(FUNCTION_NAME.length() + 2); // DT_SONAME
     elf.putLong(0x6fff_fffc).putLong(VERSIONS); // DT_VERDEF: empty, but Go crashes without it
     elf.position(HASH_TABLE).putInt(1).putInt(2).putInt(1); // one bucket, with symbol 1
-    byte[] function = MachineCode.clockGettime(NOW - CLOCK_GETTIME);
+    byte[] function = Processor.HOST.clockGettime(NOW - CLOCK_GETTIME);
     elf.position(SYMBOLS + SYMBOL_BYTES).putInt(1).putShort((short) 0x12).putShort((short) 1);
     elf.putLong(CLOCK_GETTIME).putLong(function.length); // a global function
     elf.put(STRINGS, NAMES.getBytes(StandardCharsets.US_ASCII));

@@ -123,7 +123,10 @@ final class Timers {
         descriptorsByName.put(node.kernel.nameOf(timer.pipe), timer);
         long path = node.share(thread, 0, node.launcher.pathOf(timer.pipe.readFd()));
         thread.substitute(
-            Syscall.OPEN, path, thread.argument(1) & (Kernel.O_NONBLOCK | Kernel.O_CLOEXEC));
+            Syscall.OPENAT,
+            Kernel.AT_FDCWD,
+            path,
+            thread.argument(1) & (Kernel.O_NONBLOCK | Kernel.O_CLOEXEC));
       }
       case TIMERFD_SETTIME, TIMERFD_GETTIME -> {
         Optional<TimerFd> timer = named(node.descriptor(thread, thread.intArgument(0)).name());

@@ -72,7 +72,7 @@ public final class TracedProgram implements ProgramSource {
    */
   public static TracedProgram load(
       Path file, Path folder, boolean keepsFiles, PreemptionPolicy policy) throws IOException {
-    requireLinuxOnX86(System.getProperty("os.name"), System.getProperty("os.arch"));
+    requireSupportedSystem(System.getProperty("os.name"), System.getProperty("os.arch"));
     Path realFolder = folder.toRealPath();
     new TracedProgram(Path.of(SHELL), realFolder, false, PreemptionPolicy.NEVER)
         .probe(List.of("-c", ":"), _ -> false);
@@ -81,22 +81,24 @@ public final class TracedProgram implements ProgramSource {
 
   /** Returns whether this is a system on which programs can be traced. */
   public static boolean isSupported() {
-    return isLinuxOnX86(System.getProperty("os.name"), System.getProperty("os.arch"));
+    return isSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
   }
 
-  private static boolean isLinuxOnX86(String system, String processor) {
-    return system.equals("Linux") && List.of("amd64", "x86_64").contains(processor);
+  private static boolean isSupported(String system, String processor) {
+    return system.equals("Linux") && List.of("amd64", "x86_64", "aarch64").contains(processor);
   }
 
-  static void requireLinuxOnX86(String system, String processor) {
-    if (!isLinuxOnX86(system, processor)) {
+  static void requireSupportedSystem(String system, String processor) {
+    if (!isSupported(system, processor)) {
+      String linux =
+          system.startsWith("Windows")
+              ? " Run the bench in WSL2."
+              : system.startsWith("Mac")
+                  ? " Build and test your program in the bench's dev container; see docs/native.md, \"On a Mac\"."
+                  : "";
       throw new Guest.Unsupported(
-          "Simulating a native program needs Linux on x86-64, and this is %s on %s.%s %s"
-              .formatted(
-                  system,
-                  processor,
-                  system.startsWith("Windows") ? " Run the bench in WSL2." : "",
-                  ALTERNATIVES));
+          "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s.%s %s"
+              .formatted(system, processor, linux, ALTERNATIVES));
     }
   }
 

@@ -1,15 +1,19 @@
 package glomers.bench.linux;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
+import glomers.bench.linux.Processor.Instruction;
 import glomers.bench.node.Guest;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /** A thread of a node. It is in a ptrace stop except during its turn. */
 final class TracedThread {
+
+  private static final Instruction SYSCALL = Processor.HOST.syscall();
+  private static final int MAX_ATOMIC_SEQUENCE_BYTES = 64;
 
   final int tid;
 
@@ -17,7 +21,7 @@ final class TracedThread {
   final int virtualTid;
 
   final TracedProcess process;
-  final Registers registers = new Registers();
+  final Registers registers = Processor.HOST.newRegisters();
 
   /** Null if the thread can run. */
   Wait wait;
@@ -106,10 +110,7 @@ final class TracedThread {
       unreported = null;
       return stop;
     }
-    if (registers.isModified) {
-      MemorySegment.copy(registers.values, 0, kernel.buffer, JAVA_LONG, 0, Registers.COUNT);
-      kernel.ptrace(Kernel.PTRACE_SETREGS, tid, 0, kernel.buffer.address());
-    }
+    registers.store(kernel, tid);
     kernel.ptrace(request, tid, 0, signal);
     return awaitStop();
   }
@@ -119,43 +120,41 @@ final class TracedThread {
     Stop stop = kernel.await(tid);
     monitor.end();
     isBeforeCall = stop.event() == Stop.SECCOMP;
-    registers.isModified = false;
-    long result = kernel.ptrace(Kernel.PTRACE_GETREGS, tid, 0, kernel.buffer.address());
-    if (result == 0) {
-      MemorySegment.copy(kernel.buffer, JAVA_LONG, 0, registers.values, 0, Registers.COUNT);
-    } else if (result != -Errno.ESRCH) {
+    long result = registers.load(kernel, tid, stop);
+    if (result != 0 && result != -Errno.ESRCH) {
       throw new Guest.Unsupported(
           ("The system does not let the bench read the registers of a node (errno %d). The usual cause is a"
-                  + " processor emulator, such as Rosetta in an amd64 container on a Mac. %s")
+                  + " processor emulator, such as Rosetta in an amd64 container on a Mac. Use an arm64 container there. %s")
               .formatted(-result, TracedProgram.ALTERNATIVES));
     }
     return stop;
   }
 
   /**
-   * Executes one instruction. Returns false if the thread is at a breakpoint or a system call, or
-   * stopped for another reason, which the next {@link #resume} then reports.
+   * Executes one instruction, or one atomic sequence. Returns false if the thread is at a
+   * breakpoint or a system call, or stopped for another reason, which the next {@link #resume} then
+   * reports.
    */
   boolean step() {
     long address = registers.instructionPointer();
-    if (unreported != null
-        || process.breakpoints.isSet(address)
-        || (process.readInt(address) & 0xffff) == MachineCode.SYSCALL) {
+    if (unreported != null || process.breakpoints.isSet(address)) {
       return false;
     }
-    Stop stop = resume(Kernel.PTRACE_SINGLESTEP, 0);
-    while (stop.signal() == Signals.SIGSTOP) {
-      stop = resume(Kernel.PTRACE_SINGLESTEP, 0); // a late interrupt must not change the count
+    ByteBuffer code = process.read(address, MAX_ATOMIC_SEQUENCE_BYTES);
+    if (SYSCALL.starts(code.getInt(0))) {
+      return false;
     }
+    Map<Long, Instruction> exits = new HashMap<>();
+    for (int offset : Processor.HOST.atomicSequenceExits(code)) {
+      exits.computeIfAbsent(address + offset, exit -> patchCode(exit, Processor.HOST.breakpoint()));
+    }
+    Stop stop;
+    do {
+      stop = resume(exits.isEmpty() ? Kernel.PTRACE_SINGLESTEP : Kernel.PTRACE_CONT, 0);
+    } while (stop.signal() == Signals.SIGSTOP); // a late interrupt must not change the count
+    exits.forEach(this::patchCode);
     unreported = stop.signal() == Signals.SIGTRAP ? null : stop;
     return unreported == null;
-  }
-
-  /** Returns whether an interrupt has found the thread waiting in the real kernel. */
-  boolean isBlockedInCall() {
-    return registers.syscallNumber() >= 0
-        && registers.result() <= -Errno.ERESTARTSYS
-        && registers.result() > -Errno.ERESTARTSYS - 8;
   }
 
   /**
@@ -163,14 +162,14 @@ final class TracedThread {
    * The original call returns that result too, unless {@link #setResult} sets another.
    */
   long substitute(Syscall call, long... arguments) {
-    return inject(registers.instructionPointer() - MachineCode.SYSCALL_BYTES, call, arguments);
+    return inject(registers.instructionPointer() - SYSCALL.bytes(), call, arguments);
   }
 
   /** Executes a system call before the one that the thread has entered, and returns its result. */
   long executeFirst(Syscall call, long... arguments) {
     long number = registers.syscallNumber();
     long result = substitute(call, arguments);
-    registers.enterCall(number, registers.instructionPointer() - MachineCode.SYSCALL_BYTES);
+    registers.enterCall(number, registers.instructionPointer() - SYSCALL.bytes());
     resumeUntil(Kernel.PTRACE_CONT, 0);
     return result;
   }
@@ -211,6 +210,12 @@ final class TracedThread {
     for (postponed &= ~Signals.bit(Signals.SIGSTOP); postponed != 0; postponed &= postponed - 1) {
       kernel.call(Syscall.TGKILL, process.pid, tid, Long.numberOfTrailingZeros(postponed) + 1);
     }
+  }
+
+  /** Replaces an instruction, and returns the bytes that were there. */
+  Instruction patchCode(long address, Instruction instruction) {
+    long original = patchCode(address, instruction.code(), instruction.bytes());
+    return new Instruction((int) original, instruction.bytes());
   }
 
   /** Replaces the low bytes of a word of code, and returns the word as it was. */

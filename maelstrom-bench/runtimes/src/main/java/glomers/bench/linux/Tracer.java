@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Runs the threads of one node, one turn at a time, and reacts to their ptrace stops. */
 final class Tracer {
@@ -27,6 +29,9 @@ final class Tracer {
 
   private static final long CLONE_THREAD = 0x1_0000;
   private static final long CLONE_CHILD_CLEARTID = 0x20_0000;
+
+  private static final Set<Syscall> STARTS_PROCESS =
+      EnumSet.of(Syscall.CLONE, Syscall.FORK, Syscall.VFORK, Syscall.EXECVE);
 
   private final TracedNode node;
   private final Preemptions preemptions;
@@ -159,11 +164,8 @@ final class Tracer {
           thread.afterCall = null;
           return false;
         }
-        // At the entry of a system call, the kernel has preset its result to ENOSYS.
         return stop.isAtSyscall()
-            ? !isRepeatingCall
-                && thread.registers.result() == -Errno.ENOSYS
-                && preemptions.onCall(thread)
+            ? !isRepeatingCall && thread.registers.isEnteringCall() && preemptions.onCall(thread)
             : onSignal(thread, stop.signal());
       }
     }
@@ -181,7 +183,10 @@ final class Tracer {
     if (child.process != parent.process) {
       parent.afterCall = () -> parent.registers.changeResult(child.process.virtualPid);
     }
-    child.exitFutex = (flags & CLONE_CHILD_CLEARTID) == 0 ? 0 : parent.argument(3);
+    child.exitFutex =
+        (flags & CLONE_CHILD_CLEARTID) == 0
+            ? 0
+            : parent.argument(Processor.HOST.abi().cloneChildTid());
     if (stop.event() == Stop.VFORK) {
       child.process.suspendsParent = true;
       parent.waitUninterruptibly(Wait.until(() -> !child.process.suspendsParent));
@@ -208,20 +213,15 @@ final class Tracer {
   }
 
   private boolean emulateTimestampCounter(TracedThread thread) {
-    long address = thread.registers.instructionPointer();
-    int bytes = MachineCode.timestampReadBytes(thread.process.readInt(address));
-    if (bytes > 0) {
-      thread.registers.setTimestampCounter(
-          node.shared.nowNanos(), bytes == MachineCode.RDTSCP_BYTES);
-      thread.registers.jumpTo(address + bytes);
-    }
-    return bytes > 0;
+    int instruction = thread.process.readInt(thread.registers.instructionPointer());
+    return thread.registers.emulateTimestampRead(instruction, node.shared.nowNanos());
   }
 
   /** Finds out why the {@link TurnMonitor} had to interrupt a thread. */
   private boolean onInterrupt(TracedThread thread) {
-    if (thread.isBlockedInCall()) {
-      return onBlocked(thread);
+    long call = thread.registers.interruptedCall(monitor.takeSleepInterrupt());
+    if (call >= 0) {
+      return onBlocked(thread, call);
     }
     if (monitor.computedMillis() >= MAX_COMPUTE_MILLIS) {
       giveUp(thread);
@@ -230,9 +230,8 @@ final class Tracer {
     return false;
   }
 
-  private boolean onBlocked(TracedThread thread) {
-    long number = thread.registers.syscallNumber();
-    if (thread.registers.result() == -Errno.ERESTARTNOINTR) {
+  private boolean onBlocked(TracedThread thread, long number) {
+    if (Syscall.of(number).filter(STARTS_PROCESS::contains).isPresent()) {
       isRepeatingCall = true; // the interrupt came late, and delayed a fork
       return false;
     }

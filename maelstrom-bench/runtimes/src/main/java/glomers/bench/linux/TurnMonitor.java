@@ -44,6 +44,7 @@ final class TurnMonitor {
   private long firstSeenMillis;
   private long computedMillis;
   private long nextInterruptMillis;
+  private boolean hasInterruptedSleep;
 
   private TurnMonitor() {
     ALL.add(this);
@@ -55,6 +56,7 @@ final class TurnMonitor {
 
   synchronized void beginTurn() {
     checks = 0;
+    hasInterruptedSleep = false;
     sleptMillis = 0;
     computedMillis = 0;
     nextInterruptMillis = FIRST_INTERRUPT_MILLIS;
@@ -71,6 +73,13 @@ final class TurnMonitor {
   /** Returns a lower bound on the processor time that the thread has used in this turn. */
   synchronized long computedMillis() {
     return computedMillis;
+  }
+
+  /** Returns whether the thread was interrupted because it slept in the kernel, and forgets it. */
+  synchronized boolean takeSleepInterrupt() {
+    boolean wasAsleep = hasInterruptedSleep;
+    hasInterruptedSleep = false;
+    return wasAsleep;
   }
 
   private static void checkAll() {
@@ -96,6 +105,7 @@ final class TurnMonitor {
         nextInterruptMillis = Math.min(2 * computedMillis, computedMillis + 1_000);
         interrupt();
       } else if (isAsleep && (sleptMillis >= MAX_SLEEP_MILLIS || isWriting())) {
+        hasInterruptedSleep = true;
         interrupt();
       }
     } catch (IOException e) {

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Lets threads wake each other without a stop, which saves about a quarter of all stops.
+ * Lets threads wake each other without a stop, which saves about a quarter of all stops on x86-64.
  *
  * <p>A woken thread cannot run before the end of the present turn anyway. So the first {@code
  * FUTEX_WAKE} at an instruction patches that instruction to append later ones to a queue in {@link
@@ -42,22 +42,25 @@ final class WakeQueue {
 
   /** Patches the call that a thread has entered, if that is possible. */
   void divert(TracedThread thread) {
+    if (!(Processor.HOST instanceof Amd64)) {
+      return; // other processors may not see code that the bench writes through its own mapping
+    }
     TracedProcess process = thread.process;
-    long call = thread.registers.instructionPointer() - MachineCode.SYSCALL_BYTES;
-    long patch = call - MachineCode.JUMP_BYTES;
+    long call = thread.registers.instructionPointer() - Amd64.SYSCALL.bytes();
+    long patch = call - Amd64.JUMP_BYTES;
     long target = process.sharedAddress + CODE + usedCodeBytes;
     if (Math.abs(target - call) > Integer.MAX_VALUE / 2 || !examined.add(new Site(process, call))) {
       return;
     }
-    byte[] before = process.read(patch - 1, MachineCode.JUMP_BYTES + 1).array();
+    byte[] before = process.read(patch - 1, Amd64.JUMP_BYTES + 1).array();
     byte[] displaced = Arrays.copyOfRange(before, 1, before.length);
     byte[] stub =
-        MachineCode.queueCall(
+        Amd64.queueCall(
             displaced, QUEUE - CODE - usedCodeBytes, QUEUE_BYTES, (int) (call - target));
-    if (MachineCode.canDivert(before) && usedCodeBytes + stub.length <= CODE_BYTES) {
+    if (Amd64.canDivert(before) && usedCodeBytes + stub.length <= CODE_BYTES) {
       MemorySegment.copy(stub, 0, code, JAVA_BYTE, usedCodeBytes, stub.length);
       usedCodeBytes += stub.length;
-      thread.patchCode(patch, MachineCode.jump((int) (target - patch)), MachineCode.JUMP_BYTES);
+      thread.patchCode(patch, Amd64.jump((int) (target - patch)), Amd64.JUMP_BYTES);
     }
   }
 

@@ -5,6 +5,7 @@
  * only one of its threads runs at a time, from one intercepted call to the next. {@code Scheduler}
  * chooses that thread, and {@code SystemCalls} emulates time, randomness, waiting and files.
  *
- * <p>{@code Syscall}, {@code Registers} and {@code MachineCode} are specific to x86-64.
+ * <p>{@code Processor} and the numbers in {@code Syscall} hide the differences between x86-64 and
+ * arm64.
  */
 package glomers.bench.linux;

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the source lines of programs that are built in various ways, or damaged. */
 @Tag("thorough")
-@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@EnabledOnOs(
+    value = OS.LINUX,
+    architectures = {"amd64", "aarch64"})
 final class ExecutableTest {
 
   private static final String NOTICE = "No source lines were found";

@@ -18,12 +18,12 @@ final class TracedProgramTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Linux, aarch64, as WebAssembly",
-    "Mac OS X, x86_64, as WebAssembly",
+    "Linux, riscv64, as WebAssembly",
+    "Mac OS X, aarch64, dev container",
     "Windows 11, amd64, in WSL2"
   })
   void other_systems_are_refused_with_a_next_step(String system, String processor, String step) {
-    assertThatThrownBy(() -> TracedProgram.requireLinuxOnX86(system, processor))
+    assertThatThrownBy(() -> TracedProgram.requireSupportedSystem(system, processor))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContainingAll(system + " on " + processor, step);
   }
@@ -44,7 +44,9 @@ final class TracedProgramTest {
   }
 
   @Test
-  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
   void a_kernel_without_the_speculation_flag_can_trace(@TempDir Path folder) throws Exception {
     Path script = Files.writeString(folder.resolve("run"), "#!/bin/sh\necho $$ >&2\n");
     assertThat(script.toFile().setExecutable(true)).isTrue();

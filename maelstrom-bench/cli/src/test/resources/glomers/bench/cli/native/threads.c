@@ -15,6 +15,7 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/random.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -38,6 +39,18 @@ static long millis(void) {
   return now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
+// Reads the processor's timestamp counter. On arm64, Linux can trap that from version 6.12 on.
+static long ticks(void) {
+#ifdef __aarch64__
+  long count = 0;
+  int mode;
+  if (prctl(PR_GET_TSC, &mode) == 0) __asm__ volatile("mrs %0, cntvct_el0" : "=r"(count));
+  return count;
+#else
+  return __builtin_ia32_rdtsc();
+#endif
+}
+
 static void *set_later(void *flag) {
   usleep(5000);
   *(atomic_int *)flag = 1;
@@ -48,7 +61,7 @@ static void spin(void) {
   atomic_int flag = 0;
   pthread_t other;
   pthread_create(&other, NULL, set_later, &flag);
-  while (!flag) {
+  while (!atomic_fetch_or(&flag, 0)) { // on some arm64 processors, a loop of ldxr and stxr
   }
   pthread_join(other, NULL);
 }
@@ -177,7 +190,7 @@ static long next_on_disk(int syncs) {
 static long act(void) {
   long id = 0;
   if (is("synced") || is("unsynced")) return next_on_disk(is("synced"));
-  if (is("random")) return getrandom(&id, 6, 0) == 6 ? id ^ time(NULL) ^ (long)__builtin_ia32_rdtsc() : -1;
+  if (is("random")) return getrandom(&id, 6, 0) == 6 ? id ^ time(NULL) ^ ticks() : -1;
   if (is("spin")) spin();
   if (is("timerfd")) await_timer();
   if (is("nonblocking")) log_without_blocking();

@@ -99,5 +99,5 @@ function ask(kind, content = '') {
 /** Says what a node cannot have. */
 function refuse(what) {
   if (what === 'other processes') say('p', '');
-  throw new Error('Simulated nodes have no ' + what + ' (on x86-64 Linux, try --trace)');
+  throw new Error('Simulated nodes have no ' + what + ' (on Linux, try --trace)');
 }

@@ -57,7 +57,7 @@ def refuse(what):
         begin()
         if what == "other processes":
             say(b"p", b"")
-        raise OSError(errno.EPERM, "Simulated nodes have no " + what + " (on x86-64 Linux, try --trace)")
+        raise OSError(errno.EPERM, "Simulated nodes have no " + what + " (on Linux, try --trace)")
 
     return act
 

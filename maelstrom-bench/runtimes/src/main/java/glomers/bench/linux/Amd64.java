@@ -3,45 +3,45 @@ package glomers.bench.linux;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.OptionalLong;
 
-/** The x86-64 instructions that the bench recognizes in a program or writes into it. */
-final class MachineCode {
+/** The x86-64 architecture, and the instructions that the bench writes into its programs. */
+final class Amd64 implements Processor {
 
-  /** The value of {@code e_machine} in an ELF header. */
-  static final int ELF_MACHINE = 62;
-
-  /** {@code int3}. */
-  static final byte BREAKPOINT = (byte) 0xcc;
-
-  /** {@code syscall}, as a little-endian integer. */
-  static final int SYSCALL = 0x050f;
-
-  static final int SYSCALL_BYTES = 2;
+  static final Instruction SYSCALL = new Instruction(0x050f, 2);
   static final int JUMP_BYTES = 5;
-  static final int RDTSC_BYTES = 2;
-  static final int RDTSCP_BYTES = 3;
 
-  private MachineCode() {}
+  private static final Instruction INT3 = new Instruction(0xcc, 1);
+  private static final Abi ABI = new Abi(62, 0xc000_003e, 334, 0x2_0000, 3, "__vdso_clock_gettime");
 
-  /** Returns the length of the {@code rdtsc} or {@code rdtscp} that starts some code, or 0. */
-  static int timestampReadBytes(int code) {
-    if ((code & 0xffff) == 0x310f) {
-      return RDTSC_BYTES;
-    }
-    return (code & 0xff_ffff) == 0xf9_010f ? RDTSCP_BYTES : 0;
+  @Override
+  public Abi abi() {
+    return ABI;
   }
 
-  /**
-   * Returns a {@code clock_gettime} that reads the virtual clock from memory. Each reading in a
-   * turn advances the clock by 100 ns more than the one before, because runtimes loop until the
-   * clock changes, or until two readings are far enough apart. After 100 readings the function
-   * makes the system call, which lets other threads run.
-   *
-   * @param distance from the function to three 64-bit words: the monotonic time, the offset of the
-   *     wall clock, and the latest advance
-   */
-  static byte[] clockGettime(int distance) {
+  @Override
+  public Registers newRegisters() {
+    return new Amd64Registers();
+  }
+
+  @Override
+  public Instruction syscall() {
+    return SYSCALL;
+  }
+
+  @Override
+  public Instruction breakpoint() {
+    return INT3;
+  }
+
+  @Override
+  public List<Integer> atomicSequenceExits(ByteBuffer code) {
+    return List.of(); // each atomic operation is one instruction
+  }
+
+  @Override
+  public byte[] clockGettime(int distance) {
     return assemble(
         "4c8d05" + int32(distance - 7), // lea r8, [rip + words]
         "4983401064 498b4010", // rax = advance += 100
@@ -67,8 +67,8 @@ final class MachineCode {
         || instruction.equals("4c8b4c2408"); // mov r9, [rsp + 8], in glibc's syscall()
   }
 
-  /** Returns the distance from an offset to what a {@code call} there calls, if it may be one. */
-  static OptionalLong callDistance(ByteBuffer code, int offset) {
+  @Override
+  public OptionalLong callDistance(ByteBuffer code, int offset) {
     return code.get(offset) == (byte) 0xe8 && offset + JUMP_BYTES <= code.limit()
         ? OptionalLong.of(code.getInt(offset + 1) + (long) JUMP_BYTES)
         : OptionalLong.empty();
@@ -98,7 +98,7 @@ final class MachineCode {
         "4883e818 480f45c7", // address = call == sched_yield ? 0 : the futex
         "4a89441908 4a89541910", // append the address and the count
         "4983c310 4c8919", // length += 16
-        "31c0 e9" + int32(toCall + SYSCALL_BYTES - 78), // return 0 to the next instruction
+        "31c0 e9" + int32(toCall + SYSCALL.bytes() - 78), // return 0 to the next instruction
         "e9" + int32(toCall - 83)); // slow: make the system call
   }
 

@@ -1,0 +1,71 @@
+package glomers.bench.linux;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * What tracing needs to know about a processor architecture, apart from {@link Syscall} numbers.
+ */
+sealed interface Processor permits Amd64, Arm64 {
+
+  Processor HOST = System.getProperty("os.arch").equals("aarch64") ? new Arm64() : new Amd64();
+
+  /**
+   * The constants of Linux that differ between architectures.
+   *
+   * @param elfMachine the value of {@code e_machine} in an ELF header
+   * @param auditArchitecture how seccomp identifies the architecture of a call
+   * @param lastOldSyscall calls with higher numbers date from Linux 5.1 or later, so programs can
+   *     do without them
+   * @param openNoFollow the value of {@code O_NOFOLLOW}
+   * @param cloneChildTid the index of the argument {@code child_tid} of {@code clone}
+   * @param clockGettimeName the name of {@code clock_gettime} in the vDSO
+   */
+  record Abi(
+      int elfMachine,
+      int auditArchitecture,
+      int lastOldSyscall,
+      int openNoFollow,
+      int cloneChildTid,
+      String clockGettimeName) {}
+
+  /** An instruction of at most four bytes, as a little-endian integer. */
+  record Instruction(int code, int bytes) {
+
+    /** Returns whether a word of code starts with this instruction. */
+    boolean starts(int word) {
+      return (word ^ code) << Integer.SIZE - Byte.SIZE * bytes == 0;
+    }
+  }
+
+  Abi abi();
+
+  Registers newRegisters();
+
+  Instruction syscall();
+
+  Instruction breakpoint();
+
+  /**
+   * Returns a {@code clock_gettime} that reads the virtual clock from memory. Each reading in a
+   * turn advances the clock by 100 ns more than the one before, because runtimes loop until the
+   * clock changes, or until two readings are far enough apart. After 100 readings the function
+   * makes the system call, which lets other threads run.
+   *
+   * @param distance from the function to three 64-bit words: the monotonic time, the offset of the
+   *     wall clock, and the latest advance
+   */
+  byte[] clockGettime(int distance);
+
+  /** Returns the distance from an offset to what a call there calls, if it may be a call. */
+  OptionalLong callDistance(ByteBuffer code, int offset);
+
+  /**
+   * Returns where a thread leaves the sequence of instructions that starts some code, if a stop
+   * within that sequence would make it fail. Otherwise the list is empty.
+   *
+   * @return offsets from the start of the code
+   */
+  List<Integer> atomicSequenceExits(ByteBuffer code);
+}
