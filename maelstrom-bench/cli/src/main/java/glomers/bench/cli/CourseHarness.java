@@ -13,6 +13,7 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Summary;
+import glomers.bench.run.Validity;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedOutcome;
 import glomers.bench.search.SeedPool;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -55,15 +57,26 @@ final class CourseHarness implements Harness {
   private final List<String> arguments;
   private final boolean printsStages;
   private final NodeOptions node;
+  private final Consumer<String> onFallback;
   private ProgramSource program;
   private boolean isSimulated;
-  private Optional<String> whyNotSimulated = Optional.empty();
+  private int maxProcesses = MAX_PROCESSES;
+
+  /** A simulation had no verdict, because the nodes keep the processor too busy. */
+  private static final class Overload extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Overload(String sentence) {
+      super(sentence);
+    }
+  }
 
   /**
    * Loads a program.
    *
    * @param flags the options of {@code test}, with the program and its arguments
    * @param obstacle why the program is known to need processes
+   * @param onFallback receives the reason if the harness has to use processes
    * @param printsStages whether to print a line for each finished stage
    */
   CourseHarness(
@@ -71,12 +84,14 @@ final class CourseHarness implements Harness {
       Mode mode,
       TestFlags flags,
       Optional<String> obstacle,
+      Consumer<String> onFallback,
       boolean printsStages) {
     this.terminal = terminal;
     this.mode = mode;
     this.bin = flags.bin;
     this.arguments = flags.arguments;
     this.node = flags.wasm;
+    this.onFallback = onFallback;
     this.printsStages = printsStages;
     if (mode == Mode.PROCESSES) {
       useProcesses();
@@ -106,16 +121,11 @@ final class CourseHarness implements Harness {
     }
     useProcesses();
     // Later sentences give advice for `test`, which does not apply to this command.
-    whyNotSimulated = Optional.of(cause.getMessage().split("\\.(\\s|$)")[0]);
+    onFallback.accept(cause.getMessage().split("\\.(\\s|$)")[0]);
   }
 
   boolean isSimulated() {
     return isSimulated;
-  }
-
-  /** Returns why the program runs as processes, unless the user asked for that. */
-  Optional<String> whyNotSimulated() {
-    return whyNotSimulated;
   }
 
   @Override
@@ -129,7 +139,7 @@ final class CourseHarness implements Harness {
       while (runs.size() < total && (runs.isEmpty() || !endsStage.test(runs.getLast()))) {
         try (Stream<Run> results = start(stage.runs().subList(runs.size(), total))) {
           for (var next = results.iterator(); next.hasNext(); ) {
-            runs.add(next.next());
+            runs.add(unlessOverloaded(next.next()));
             progress.update(format("%d of %d done", runs.size(), total));
             if (endsStage.test(runs.getLast())) {
               break;
@@ -137,7 +147,9 @@ final class CourseHarness implements Harness {
           }
         } catch (Guest.Unsupported e) {
           fallBack(e);
-          progress.update("continuing with processes");
+        } catch (Overload e) {
+          maxProcesses = 1; // one such cluster already needs all cores
+          fallBack(e);
         }
       }
     }
@@ -156,6 +168,22 @@ final class CourseHarness implements Harness {
     return runs;
   }
 
+  /** Returns a run, unless only processes can give the course's verdict on it. */
+  private Run unlessOverloaded(Run run) {
+    if (!isSimulated || mode != Mode.AUTOMATIC || run.outcome().validity() != Validity.UNKNOWN) {
+      return run;
+    }
+    if (run.outcome().findings().contains(SeedOutcome.OUT_OF_TIME)) {
+      throw new Overload("Simulating this program is slower than running it.");
+    }
+    if (run.run().filter(it -> it.record().isAbortedStorm()).isPresent()) {
+      terminal.println("  stricter      " + run.shortReason());
+      throw new Overload(
+          "The course tolerates a message storm, but a simulation cannot finish one.");
+    }
+    return run;
+  }
+
   /** Starts some of the given runs, and returns their results in order. */
   private Stream<Run> start(List<List<String>> runs) {
     List<Supplier<Run>> tasks = runs.stream().map(this::task).toList();
@@ -165,7 +193,7 @@ final class CourseHarness implements Harness {
     int nodes = test(runs.getFirst()).options().nodes().size();
     List<CompletableFuture<Run>> batch =
         tasks.stream()
-            .limit(Math.max(1, MAX_PROCESSES / nodes))
+            .limit(Math.max(1, maxProcesses / nodes))
             .map(task -> CompletableFuture.supplyAsync(task, Thread.ofPlatform().daemon()::start))
             .toList();
     // A run on real time cannot be cancelled, and must not disturb the next challenge.
@@ -187,9 +215,6 @@ final class CourseHarness implements Harness {
           test.isSimulated() && mode == Mode.AUTOMATIC
               ? TimedSeed.simulate(seed, run, MAX_SIMULATION_SECONDS, () -> false).orElseThrow()
               : SeedOutcome.of(seed, run);
-      if (outcome.findings().contains(SeedOutcome.OUT_OF_TIME)) {
-        throw new Guest.Unsupported("Simulating this program is slower than running it.");
-      }
       return new Run(options, outcome, Optional.ofNullable(kept.get()));
     };
   }

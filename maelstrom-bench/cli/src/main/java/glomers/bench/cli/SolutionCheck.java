@@ -250,6 +250,9 @@ final class SolutionCheck {
     require(
         flags.arguments.isEmpty(),
         "In the recorded choice: put the node's own arguments after --.");
+    require(
+        flags.bin == null && !flags.simulate && flags.seed == null && flags.runs == null,
+        "In the recorded choice: leave out --bin, --simulate, --seed and --runs.");
     flags.arguments =
         command.nodeArguments().isEmpty()
             ? recorded.stream().dropWhile(word -> !word.equals("--")).skip(1).toList()
@@ -270,7 +273,12 @@ final class SolutionCheck {
         options,
         flags,
         new CourseHarness(
-            terminal, mode, flags, choice.program().simulationObstacle(), printsStages));
+            terminal,
+            mode,
+            flags,
+            choice.program().simulationObstacle(),
+            reason -> noteProcesses(choice.program(), reason),
+            printsStages));
   }
 
   private ChallengeResult check(Challenge challenge, Solution solution) {
@@ -278,33 +286,32 @@ final class SolutionCheck {
     options.addAll(solution.options);
     long seed = command.flags.seed == null ? FIRST_SEED : command.flags.seed;
     int runs = command.flags.runs == null ? challenge.seeds() : command.flags.runs;
-    noteProcesses(solution);
     List<Stage> stages =
         challenge.stages(options, seed, runs).stream()
             .filter(stage -> stage.isScenario() || !command.noQuick)
             .toList();
-    ChallengeResult result = ChallengeResult.of(challenge, stages, solution.harness);
-    noteProcesses(solution); // the harness may have given up on simulation meanwhile
-    return result;
+    return ChallengeResult.of(challenge, stages, solution.harness);
   }
 
   /** Says once why the nodes run as processes, and how to get simulation. */
-  private void noteProcesses(Solution solution) {
-    Program program = solution.choice.program();
-    String advice =
-        program.simulationObstacle().isPresent()
-            ? "on Linux, you can also simulate it as a jar"
-            : TracedProgram.isSupported()
-                ? "add --simulate to insist on simulation"
-                : program.compilesToWebAssembly()
-                    ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
-                    : "use Linux or the bench's dev container to simulate it";
-    solution
-        .harness
-        .whyNotSimulated()
-        .map(reason -> format("  %s, so the nodes run as processes; %s.", reason, advice))
-        .filter(printedOnce::add)
-        .ifPresent(terminal::println);
+  private void noteProcesses(Program program, String reason) {
+    String line =
+        format("  %s, so the nodes run as processes; %s.", reason, howToSimulate(program));
+    if (printedOnce.add(line)) {
+      terminal.println(line);
+    }
+  }
+
+  private static String howToSimulate(Program program) {
+    if (program.simulationObstacle().isPresent()) {
+      return "on Linux, you can also simulate it as a jar";
+    }
+    if (TracedProgram.isSupported()) {
+      return "add --simulate to insist on simulation";
+    }
+    return program.compilesToWebAssembly()
+        ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
+        : "use Linux or the bench's dev container to simulate it";
   }
 
   private static double secondsSince(long startNanos) {

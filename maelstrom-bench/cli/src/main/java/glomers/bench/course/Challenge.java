@@ -165,7 +165,7 @@ public record Challenge(String id, String title, int seeds, Reference ours) {
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       if (word.startsWith("--") && words.lastIndexOf(word) > i) {
-        i++; // the option's value
+        i += words.get(i + 1).startsWith("--") ? 0 : 1; // the option's value, if it has one
       } else {
         kept.add(word);
       }

@@ -128,6 +128,29 @@ final class CourseCommandTest {
 
   @Test
   @Tag("thorough")
+  void a_message_storm_is_reported_and_processes_give_the_courses_verdict() throws IOException {
+    Files.writeString(
+        repository.resolve("Echo.java"),
+        """
+        import glomers.core.message.EchoVerbs.*;
+        import glomers.core.runtime.Nodes;
+
+        void main(String[] options) {
+          Nodes.run(options, Request.class, context -> request -> {
+            if (request.body() instanceof Echo echo && request.src().startsWith("c")) {
+              context.reply(request, new EchoOk(echo.echo()));
+            }
+            context.send(context.self(), request.body());
+          });
+        }
+        """);
+    assertThat(run("1 --no-quick --time-limit 1 --rate 10").out())
+        .containsSubsequence("stricter      Message storm", "as processes;", "as processes in");
+    assertThat(run("1 --rules all").out()).contains("\nINVALID  1 fails in a quick run");
+  }
+
+  @Test
+  @Tag("thorough")
   void several_clusters_of_processes_can_pass_side_by_side() throws IOException {
     Path node = ShellNode.write(repository, ShellNode.echo());
     BenchCli bench = run("1 " + node + " --processes --runs 3 --time-limit 1");

@@ -104,6 +104,13 @@ final class ChallengeTest {
   }
 
   @Test
+  void a_repeated_option_without_a_value_does_not_swallow_the_next_option() {
+    List<String> options = List.of("--no-shrink", "--no-store", "--no-shrink");
+    assertThat(challenge("1").stages(options, 0, 1).getLast().runs().getFirst())
+        .endsWith("--no-store", "--no-shrink", "--seed", "0");
+  }
+
+  @Test
   void a_search_has_the_challenges_faults_and_model() {
     assertThat(challenge("6c").searchOptions())
         .containsSequence("--consistency-models", "read-committed")
