@@ -225,7 +225,7 @@ target/built-%: $(SOURCES) | need-jdk
 
 build: target/built
 
-PREFIX := $(HOME)/.local
+PREFIX ?= $(HOME)/.local
 install: target/built
 	@sh maelstrom-bench/cli/src/main/packaging/install.sh $(call quoted,$(PREFIX)) $(BENCH)
 

@@ -70,24 +70,42 @@ final class CourseCommand extends Subcommand {
             line -> main.terminal.progress("  " + line));
     Project project = new Project(directory.toAbsolutePath(), builder);
     if (save) {
-      String last = challenges.getLast().id();
-      Choice choice =
-          path().map(path -> project.choose(last, path)).orElseGet(() -> project.choose(last));
-      List<String> words = new ArrayList<>(forwardedOptions());
-      if (!nodeArguments().isEmpty()) {
-        words.add("--");
-        words.addAll(nodeArguments());
-      }
-      Path file = project.record(selector(), choice.program().path(), words);
-      print(
-          "Recorded %s for %s in %s",
-          project.display(choice.program().path()), selector(), project.display(file));
+      save(project, challenges);
     }
     if (watch) {
       return new WatchLoop(main.terminal, project.watch(path()), withoutWatch()).run();
     }
     var check = new SolutionCheck(this, project, builder);
     return challenges.size() == 1 ? check.one(challenges.getFirst()) : check.several(challenges);
+  }
+
+  /** Records the program. Without a path, the options that were recorded before are kept. */
+  private void save(Project project, List<Challenge> challenges) {
+    List<Choice> choices =
+        challenges.stream()
+            .map(Challenge::id)
+            .map(id ->
+                path().map(path -> project.choose(id, path)).orElseGet(() -> project.choose(id)))
+            .toList();
+    require(
+        choices.stream().map(Choice::program).distinct().count() == 1,
+        "The parts of challenge %s have different programs. Name one program, or save one part.",
+        selector());
+    Choice choice = choices.getFirst();
+    List<String> words = new ArrayList<>(choice.testOptions());
+    words.addAll(forwardedOptions());
+    if (flags.simulate && !words.contains("--simulate")) {
+      words.add("--simulate");
+    }
+    List<String> arguments = nodeArguments().isEmpty() ? choice.arguments() : nodeArguments();
+    if (!arguments.isEmpty()) {
+      words.add("--");
+      words.addAll(arguments);
+    }
+    Path file = project.record(selector(), choice.program().path(), words);
+    print(
+        "Recorded %s for %s in %s",
+        project.display(choice.program().path()), selector(), project.display(file));
   }
 
   private void validate(boolean isOneChallenge) {

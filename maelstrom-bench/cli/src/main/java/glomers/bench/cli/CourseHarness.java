@@ -3,7 +3,6 @@ package glomers.bench.cli;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.course.Harness;
-import glomers.bench.course.Harness.Run;
 import glomers.bench.course.Stage;
 import glomers.bench.explain.Trace;
 import glomers.bench.node.Guest;
@@ -53,11 +52,12 @@ final class CourseHarness implements Harness {
 
   private final Terminal terminal;
   private final Mode mode;
-  private final Path bin;
+  private final Path executable;
   private final List<String> arguments;
   private final boolean printsStages;
   private final NodeOptions node;
   private final Consumer<String> onFallback;
+  private Path bin;
   private ProgramSource program;
   private boolean isSimulated;
   private int maxProcesses = MAX_PROCESSES;
@@ -75,6 +75,7 @@ final class CourseHarness implements Harness {
    * Loads a program.
    *
    * @param flags the options of {@code test}, with the program and its arguments
+   * @param executable the file that starts the program as a process
    * @param obstacle why the program is known to need processes
    * @param onFallback receives the reason if the harness has to use processes
    * @param printsStages whether to print a line for each finished stage
@@ -83,12 +84,14 @@ final class CourseHarness implements Harness {
       Terminal terminal,
       Mode mode,
       TestFlags flags,
+      Path executable,
       Optional<String> obstacle,
       Consumer<String> onFallback,
       boolean printsStages) {
     this.terminal = terminal;
     this.mode = mode;
     this.bin = flags.bin;
+    this.executable = executable;
     this.arguments = flags.arguments;
     this.node = flags.wasm;
     this.onFallback = onFallback;
@@ -107,6 +110,7 @@ final class CourseHarness implements Harness {
   }
 
   private void useProcesses() {
+    bin = executable;
     try {
       program = Programs.processes(bin);
       isSimulated = false;

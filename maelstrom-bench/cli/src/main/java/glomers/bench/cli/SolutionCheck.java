@@ -8,6 +8,7 @@ import glomers.bench.course.Challenge;
 import glomers.bench.course.ChallengeResult;
 import glomers.bench.course.Stage;
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.node.Guest;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Program;
@@ -17,6 +18,7 @@ import glomers.bench.run.RunFigures;
 import glomers.bench.run.Validity;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SuiteTable;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -181,21 +183,22 @@ final class SolutionCheck {
     String name = format("%-2s %s", challenge.id(), path);
     announce(challenge, choice);
     Solution solution;
+    ChallengeResult result;
     try {
       solution = prepare(challenge, choice, false);
-    } catch (ProjectException e) {
+      result = check(challenge, solution);
+    } catch (ProjectException | UsageException | Guest.Unsupported e) {
       if (printedOnce.add(e.getMessage())) {
         command.main.errors.println(e.getMessage());
       }
       return new SuiteTable.Row(
           name,
-          "BUILD FAILED",
+          e instanceof ProjectException ? "BUILD FAILED" : "CANNOT RUN",
           Validity.CRASHED,
           RunFigures.NONE,
           Limits.NONE,
           secondsSince(startNanos));
     }
-    ChallengeResult result = check(challenge, solution);
     String verdict = result.isOverLimit() ? "OVER LIMIT" : result.validity().word();
     terminal.println("  " + verdict + "  " + result.headline());
     result
@@ -233,12 +236,12 @@ final class SolutionCheck {
   }
 
   private Solution prepare(Challenge challenge, Choice choice, boolean printsStages) {
-    List<String> recorded = choice.options();
     List<String> options = new ArrayList<>();
     if (!challenge.limits().equals(Limits.NONE) && !command.deep) {
       options.addAll(List.of("--preempt", "never")); // preemption would distort the latencies
     }
-    recorded.stream().takeWhile(word -> !word.equals("--")).forEach(options::add);
+    options.addAll(choice.testOptions());
+    boolean recordsSimulation = options.removeIf("--simulate"::equals);
     options.addAll(command.forwardedOptions());
     TestFlags flags;
     try {
@@ -251,13 +254,12 @@ final class SolutionCheck {
         flags.arguments.isEmpty(),
         "In the recorded choice: put the node's own arguments after --.");
     require(
-        flags.bin == null && !flags.simulate && flags.seed == null && flags.runs == null,
-        "In the recorded choice: leave out --bin, --simulate, --seed and --runs.");
+        flags.bin == null && flags.seed == null && flags.runs == null,
+        "In the recorded choice: leave out --bin, --seed and --runs.");
     flags.arguments =
-        command.nodeArguments().isEmpty()
-            ? recorded.stream().dropWhile(word -> !word.equals("--")).skip(1).toList()
-            : command.nodeArguments();
-    boolean needsSimulation = command.flags.simulate || command.deep;
+        command.nodeArguments().isEmpty() ? choice.arguments() : command.nodeArguments();
+    boolean needsSimulation =
+        command.flags.simulate || command.deep || recordsSimulation && !command.processes;
     try (var _ = new StageProgress(terminal, "build", "running")) {
       flags.bin =
           needsSimulation
@@ -266,6 +268,8 @@ final class SolutionCheck {
               ? choice.program().buildWebAssembly(builder)
               : choice.program().build(builder);
     }
+    Path executable = flags.bin;
+    flags.bin = choice.program().simulatedDirectly().orElse(executable);
     Mode mode =
         command.processes ? Mode.PROCESSES : needsSimulation ? Mode.SIMULATION : Mode.AUTOMATIC;
     return new Solution(
@@ -276,6 +280,7 @@ final class SolutionCheck {
             terminal,
             mode,
             flags,
+            executable,
             choice.program().simulationObstacle(),
             reason -> noteProcesses(choice.program(), reason),
             printsStages));

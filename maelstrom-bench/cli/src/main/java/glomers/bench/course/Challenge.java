@@ -63,7 +63,8 @@ public record Challenge(String id, String title, int seeds, Reference ours) {
   private static final String CONTENTION = "--time-limit 1 --rate 60 --key-count 1 --latency 10";
 
   /** Partitions the network while most values are in transit, which exposes a missing retry. */
-  private static final String PARTITIONS = "--time-limit 1 --rate 20 --nemesis-interval 0.2";
+  private static final String PARTITIONS =
+      "--time-limit 1 --rate 20 --nemesis partition --nemesis-interval 0.2";
 
   private static final int PARTITION_SEEDS = 2;
 
@@ -105,17 +106,15 @@ public record Challenge(String id, String title, int seeds, Reference ours) {
 
   /**
    * Returns the changes that turn the scenario into small runs. They keep the node count, because
-   * solutions may rely on it, and inject no kind of fault that the scenario lacks.
+   * solutions may rely on it, and inject only faults that the challenge must tolerate.
    */
   private List<String> quickRuns() {
-    // In a short run under stress, all operations of one type may fail without there being a bug.
-    String lenient = value("--availability").isPresent() ? "" : " --availability 0";
     List<String> runs = new ArrayList<>(List.of(PROTOCOL));
     if (!List.of("echo", "broadcast").contains(value("-w").orElseThrow())) {
-      runs.add(CONTENTION + lenient);
+      runs.add(CONTENTION);
     }
-    if (value("--nemesis").isPresent()) {
-      runs.addAll(Collections.nCopies(PARTITION_SEEDS, PARTITIONS + lenient));
+    if (toleratesPartitions()) {
+      runs.addAll(Collections.nCopies(PARTITION_SEEDS, PARTITIONS));
     }
     return runs;
   }

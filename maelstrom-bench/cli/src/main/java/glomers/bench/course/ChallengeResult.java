@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** The runs that checked a solution of one challenge, and their verdict. */
 public final class ChallengeResult {
@@ -44,9 +45,17 @@ public final class ChallengeResult {
     return result;
   }
 
-  /** A quick run may be too short for a verdict, which says nothing about the solution. */
+  /**
+   * A quick run may be too short for a verdict. Under stress, all of its few operations of one type
+   * may also fail. Neither says anything about the solution.
+   */
   private boolean counts(Run run) {
-    return stage.isScenario() || !run.outcome().isUndecided();
+    boolean isStarved = !isFirstOfStage(run) && run.outcome().findings().equals(Set.of("never-ok"));
+    return stage.isScenario() || !run.outcome().isUndecided() && !isStarved;
+  }
+
+  private boolean isFirstOfStage(Run run) {
+    return stage.runs().getFirst().equals(run.options());
   }
 
   private boolean isFailure(Run run) {
@@ -59,8 +68,7 @@ public final class ChallengeResult {
 
   private void add(Run run) {
     tally.add(run.outcome(), keepsLimits(run));
-    boolean isFirstOfStage = stage.runs().getFirst().equals(run.options());
-    if (stage.isScenario() && (isFirstOfStage || !keepsLimits(run))) {
+    if (stage.isScenario() && (isFirstOfStage(run) || !keepsLimits(run))) {
       figures = run.outcome().figures();
     }
     if (run.outcome().isValid() && stricterFinding.isEmpty()) {

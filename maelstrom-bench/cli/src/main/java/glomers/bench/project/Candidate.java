@@ -53,6 +53,17 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
     return topics;
   }
 
+  /** Returns whether the source code shows that the program is a node, whatever its name. */
+  boolean speaksProtocol() {
+    return program.sources().stream().anyMatch(SourceTree::mentionsProtocol)
+        || program.librarySources().stream().anyMatch(SourceTree::mentionsProtocol);
+  }
+
+  /** Returns whether neither the name nor the source code points to any challenge. */
+  boolean isBlank() {
+    return label.isEmpty() && handled.isEmpty();
+  }
+
   Match match(String challenge) {
     Topic topic = Topic.of(challenge);
     if (label.isEmpty() || label.get().topic() != topic) {

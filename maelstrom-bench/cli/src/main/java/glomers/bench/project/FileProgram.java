@@ -1,5 +1,6 @@
 package glomers.bench.project;
 
+import glomers.bench.lockstep.LockstepProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ record FileProgram(Path path, String kind, Optional<String> interpreter) impleme
 
   private static final Map<String, String> INTERPRETERS =
       Map.of(
-          "py", "python3", "js", "node", "mjs", "node", "cjs", "node", "ts", "node", "rb", "ruby");
+          "py", "python3", "js", "node", "mjs", "node", "cjs", "node", "ts", "node", "mts", "node",
+          "cts", "node", "rb", "ruby");
 
   private static final Pattern JAVA_MAIN = Pattern.compile("\\bvoid\\s+main\\s*\\(");
 
@@ -60,9 +62,31 @@ record FileProgram(Path path, String kind, Optional<String> interpreter) impleme
   /** Finds the files that look like nodes. Executables are left out, because they may be stale. */
   static List<Program> findAll(List<Path> files) {
     return files.stream()
-        .filter(FileProgram::looksLikeNode)
+        .filter(file -> looksLikeNode(file) && (isJar(file) || speaksProtocol(file, files)))
         .<Program>map(FileProgram::named)
         .toList();
+  }
+
+  private static boolean isJar(Path file) {
+    return SourceTree.extension(file).equals("jar");
+  }
+
+  /**
+   * Returns whether a file, or a module beside it that it mentions, uses the protocol. A name alone
+   * is no reason to execute a file: {@code clean-logs.sh} is not a solution of the log challenge.
+   */
+  private static boolean speaksProtocol(Path file, List<Path> files) {
+    String extension = SourceTree.extension(file);
+    String text = SourceTree.text(file);
+    return SourceTree.mentionsProtocol(file)
+        || INTERPRETERS.containsKey(extension)
+            && files.stream()
+                .filter(other ->
+                    other.getParent().equals(file.getParent())
+                        && SourceTree.extension(other).equals(extension))
+                .filter(other ->
+                    text.contains(other.getFileName().toString().replace("." + extension, "")))
+                .anyMatch(SourceTree::mentionsProtocol);
   }
 
   private static boolean looksLikeNode(Path file) {
@@ -105,7 +129,7 @@ record FileProgram(Path path, String kind, Optional<String> interpreter) impleme
 
   @Override
   public List<Path> sources() {
-    return SourceTree.extension(path).equals("jar") ? List.of() : List.of(path);
+    return isJar(path) ? List.of() : List.of(path);
   }
 
   /** Returns whether a jar or a Java source file is built on {@code maelstrom-core}. */
@@ -125,6 +149,11 @@ record FileProgram(Path path, String kind, Optional<String> interpreter) impleme
     return SourceTree.extension(path).equals("java") && !usesCore(path)
         ? Optional.of("A Java source file can be simulated only if it uses maelstrom-core.")
         : Optional.empty();
+  }
+
+  @Override
+  public Optional<Path> simulatedDirectly() {
+    return Optional.of(path).filter(it -> !isJar(it) && LockstepProgram.namesKnownInterpreter(it));
   }
 
   /** Writes a launcher if the file cannot start itself, and leaves the file's mode unchanged. */

@@ -21,6 +21,11 @@ public sealed interface Program permits GoProgram, CargoProgram, FileProgram {
    */
   Path build(Builder builder);
 
+  /** Returns the file to simulate instead of the built one, if the simulator runs source code. */
+  default Optional<Path> simulatedDirectly() {
+    return Optional.empty();
+  }
+
   /** Returns why the program must not even be loaded for a simulation, as a sentence. */
   default Optional<String> simulationObstacle() {
     return Optional.empty();

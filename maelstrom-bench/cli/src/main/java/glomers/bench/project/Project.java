@@ -35,7 +35,10 @@ public final class Project {
   }
 
   private static Path rootOf(Path directory) {
+    // A repository of dotfiles in the home directory is not the learner's project.
+    Path home = Path.of(System.getProperty("user.home"));
     return nearest(directory, List.of(ChoiceFile.NAME, ".git"))
+        .filter(found -> !found.equals(home))
         .or(() -> nearest(directory, MANIFESTS))
         .orElse(directory);
   }
@@ -61,12 +64,20 @@ public final class Project {
             "%s names %s for %s, but there is no such file or directory. Correct that line.",
             display(choiceFile.path()), words.getFirst(), challenge);
       }
-      Program program = choose(challenge, path).program();
+      Program program = choose(challenge, path, true).program();
       return List.of(
           new Choice(program, "recorded in " + ChoiceFile.NAME, words.subList(1, words.size())));
     }
     List<Choice> near = best(challenge, candidatesIn(workingDirectory));
-    return near.isEmpty() ? best(challenge, candidatesIn(root)) : near;
+    if (!near.isEmpty() || root.equals(workingDirectory)) {
+      return near;
+    }
+    // The rest of the repository may hold unrelated projects, such as a tool named "logs".
+    return best(
+        challenge,
+        candidatesIn(root).stream()
+            .filter(it -> it.match(challenge) != Match.NONE && it.speaksProtocol())
+            .toList());
   }
 
   /**
@@ -80,7 +91,8 @@ public final class Project {
     }
     Choice choice = choose(challenge, path);
     Candidate candidate = Candidate.of(choice.program(), name(choice.program()));
-    boolean matches = candidate.match(challenge) != Match.NONE || maySolve(candidate, challenge);
+    boolean matches =
+        candidate.match(challenge).compareTo(Match.MESSAGES) >= 0 || candidate.isBlank();
     return matches ? List.of(choice) : List.of();
   }
 
@@ -102,8 +114,7 @@ public final class Project {
 
   /** Accepts a program without any handler yet, and one that has grown out of an earlier part. */
   private static boolean maySolve(Candidate candidate, String challenge) {
-    return candidate.match(challenge) == Match.OTHER_PART
-        || candidate.label().isEmpty() && candidate.handled().isEmpty();
+    return candidate.match(challenge) == Match.OTHER_PART || candidate.isBlank();
   }
 
   /**
@@ -112,6 +123,12 @@ public final class Project {
    * @throws ProjectException with the candidates, unless there is exactly one
    */
   public Choice choose(String challenge, Path given) {
+    return choose(
+        challenge, given, !real(workingDirectory.resolve(given)).equals(workingDirectory));
+  }
+
+  /** Chooses at a path. Unless the path is exact, a better match below it wins over the path. */
+  private Choice choose(String challenge, Path given, boolean isExact) {
     Path path = real(workingDirectory.resolve(given));
     boolean isDirectory = Files.isDirectory(path);
     if (!isDirectory && !SourceTree.extension(path).matches("go|rs|toml|mod")) {
@@ -125,8 +142,7 @@ public final class Project {
     List<Candidate> exact =
         candidates.stream().filter(it -> it.program().path().equals(path)).toList();
     List<Choice> best = best(challenge, candidates);
-    if (candidates.size() == 1
-        || exact.size() == 1 && (best.isEmpty() || !path.equals(workingDirectory))) {
+    if (candidates.size() == 1 || exact.size() == 1 && (best.isEmpty() || isExact)) {
       return new Choice((exact.isEmpty() ? candidates : exact).getFirst().program(), "", List.of());
     }
     return only(challenge, best, isDirectory ? path : path.getParent());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lists and reads the files that a learner wrote, without dependencies, tests and build output. */
@@ -19,6 +20,10 @@ final class SourceTree {
 
   private static final Set<String> SKIPPED =
       Set.of("node_modules", "vendor", "venv", "__pycache__", "testdata", "tests", "test");
+
+  private static final Pattern PROTOCOL =
+      Pattern.compile(
+          "(?i)in_reply_to|(init|echo|generate|broadcast|add|poll|txn)_?ok\\b|\\bglomers\\.\\w+\\.|maelstrom/demo/go");
 
   private SourceTree() {}
 
@@ -82,6 +87,11 @@ final class SourceTree {
     } catch (IOException e) {
       return "";
     }
+  }
+
+  /** Returns whether a file mentions Maelstrom's protocol, or a library that implements it. */
+  static boolean mentionsProtocol(Path file) {
+    return PROTOCOL.matcher(text(file)).find();
   }
 
   /** Returns the end of a file's name, after the last dot; empty if there is no dot. */

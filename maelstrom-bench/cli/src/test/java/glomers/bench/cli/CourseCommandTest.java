@@ -94,11 +94,12 @@ final class CourseCommandTest {
   void all_checks_every_solved_challenge_with_its_recorded_arguments() throws IOException {
     solve("1", "Echo.java");
     solve("3a", "Node.java");
+    Files.writeString(repository.resolve("Counter.java"), "void main( { // add_ok, delta");
     assertThat(run("3 Node.java --save --simulate --no-quick --time-limit 1 -- --step list").out())
         .startsWith("Recorded ./Node.java for 3 in ./maelstrom-bench.txt");
     Files.writeString(
         repository.resolve("maelstrom-bench.txt"),
-        "3d | Node.java -- --step flood\n",
+        "3d | Node.java -- --step retry\n",
         StandardOpenOption.APPEND);
     BenchCli bench = run("all --simulate --time-limit 2");
     assertThat(bench.out())
@@ -106,7 +107,8 @@ final class CourseCommandTest {
         .containsPattern("\\| 3a ./Node.java +\\| VALID ")
         .containsPattern("\\| 3b ./Node.java +\\| INVALID ")
         .containsPattern("\\| 3d ./Node.java +\\| OVER LIMIT ")
-        .contains("Found no solution of 2, 4, 5a, 5b, 5c, 6a, 6b, 6c.");
+        .containsPattern("\\| 4  ./Counter.java +\\| CANNOT RUN ")
+        .contains("Found no solution of 2, 5a, 5b, 5c, 6a, 6b, 6c.");
     assertThat(bench.status()).isEqualTo(1);
   }
 
@@ -115,7 +117,7 @@ final class CourseCommandTest {
   void a_program_that_cannot_be_simulated_runs_as_processes() throws IOException {
     Files.writeString(
         repository.resolve("Echo.java"),
-        "void main() { System.err.println(\"usage: node CHALLENGE\"); }");
+        "void main() { System.err.println(\"usage: node CHALLENGE\"); } // echo_ok");
     BenchCli bench = run("1");
     assertThat(bench.out())
         .containsSubsequence(
@@ -144,9 +146,9 @@ final class CourseCommandTest {
           });
         }
         """);
-    assertThat(run("1 --no-quick --time-limit 1 --rate 10").out())
+    assertThat(run("1 --no-quick --time-limit 2").out())
         .containsSubsequence("stricter      Message storm", "as processes;", "as processes in");
-    assertThat(run("1 --rules all").out()).contains("\nINVALID  1 fails in a quick run");
+    assertThat(run("1 --rules all --no-quick --no-shrink").out()).contains("\nINVALID  1 fails");
   }
 
   @Test
@@ -172,7 +174,7 @@ final class CourseCommandTest {
   @Tag("thorough")
   @Timeout(300)
   void watch_checks_again_after_a_save() throws IOException, InterruptedException {
-    Files.writeString(repository.resolve("Echo.java"), "void main( {");
+    Files.writeString(repository.resolve("Echo.java"), "void main( { // echo_ok");
     var output = new PipedInputStream();
     var terminal = new Terminal(new PrintStream(new PipedOutputStream(output), true), false, false);
     List<String> words = List.of("1", "--watch", "--simulate", "-C", repository.toString());

@@ -64,6 +64,25 @@ final class ChallengeTest {
   }
 
   @Test
+  void a_stress_run_in_which_one_type_of_operation_never_succeeds_is_not_a_failure() {
+    var valid =
+        new SeedOutcome(0, Validity.VALID, true, Set.of(), "", RunFigures.NONE, Optional.empty());
+    var starved =
+        new SeedOutcome(
+            1, Validity.INVALID, false, Set.of("never-ok"), "", RunFigures.NONE, Optional.empty());
+    Harness harness =
+        (stage, _) ->
+            stage.runs().stream()
+                .map(run ->
+                    new Harness.Run(
+                        run, run.contains("--key-count") ? starved : valid, Optional.empty()))
+                .toList();
+    Challenge challenge = challenge("5b");
+    assertThat(ChallengeResult.of(challenge, challenge.stages(List.of(), 0, 1), harness).validity())
+        .isEqualTo(Validity.VALID);
+  }
+
+  @Test
   void limits_apply_to_the_scenario_but_not_to_quick_runs() {
     ChallengeResult result = check("3d", Validity.VALID, 25, 450);
     assertThat(startedStages).containsExactly("quick runs", "scenario 3d");
@@ -77,14 +96,16 @@ final class ChallengeTest {
   }
 
   @Test
-  void no_run_has_a_fault_or_a_cluster_size_that_the_scenario_lacks() {
+  void quick_runs_keep_the_cluster_size_and_have_partitions_only_where_the_course_has() {
     for (Challenge challenge : Challenge.ALL) {
       String scenario = String.join(" ", Course.scenarios(challenge.id()).getLast().arguments());
       for (List<String> run : challenge.stages(List.of(), 0, 1).getFirst().runs()) {
         assertThat(scenario)
             .contains("--node-count " + run.get(run.indexOf("--node-count") + 1) + " ");
-        assertThat(run.contains("--nemesis")).isEqualTo(scenario.contains("--nemesis"));
       }
+      assertThat(
+              challenge.stages(List.of(), 0, 1).getFirst().runs().getLast().contains("--nemesis"))
+          .isEqualTo(scenario.contains("--nemesis") || challenge.id().matches("3[de]"));
     }
   }
 

@@ -92,7 +92,7 @@ final class BuildTest {
 
   @Test
   void a_script_that_is_not_executable_runs_through_a_launcher() throws IOException {
-    Path script = repository.write("it's echo.sh", "#!/bin/sh\nprintf %s \"$1\"\n");
+    Path script = repository.write("it's echo.sh", "#!/bin/sh\n# echo_ok\nprintf %s \"$1\"\n");
     assertThat(buildAndRun("1")).isEqualTo("argument");
     assertThat(Files.isExecutable(script)).isFalse();
   }

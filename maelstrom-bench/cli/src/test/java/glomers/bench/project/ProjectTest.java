@@ -101,11 +101,42 @@ final class ProjectTest {
 
   @Test
   void scripts_and_java_files_are_found_but_the_modules_that_they_import_are_not() {
-    repository.write("broadcast.py", "if __name__ == '__main__':\n  main()\n");
+    repository.write("broadcast.py", "import node\nif __name__ == '__main__':\n  main()\n");
+    repository.write("node.py", "def reply(): return 'in_reply_to'\n");
     repository.write("broadcast_helpers.py", "def merge(): pass\n");
-    repository.write("Echo.java", "void main() {}\n");
+    repository.write("Echo.java", "import glomers.core.node.Node;\nvoid main() {}\n");
     assertThat(repository.find("3b")).containsExactly("./broadcast.py");
     assertThat(repository.find("1")).containsExactly("./Echo.java");
+  }
+
+  @Test
+  void a_helper_script_is_never_chosen_by_its_name() {
+    repository.write("scripts/clean-logs.sh", "#!/bin/sh\nrm -rf store logs\n");
+    repository.write("scripts/3c.py", "if __name__ == '__main__':\n  plot()\n");
+    assertThat(repository.find("5a")).isEmpty();
+    assertThatThrownBy(() -> repository.open("").choose("3c")).hasMessageStartingWith("Found no");
+  }
+
+  @Test
+  void an_unrelated_program_outside_the_working_directory_is_not_chosen() {
+    repository.goMain("glomers/echo/main.go", ECHO);
+    repository.goMain("webapp/logs/main.go", "1");
+    assertThat(repository.open("glomers").find("5a")).isEmpty();
+  }
+
+  @Test
+  void a_recorded_root_program_wins_over_a_better_named_one_below_it() {
+    repository.goMain("main.go", BROADCAST);
+    repository.goMain("cmd/broadcast/main.go", BROADCAST);
+    repository.open("").record("3c", Path.of("."), List.of());
+    assertThat(repository.find("3c")).containsExactly(".");
+  }
+
+  @Test
+  void a_named_file_solves_the_same_parts_as_its_directory() {
+    repository.goMain("3b/main.go", BROADCAST);
+    assertThat(repository.open("").find("3b", Path.of("3b/main.go"))).hasSize(1);
+    assertThat(repository.open("").find("3c", Path.of("3b/main.go"))).isEmpty();
   }
 
   @Test

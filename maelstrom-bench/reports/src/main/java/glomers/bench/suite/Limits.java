@@ -36,8 +36,11 @@ public record Limits(
             && options.adversity().nemeses().isEmpty();
     List<String> lines = new ArrayList<>();
     if (isMeant) {
-      for (String challenge : List.of("3d", "3e")) {
+      for (String challenge : Course.challenges()) {
         Limits limits = Course.limits(challenge);
+        if (limits.equals(NONE)) {
+          continue;
+        }
         String result = limits.areKept(figures) ? "passed" : "not passed";
         List<String> words = limits.compare(figures).stream().map(Figure.Row::words).toList();
         lines.add("  challenge %s  %s: %s".formatted(challenge, result, String.join("; ", words)));
