@@ -45,7 +45,9 @@ final class AnalyzeCommand extends Subcommand {
       return checkHistory(run, check);
     }
     String command = CommandText.of("analyze", "--test", folder.toString());
-    return check.conclude(run.record(options.get()), folder, command, run.isSimulated());
+    int status = check.conclude(run.record(options.get()), folder, command, run.isSimulated());
+    run.unrecordedWarnings().forEach(warning -> print("  - " + warning));
+    return status;
   }
 
   /** Maelstrom's runs, and those of older benches, have their options in their command alone. */

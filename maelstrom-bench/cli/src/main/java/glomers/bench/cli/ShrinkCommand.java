@@ -39,8 +39,7 @@ final class ShrinkCommand extends Subcommand {
         session.shrinkStored(new ShrinkSession.Program(test.program(), bin, node), test, folder);
     if (!isShrunk) {
       print(
-          "There is nothing to shrink: this run does not fail with this program, or it was aborted"
-              + " because of a message storm.");
+          "There is nothing to shrink: this run does not fail with this program, or its failure (a message storm or never-ok) cannot be shrunk.");
     }
     return isShrunk ? 0 : 1;
   }

@@ -315,6 +315,10 @@ final class Sweep {
             seed.completeRecord(),
             seed.line.command(),
             store);
+      } else {
+        terminal.println(
+            "No time was left to shrink seed %d. To shrink it, run its command above."
+                .formatted(seed.line.outcome().seed()));
       }
     }
   }

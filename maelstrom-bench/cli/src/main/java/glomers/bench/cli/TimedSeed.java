@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,8 +42,11 @@ final class TimedSeed {
       while (!thread.join(Duration.ofMillis(POLL_MILLIS))) {
         if (isAbandoned.getAsBoolean()) {
           thread.interrupt();
-          thread.join(Duration.ofSeconds(1)); // lets it stop its nodes
-          return Optional.empty();
+          // The wait lets it stop its nodes, and report a failure that it was only confirming.
+          return thread.join(Duration.ofSeconds(1)) && simulation.state() == Future.State.SUCCESS
+              ? Optional.of(simulation.resultNow())
+                  .filter(outcome -> outcome.validity().isFailure())
+              : Optional.empty();
         }
         if (System.nanoTime() - deadlineNanos >= 0) {
           thread.interrupt();

@@ -105,7 +105,7 @@ final class VerdictTest {
             "swarm -w lin-kv --mode deep --runs 300 --seed 1 --no-shrink --no-store"
                 + bin(TextbookRaft.class)
                 + " -- --bug vote-twice --invariants yes");
-    assertVerdict(swarm, 1, "only with duplicated messages (harsher than Maelstrom)");
+    assertVerdict(swarm, 1, "each with duplicated messages (harsher than Maelstrom)");
   }
 
   @Test

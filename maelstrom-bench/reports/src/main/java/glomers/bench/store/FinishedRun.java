@@ -148,4 +148,9 @@ public record FinishedRun(
   public RunRecord record(TestOptions options) {
     return StoredRecords.read(this, options);
   }
+
+  /** Returns the protocol warnings that an earlier release stored only as sentences. */
+  public List<String> unrecordedWarnings() {
+    return StoredRecords.isComplete(results) ? List.of() : remarks(Remark.Kind.RISKY_ON_MAELSTROM);
+  }
 }

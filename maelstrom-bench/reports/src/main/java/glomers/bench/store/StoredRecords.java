@@ -54,12 +54,16 @@ final class StoredRecords {
         });
   }
 
+  static boolean isComplete(ObjectNode results) {
+    return results.path(KEY).has("violations");
+  }
+
   /** Reads a record. Components that an earlier release did not store come from its other data. */
   static RunRecord read(FinishedRun run, TestOptions options) {
     ObjectNode stored =
         run.results().path(KEY) instanceof ObjectNode object ? object : Json.object();
     ObjectNode json =
-        stored.has("violations") ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
+        isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
     json.set("options", Json.tree(options));
     return Json.convert(json, RunRecord.class)
         .withEvents(run.history(), run.faults(), run.messages(), run.logs(), Optional.empty());

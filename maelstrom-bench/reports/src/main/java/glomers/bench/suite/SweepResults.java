@@ -152,7 +152,7 @@ public final class SweepResults {
     String harsh =
         tally
             .harshConditions()
-            .map(conditions -> ", only with " + conditions + " (harsher than Maelstrom)")
+            .map(conditions -> ", each with " + conditions + " (harsher than Maelstrom)")
             .orElse("");
     lines.add(validity().word(color) + "  " + tally.counts(otherRules) + harsh + suffix);
     lines.addAll(tests.size() > 1 ? notesByTest() : tally.notes());

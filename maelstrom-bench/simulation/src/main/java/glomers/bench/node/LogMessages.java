@@ -37,13 +37,23 @@ final class LogMessages {
     }
     String message = line.substring(start);
     int assignment = message.indexOf(" = ");
-    Matcher fields = FIELDS.matcher(message);
-    // The search starts within the value, whose first word is never a field.
-    boolean hasFields =
-        assignment >= 0
-            && LEVEL.matcher(line.substring(0, start)).find()
-            && fields.find(assignment + " = ".length());
-    return hasFields ? message.substring(0, fields.start()) : message;
+    if (assignment >= 0 && LEVEL.matcher(line.substring(0, start)).find()) {
+      Matcher field = FIELDS.matcher(message).region(assignment + " = ".length(), message.length());
+      while (field.find()) {
+        String value = message.substring(assignment, field.start());
+        if (isComplete(value)) {
+          return message.substring(0, field.start());
+        }
+      }
+    }
+    return message;
+  }
+
+  /** Returns whether a value has no open bracket or quote, as {@code Entry(term=1,} has. */
+  private static boolean isComplete(String value) {
+    long opened = value.chars().filter(each -> "([{".indexOf(each) >= 0).count();
+    long closed = value.chars().filter(each -> ")]}".indexOf(each) >= 0).count();
+    return opened <= closed && !value.endsWith(",") && !isQuoted(value, value.length());
   }
 
   private static boolean isQuoted(String line, int index) {

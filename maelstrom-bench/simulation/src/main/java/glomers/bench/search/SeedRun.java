@@ -17,6 +17,7 @@ import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -102,12 +103,23 @@ public record SeedRun(RunRecord record, Judgement judgement) {
     Judgement judgement =
         Judge.judge(record, isBrief, checker -> observer.checks(checker, operations));
     if (repetition.isDue(judgement, messages)
-        && repeat(test, record, messages).orElse(null) instanceof Difference difference) {
+        && repeatUnlessCancelled(test, record, messages).orElse(null)
+            instanceof Difference difference) {
       record = record.with(difference.toViolation());
       judgement = Judge.judge(record, isBrief, _ -> {});
     }
     return new SeedRun(
         record, hasMessages && !isBrief ? Hints.explained(judgement, record) : judgement);
+  }
+
+  /** A run that has finished keeps its verdict, even if there is no time left to repeat it. */
+  private static Optional<Difference> repeatUnlessCancelled(
+      SeedTest test, RunRecord first, MessageJournal firstMessages) {
+    try {
+      return repeat(test, first, firstMessages);
+    } catch (CancellationException e) {
+      return Optional.empty();
+    }
   }
 
   /** Simulates the test again with freshly loaded classes; empty if both runs are identical. */

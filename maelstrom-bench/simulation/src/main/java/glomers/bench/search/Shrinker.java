@@ -87,8 +87,9 @@ public final class Shrinker {
    * Runs a test, and shrinks the run if it fails.
    *
    * @param maxSeconds the wall-clock time limit, which counts from the failure
-   * @return the smallest run found; empty if the test does not fail, or if it was aborted because
-   *     of a message storm, which every smaller run would have as well
+   * @return the smallest run found; empty if the test does not fail, if a smaller run would prove
+   *     nothing, or if it was aborted because of a message storm, which every smaller run would
+   *     have as well
    */
   public static Optional<Shrunk> shrink(SeedTest test, int maxSeconds, Progress progress) {
     SeedRun run = SeedRun.recorded(test);

@@ -160,8 +160,24 @@ final class Simplifications {
    * removed.
    */
   static List<Plan> withCut(Plan plan) {
+    if (!mayPartition(plan.options())) {
+      return List.of();
+    }
     Plan whole = plan.without(plan.named(Set.of(Kind.LOSS)));
     return plan.options().nodes().stream().map(node -> isolating(whole, node)).toList();
+  }
+
+  /**
+   * Returns whether a partition may replace lost messages. A node that only tolerates losses may
+   * rightly be unavailable or stale during a partition.
+   */
+  static boolean mayPartition(TestOptions options) {
+    TestOptions.Demands demands = options.demands();
+    return options.adversity().nemeses().stream()
+            .anyMatch(kind -> kind.scheduled() == NemesisKind.PARTITION)
+        || demands.okFraction().orElse(0) == 0
+            && demands.maxStallSeconds().isEmpty()
+            && demands.maxStaleSeconds().isEmpty();
   }
 
   /** Returns a plan whose only partition isolates one node for the whole run. */

@@ -109,7 +109,9 @@ final class Slices {
             plan.options().nodes().stream().filter(involved::contains).toList(),
             plan.options().nodes())) {
       candidates.add(calm.withNodes(nodes));
-      if (hasDroppedMessages() && nodes.size() > 1) {
+      if (hasDroppedMessages()
+          && nodes.size() > 1
+          && Simplifications.mayPartition(plan.options())) {
         Plan longer = calm.withEnd(calm.endNanos() + ISOLATION_NANOS);
         involved.stream()
             .limit(Math.min(MAX_ISOLATED_NODES, nodes.size() - 1))

@@ -26,18 +26,31 @@ import java.util.OptionalLong;
  */
 record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean needsFinalPhase) {
 
-  /** Returns a run's symptom; empty if the run did not fail. The run must have its messages. */
+  /**
+   * Returns a run's symptom; empty if the run did not fail, or if a smaller run would prove
+   * nothing. The run must have its messages.
+   */
   static Optional<Symptom> of(SeedRun run) {
     boolean countsAll = run.judgement().rules() == RuleSet.ALL;
     return anomalies(run).stream()
         .filter(anomaly -> countsAll || anomaly.rule() == Rule.MAELSTROM)
         .findFirst()
+        .filter(anomaly -> survivesShrinking(anomaly, run.record()))
         .map(anomaly ->
             new Symptom(
                 anomaly.kind(),
                 variant(anomaly, run.record()),
                 cause(anomaly, run.record()),
                 endNanos(anomaly, run.record()).isEmpty()));
+  }
+
+  /**
+   * Rules out {@code never-ok} where a correct node may also refuse the few requests of a tiny run:
+   * during a fault, before an election, or because a key does not exist.
+   */
+  private static boolean survivesShrinking(Anomaly anomaly, RunRecord run) {
+    return !anomaly.type().equals("never-ok")
+        || !run.isDisturbed() && !run.options().workload().equals("lin-kv");
   }
 
   /** Ignores a hint that applies whatever the anomaly is, such as one about a message storm. */

@@ -177,11 +177,15 @@ public final class Tally {
    *     shown
    */
   public String counts(Optional<RuleSet> otherRules) {
+    String failures = format("%,d of %,d seeds failed", failed(), seeds);
     StringBuilder text =
         new StringBuilder(
-            validity() == Validity.VALID
-                ? format("%,d of %,d seeds valid", valid, seeds)
-                : format("%,d of %,d seeds failed", failed(), seeds));
+            switch (validity()) {
+              case VALID -> format("%,d of %,d seeds valid", valid, seeds);
+              case INVALID ->
+                  failed() == 0 ? format("requests never succeeded in %,d seeds", seeds) : failures;
+              default -> failures;
+            });
     text.append(undecided == 0 ? "" : format(", %,d undecided", undecided));
     text.append(unfinished == 0 ? "" : format(", %,d unfinished", unfinished));
     if (otherRules.isPresent() && failedByOtherRules != seeds - valid) {

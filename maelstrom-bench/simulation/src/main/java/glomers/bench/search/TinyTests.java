@@ -20,10 +20,13 @@ final class TinyTests {
   private static final List<Integer> NODE_COUNTS = List.of(2, 3, 5);
 
   /** Consensus needs three nodes, and a few of its bugs need five. */
-  private static final List<Integer> ADAPTIVE_NODE_COUNTS = List.of(3, 3, 3, 3, 3, 5);
+  private static final List<Integer> ADAPTIVE_NODE_COUNTS = List.of(3, 3, 3, 3, 5);
 
   /** At this rate, requests overlap even if there is no latency. */
   private static final double BURST_RATE = 1_000;
+
+  /** Random faults end after this many intervals, even if a client is still waiting. */
+  private static final int MAX_INTERVALS = 6;
 
   /** Whether a native run preempts threads depends on its seed modulo this number. */
   private static final int PREEMPTION_PERIOD = 4;
@@ -71,16 +74,24 @@ final class TinyTests {
     double rate = index / NODE_COUNTS.size() % 2 == 0 ? usualRate : Math.max(BURST_RATE, usualRate);
     double interval = Math.min(base.adversity().nemesisIntervalSeconds(), operations / rate);
     return withAtMost(NODE_COUNTS.get(index % NODE_COUNTS.size()))
-        .with("--rate " + rate + " --nemesis-interval " + interval);
+        .with(
+            "--rate "
+                + rate
+                + " --nemesis-interval "
+                + interval
+                + " --nemesis-end "
+                + MAX_INTERVALS * interval);
   }
 
-  /** Sends one request per timeout to a single key, under the strategy that found the failure. */
+  /**
+   * Uses a single key, and the strategy that found the failure. Every other test sends only one
+   * request per timeout, so that it spans several elections.
+   */
   private TestOptions adaptive(int index, long firstSeed) {
+    double slowRate = Math.min(base.load().rate(), 1 / base.adversity().nemesisIntervalSeconds());
     TestOptions options =
         withAtMost(ADAPTIVE_NODE_COUNTS.get(index % ADAPTIVE_NODE_COUNTS.size()))
-            .with(
-                "--key-count 1 --rate "
-                    + Math.min(base.load().rate(), 1 / base.adversity().nemesisIntervalSeconds()));
+            .with("--key-count 1 --rate " + (index % 2 == 0 ? slowRate : base.load().rate()));
     for (int i = 0; i < SEEDS_PER_TEST; i++) {
       TestOptions seeded = options.withSeed(firstSeed + PREEMPTION_PERIOD * i);
       if (AdaptiveNemesis.haveSameStrategy(seeded, original)) {

@@ -68,7 +68,9 @@ final class InvariantsTest {
         "2026/01/01 00:00:00 INFO @invariant size = VALUE node=NODE peer=\"a b\"",
         "2026-01-01T00:00:00Z\tINFO\tmain.go:7\t@invariant size = VALUE\t{\"node\": \"NODE\"}",
         "\u001b[32m INFO\u001b[0m raft: @invariant size = VALUE \u001b[3mnode\u001b[0m=NODE",
-        "NODE: @invariant size = put key=1 value=VALUE"
+        "NODE: @invariant size = put key=1 value=VALUE",
+        "INFO:root:@invariant entry 3 = Entry(term=1, value=VALUE) node=NODE",
+        "INFO @invariant log = [1, {\"k\":VALUE}]"
       })
   void the_fields_of_a_structured_logger_are_not_part_of_the_value(String format) {
     String first = format.replace("NODE", "n0").replace("VALUE", "2");

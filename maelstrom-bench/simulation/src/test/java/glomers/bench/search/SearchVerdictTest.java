@@ -227,4 +227,20 @@ final class SearchVerdictTest {
     assertThat(tally(Tally.ofSearch(), both, outcome(Validity.INVALID)).harshConditions())
         .isEmpty();
   }
+
+  @Test
+  void a_failure_survives_the_cancellation_of_its_repetition() {
+    AtomicInteger starts = new AtomicInteger();
+    ProgramSource wrongEcho =
+        SmallNode.program(node -> {
+          if (starts.incrementAndGet() == 2) {
+            Thread.currentThread().interrupt();
+          }
+        });
+    var test =
+        new SeedTest(TestOptions.defaults("echo", 1).with("--time-limit 2"), wrongEcho, List.of());
+    SeedOutcome outcome = SeedOutcome.of(test, Repetition.OF_FAILURES);
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(outcome.validity()).isEqualTo(Validity.INVALID);
+  }
 }

@@ -351,4 +351,39 @@ final class ShrinkerTest {
     assertThat(Shrinker.shrink(valid, MAX_SECONDS, Shrinker.Progress.NONE))
         .isEqualTo(Optional.empty());
   }
+
+  @Test
+  void a_run_in_which_a_correct_node_could_also_refuse_every_request_is_not_shrunk() {
+    ProgramSource refuser =
+        SmallNode.program(node ->
+            List.of("read", "write", "cas")
+                .forEach(type ->
+                    node.on(
+                        type,
+                        request ->
+                            node.send(
+                                request.src,
+                                SmallNode.body("error", "code", 11)
+                                    .set("in_reply_to", request.get("msg_id"))))));
+    var test =
+        new SeedTest(
+            TestOptions.defaults("lin-kv", 1).with("--concurrency 2n --time-limit 5"),
+            refuser,
+            List.of());
+    assertThat(SeedRun.recorded(test).judgement().anomalyCounts()).containsKey("never-ok");
+    assertThat(Shrinker.shrink(test, MAX_SECONDS, Shrinker.Progress.NONE)).isEmpty();
+  }
+
+  @Test
+  void a_test_of_availability_under_loss_gains_no_partition() {
+    Plan plan =
+        shrunk(
+                new SeedTest(
+                    TestOptions.defaults("broadcast", 3)
+                        .with("--time-limit 5 --loss 0.4 --availability total"),
+                    ProgramSource.of(BroadcastFixtures.GOSSIPS_WITHOUT_RETRY),
+                    List.of()))
+            .plan();
+    assertThat(plan.faults()).isEmpty();
+  }
 }
