@@ -76,8 +76,8 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
   final CommittedOffsets committed = new CommittedOffsets();
 
   final ReplyCache replies;
-  private final Context context;
-  private final List<Stamped> ownMessages = new ArrayList<>();
+  final Context context;
+  final List<Stamped> ownMessages = new ArrayList<>();
 
   /** The latest known clock of every node, including this one. */
   private final Map<String, Long> clocks = new HashMap<>();
@@ -116,7 +116,7 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
   }
 
   /** Returns the time up to which no node can issue another timestamp. */
-  private long stableTime() {
+  long stableTime() {
     return Collections.min(clocks.values());
   }
 

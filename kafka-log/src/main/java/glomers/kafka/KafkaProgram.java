@@ -54,7 +54,7 @@ public final class KafkaProgram {
             NodeProgram.of(
                     Request.class,
                     ClocksNode.Update.class,
-                    MemoryLimit.around(KafkaProgram::newClocks, MemoryLogMeter::ofClocks))
+                    MemoryLimit.around(KafkaProgram::newClocks, ClocksMeter::new))
                 .promising(
                     Promises.DEFAULTS.toleratingStandardFaultsExcept(
                         Hardship.KILL, Hardship.REPETITION_ELSEWHERE))),

@@ -5,28 +5,24 @@ import glomers.core.log.MemoryLog;
 import glomers.core.message.HeapSize;
 import glomers.core.message.KafkaVerbs;
 import glomers.core.message.KafkaVerbs.Request;
-import glomers.core.message.Message;
 import glomers.core.node.MemoryLimit;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Measures the steps {@code list} and {@code clocks} for their {@link MemoryLimit}.
- *
- * @param isDuplicate tests whether the step recognizes a request as a retry
- */
-record MemoryLogMeter(
-    MemoryLog<?> log, CommittedOffsets committed, Predicate<Message<Request>> isDuplicate)
-    implements MemoryLimit.Meter<Request> {
+/** Measures a step that keeps its messages in a {@link MemoryLog}, for its {@link MemoryLimit}. */
+class MemoryLogMeter implements MemoryLimit.Meter<Request> {
 
-  static MemoryLogMeter ofList(ListNode node) {
-    return new MemoryLogMeter(node.log, node.committed, request -> false);
+  private final MemoryLog<?> log;
+  private final CommittedOffsets committed;
+
+  MemoryLogMeter(MemoryLog<?> log, CommittedOffsets committed) {
+    this.log = log;
+    this.committed = committed;
   }
 
-  static MemoryLogMeter ofClocks(ClocksNode node) {
-    return new MemoryLogMeter(node.log, node.committed, node.replies::isDuplicate);
+  static MemoryLogMeter ofList(ListNode node) {
+    return new MemoryLogMeter(node.log, node.committed);
   }
 
   @Override
@@ -43,10 +39,5 @@ record MemoryLogMeter(
           newKeys.mapToLong(key -> HeapSize.CONTAINER_BYTES + HeapSize.of(key)).sum());
     }
     return ReplicaMeter.entryBytes(request);
-  }
-
-  @Override
-  public boolean isRetry(Message<Request> request) {
-    return isDuplicate.test(request);
   }
 }

@@ -106,7 +106,17 @@ final class ReplicaMeter implements MemoryLimit.Meter<Request>, ReplicatedLog.Li
 
   @Override
   public boolean isRetry(Message<Request> request) {
-    return clients.mayBeInLog(request);
+    return clients.isAccepted(request);
+  }
+
+  /** The error must be indefinite if another node may still append an earlier attempt. */
+  @Override
+  public void refuse(Message<Request> request, RequestFailed refusal) {
+    if (clients.hasTimedOut(request)) {
+      throw new RequestFailed(
+          ErrorCode.TIMEOUT, "an earlier attempt may still take effect; " + refusal.getMessage());
+    }
+    throw refusal;
   }
 
   /** Only the node that a client contacts may refuse: every node must apply what is in the log. */

@@ -37,7 +37,7 @@ class ForeignJournalTest {
 
     assertThatThrownBy(runtime::run)
         .isInstanceOf(UncheckedIOException.class)
-        .hasMessageContaining("another program probably wrote the file");
+        .hasMessageContaining("If another program wrote the file");
     assertThat(copy).hasSameBinaryContentAs(foreign);
   }
 }

@@ -84,8 +84,40 @@ class LongRunTest {
     log.runUntil(retry::isDone, 5_000);
 
     assertThat(refused.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
-    assertThat(retry.isOk()).isTrue();
+    // A follower that is full has no room to wait for the write again.
+    assertThat(retry.isOk() || retry.error().is(ErrorCode.TIMEOUT)).isTrue();
+    log.run(3_000);
     assertThat(log.poll(node, "k")).hasSize(1);
+  }
+
+  @Test
+  void retries_of_writes_that_timed_out_cannot_exceed_the_memory_limit() {
+    Scenario log = Scenario.of(Scenario.step("raft"), 3, 1, "--max-memory-mib", "1");
+    log.cluster().isolate("n2");
+    Send send = new Send("k", StringNode.valueOf("x".repeat(300_000)));
+    for (int msgId = 1; msgId <= 2; msgId++) {
+      log.runUntil(log.cluster().ask("c1", msgId, "n2", send, SendOk.class)::isDone, 5_000);
+    }
+    assertThat(log.cluster().ask("c1", 1, "n2", send, SendOk.class).isDone()).isFalse();
+    assertThat(log.cluster().ask("c1", 2, "n2", send, SendOk.class).error().is(ErrorCode.TIMEOUT))
+        .isTrue();
+  }
+
+  @Test
+  void clocks_that_fill_up_during_a_partition_deliver_everything_afterwards() {
+    Scenario log = Scenario.of(Scenario.step("clocks"), 3, 1, "--max-memory-mib", "1");
+    log.cluster().names().forEach(log.cluster()::isolate);
+    Send send = new Send("k", StringNode.valueOf(PADDING));
+    int acknowledged = 0;
+    for (String node : log.cluster().names()) {
+      while (log.cluster().ask(node, send, SendOk.class).isOk()) {
+        acknowledged++;
+      }
+    }
+    log.cluster().heal();
+    log.run(3_000);
+    assertThat(acknowledged).isBetween(45, 60);
+    assertThat(log.poll("n0", "k")).hasSize(acknowledged);
   }
 
   @Test

@@ -136,6 +136,30 @@ final class LimitsTest {
   }
 
   @Test
+  void the_duplicate_of_a_refused_transaction_is_refused_although_there_is_room_again() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("deltas"), 1, 1, "--max-memory-mib", "1");
+    run(cluster, "n0", w("a", LARGE));
+    Txn txn = new Txn(List.of(w("b", LARGE)));
+    assertThat(cluster.ask("c9", 1, "n0", txn, TxnOk.class).isOk()).isFalse();
+    run(cluster, "n0", w("a", "1"));
+
+    assertThat(cluster.ask("c9", 1, "n0", txn, TxnOk.class).isOk()).isFalse();
+    assertThat(readTexts(cluster, "n0", "b")).containsExactly("null");
+  }
+
+  @Test
+  void delayed_transactions_count_towards_the_limit() {
+    ScriptedCluster cluster =
+        ScriptedCluster.of(step("deltas"), 1, 1, "--max-memory-mib", "1", "--step-millis", "20");
+    var first = start(cluster, "n0", r("x"), w("a", LARGE));
+    var second = start(cluster, "n0", r("x"), w("b", LARGE));
+    cluster.run(Duration.ofMillis(100));
+
+    assertThat(first.isOk()).isTrue();
+    assertThat(second.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+  }
+
+  @Test
   void either_resend_option_can_be_set_on_its_own_but_they_must_not_conflict() {
     run(ScriptedCluster.of(step("deltas"), 2, 1, "--resend-millis", "500"), "n0", w("a", "1"));
     run(ScriptedCluster.of(step("deltas"), 2, 1, "--max-resend-millis", "50"), "n0", w("a", "1"));

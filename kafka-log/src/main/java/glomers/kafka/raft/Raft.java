@@ -219,7 +219,7 @@ final class Raft {
   /**
    * Forgets the leader after an election timeout, which allows this node to vote again. The paper
    * starts an election at this point (§5.2); here {@link PreVote} does so once it can be won. A
-   * leader that {@link CheckQuorum} finds cut off gives up on itself, and steps down.
+   * leader steps down here when {@link CheckQuorum} finds no quorum.
    */
   void giveUpOnLeader() {
     if (role != Role.CANDIDATE) {

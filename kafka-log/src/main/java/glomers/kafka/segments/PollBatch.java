@@ -74,7 +74,7 @@ final class PollBatch {
     return records < maxRecords && wireBytes < WireSize.MAX_MESSAGE_BYTES;
   }
 
-  /** A poll never gives up empty-handed, because its consumer could then never make progress. */
+  /** The read limit applies only after the first message, so that a consumer always progresses. */
   boolean isDone() {
     return !hasRoom() || records > 0 && readBytes >= MAX_READ_BYTES;
   }

@@ -31,8 +31,9 @@ import java.util.TreeMap;
  * <p>Only the indexes stay in memory, so a poll reads just the pages that hold its keys. Each index
  * is written once, and a restart loads them all by following the chain from the last one.
  *
- * <p>The archive is never truncated. After a crash it may contain blocks that nothing refers to,
- * which waste a little space; deleting them could destroy messages if the journal is an old copy.
+ * <p>The archive is never truncated. Every restart seals the entries after the last checkpoint
+ * again, which leaves a few megabytes of unused blocks; deleting them could destroy messages if the
+ * journal is an old copy.
  */
 public final class SegmentedLog implements MessageLog<Entry> {
 

@@ -87,14 +87,16 @@ public final class Clients implements ReplicatedLog.Listener<Entry> {
     return waiting.containsKey(command.id());
   }
 
-  /** Returns whether a request is a retry of a write that is in the log, or may still get there. */
-  public boolean mayBeInLog(Message<Request> request) {
+  /** Returns whether a request is a retry of a write that is in the log or on its way there. */
+  public boolean isAccepted(Message<Request> request) {
     return commandOf(request)
-        .filter(command ->
-            isWaitingFor(command)
-                || timedOut.get(command.id()).isPresent()
-                || topics.recentRequests().contains(command))
+        .filter(command -> isWaitingFor(command) || topics.recentRequests().contains(command))
         .isPresent();
+  }
+
+  /** Returns whether an earlier attempt of a request timed out, and may still take effect. */
+  public boolean hasTimedOut(Message<Request> request) {
+    return commandOf(request).flatMap(command -> timedOut.get(command.id())).isPresent();
   }
 
   /** Returns an estimate of how much of the heap the unanswered writes occupy. */

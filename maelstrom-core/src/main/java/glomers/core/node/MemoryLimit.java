@@ -52,6 +52,14 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
       return false;
     }
 
+    /**
+     * Replies to a refused request. A node that deduplicates requests must remember the refusal, or
+     * a delayed duplicate could still take effect.
+     */
+    default void refuse(Message<R> request, RequestFailed refusal) {
+      throw refusal;
+    }
+
     /** Returns whether the node must receive its peers' messages however full it is. */
     default boolean needsPeersWhenFull() {
       return false;
@@ -106,7 +114,8 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
       meter.growthBytes(request.body()).ifPresent(this::requireRoomFor);
     } catch (RequestFailed refusal) {
       if (!meter.isRetry(request)) {
-        throw refusal;
+        meter.refuse(request, refusal);
+        return;
       }
     }
     node.onRequest(request);

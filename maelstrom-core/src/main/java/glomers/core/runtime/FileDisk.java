@@ -94,9 +94,9 @@ final class FileDisk implements Disk {
   }
 
   /**
-   * Refuses an archive whose journal is gone. The node would start as if it were new, and assign
-   * again whatever it had promised. A crash before the first sync also leaves an empty journal, but
-   * then the temporary file is still there.
+   * Refuses an archive whose journal is gone. The node would start as if it were new, and could
+   * reuse offsets or vote twice in a term. A crash before the first sync also leaves an empty
+   * journal, but then the temporary file is still there.
    */
   private void requireJournalFor(Path archiveFile) {
     boolean isMissing = !Files.exists(file);

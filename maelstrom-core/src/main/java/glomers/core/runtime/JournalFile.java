@@ -2,7 +2,6 @@ package glomers.core.runtime;
 
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Journal;
-import glomers.core.node.RequestFailed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -172,11 +171,13 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
     } catch (UncheckedIOException e) {
       throw e;
     } catch (RuntimeException e) {
-      String text =
-          ("cannot use %s: this program cannot replay line %d, so another program probably wrote"
-                  + " the file. Give each program its own %s folder")
-              .formatted(disk, lineNumber, Journal.OPTION);
-      throw new UncheckedIOException(text, new IOException(RequestFailed.describe(e), e));
+      throw unusable(
+          ("this program cannot replay line %d. If another program wrote the file, give each program its"
+                  + " own %s folder; otherwise keep the file and report a bug (%s)")
+              .formatted(
+                  lineNumber,
+                  Journal.OPTION,
+                  e instanceof NullPointerException ? "a field is missing" : e));
     }
   }
 

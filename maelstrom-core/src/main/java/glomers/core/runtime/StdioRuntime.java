@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,11 @@ public final class StdioRuntime {
 
   /** The output is flushed at this size even if more input is waiting. */
   private static final int MAX_OUTPUT_BYTES = 1 << 16;
+
+  /**
+   * The output is also flushed after this time, so that steady input cannot hold back heartbeats.
+   */
+  private static final long MAX_OUTPUT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
    * The capacity of the input queue, which is enough to keep both threads busy. A longer queue
@@ -181,20 +187,17 @@ public final class StdioRuntime {
   public void run() {
     Thread.ofVirtual().name("stdin").start(this::read);
     try {
+      long flushedNanos = System.nanoTime();
       for (boolean isOver = false; !isOver; ) {
-        if (queue.isEmpty()) {
+        if (queue.isEmpty() || System.nanoTime() - flushedNanos >= MAX_OUTPUT_DELAY_NANOS) {
           output.flush();
+          flushedNanos = System.nanoTime();
         }
         boolean wasStarted = host.node().isPresent();
         long waitNanos = gate.nanosUntil(host.nextTimerNanos());
-        Batch batch = queue.poll(waitNanos, TimeUnit.NANOSECONDS);
-        if (batch != null) {
-          isOver = batch == END;
-          room.release(batch.bytes);
-          for (Inbound line : batch.lines) {
-            gate.onInput(line);
-            host.receive(line);
-          }
+        Batch first = queue.poll(waitNanos, TimeUnit.NANOSECONDS);
+        if (first != null) {
+          isOver = handleQueuedInput(first);
         }
         gate.openIfDue();
         host.runTimers();
@@ -214,6 +217,27 @@ public final class StdioRuntime {
       case RuntimeException e -> throw e;
       case Throwable e -> throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Handles a batch and all that are already queued behind it, and returns whether the input has
+   * ended. If timers ran in between, a slow node could time out on a reply that is in its own
+   * queue.
+   */
+  private boolean handleQueuedInput(Batch first) {
+    List<Batch> batches = new ArrayList<>(List.of(first));
+    queue.drainTo(batches);
+    for (Batch batch : batches) {
+      if (batch == END) {
+        return true;
+      }
+      room.release(batch.bytes);
+      for (Inbound line : batch.lines) {
+        gate.onInput(line);
+        host.receive(line);
+      }
+    }
+    return false;
   }
 
   /** Stops the event loop after the queued input, so that the node does not run on without I/O. */

@@ -37,6 +37,10 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
   final Registers registers = new Registers();
   final ReplyCache replies;
+
+  /** The transactions that {@code --step-millis} has delayed. */
+  final List<Request> delayed = new ArrayList<>();
+
   private final Context context;
   private final Duration operationDelay;
   private final Convergence convergence;
@@ -74,7 +78,13 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       execute(request, operations);
     } else {
       Duration delay = operationDelay.multipliedBy(Math.max(0, operations.size() - 1));
-      context.after(delay, () -> execute(request, operations));
+      delayed.add(request.body());
+      context.after(
+          delay,
+          () -> {
+            delayed.remove(request.body());
+            execute(request, operations);
+          });
     }
   }
 

@@ -51,7 +51,7 @@ final class PullSchedule {
     nextPullNanos = context.nanoTime();
   }
 
-  /** Each default yields to the other option, so that either can be set on its own. */
+  /** Adjusts each default to the other option's value, so that either can be set on its own. */
   private static RetryPolicy retryPolicy(Options options) {
     long givenMax = options.number("--max-resend-millis", Long.MAX_VALUE, 1);
     Duration first = options.millis("--resend-millis", Math.min(300, givenMax), 1);
