@@ -50,6 +50,9 @@ final class CourseHarness implements Harness {
   /** More node processes than this would compete for the processor, and distort the latencies. */
   private static final int MAX_PROCESSES = 25;
 
+  /** At this processor utilization, the other clusters may have caused a run's failure. */
+  private static final double BUSY = 0.85;
+
   private final Terminal terminal;
   private final Mode mode;
   private final Path executable;
@@ -201,7 +204,18 @@ final class CourseHarness implements Harness {
             .map(task -> CompletableFuture.supplyAsync(task, Thread.ofPlatform().daemon()::start))
             .toList();
     // A run on real time cannot be cancelled, and must not disturb the next challenge.
-    return batch.stream().map(CompletableFuture::join).toList().stream();
+    List<Run> finished = batch.stream().map(CompletableFuture::join).toList();
+    if (finished.size() > 1 && finished.stream().anyMatch(CourseHarness::failedOnBusyMachine)) {
+      terminal.println("  A run failed on a busy machine. Repeating the runs one at a time.");
+      maxProcesses = 1;
+      return start(runs);
+    }
+    return finished.stream();
+  }
+
+  private static boolean failedOnBusyMachine(Run run) {
+    return !run.outcome().isValid()
+        && run.run().filter(it -> it.record().busyPart().orElse(0) >= BUSY).isPresent();
   }
 
   private Supplier<Run> task(List<String> options) {
