@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.course.Harness;
+import glomers.bench.course.Harness.Run;
 import glomers.bench.course.Stage;
 import glomers.bench.explain.Trace;
 import glomers.bench.node.Guest;

@@ -44,6 +44,17 @@ final class SwarmCommand extends Subcommand {
   /** Shards must agree on their seeds, so a search that is split or recorded counts them. */
   private static final int DEFAULT_RUNS = 1_000;
 
+  /** The anomalies that a node shows if it has not yet caught up at the final reads. */
+  private static final Set<String> NEED_CONVERGENCE =
+      Set.of(
+          "lost",
+          "incomplete-node",
+          "wrong-sum",
+          "nodes-disagree",
+          "divergence",
+          "lost-write",
+          "unseen");
+
   @Option(names = "--time", paramLabel = "SECONDS")
   Integer timeSeconds;
 
@@ -181,11 +192,11 @@ final class SwarmCommand extends Subcommand {
           instanceof SwarmSchedule.Turn turn)) {
         return Optional.empty();
       }
-      Optional<Sweep.Seed> result = simulate(index, configuration, turn);
+      Optional<Sweep.Seed> result = simulatePatiently(index, configuration, turn);
       Configuration mildest = configuration;
       for (HarshCondition condition : conditions) {
         if (failedWith(result, condition)) {
-          Optional<Sweep.Seed> milder = simulate(index, mildest.without(condition), turn);
+          Optional<Sweep.Seed> milder = simulatePatiently(index, mildest.without(condition), turn);
           if (hasFailed(milder)) {
             mildest = mildest.without(condition);
             result = milder;
@@ -200,6 +211,23 @@ final class SwarmCommand extends Subcommand {
       if (hasFailed(result)) {
         Optional<Sweep.Seed> failure = result;
         schedule.failed(conditions.stream().anyMatch(condition -> failedWith(failure, condition)));
+      }
+      return result;
+    }
+
+    /** Simulates a configuration. Nodes that have not converged get a longer recovery time. */
+    private Optional<Sweep.Seed> simulatePatiently(
+        int index, Configuration configuration, SwarmSchedule.Turn turn) {
+      Optional<Sweep.Seed> result = simulate(index, configuration, turn);
+      boolean mayBeLate =
+          hasFailed(result)
+              && NEED_CONVERGENCE.containsAll(result.get().line().outcome().findings());
+      if (mayBeLate
+          && source.allowingForBackoff(configuration).orElse(null)
+              instanceof Configuration longer) {
+        Optional<Sweep.Seed> later = simulate(index, longer, turn);
+        // A failure is cheaper to reproduce and to shrink with the shorter recovery time.
+        return later.filter(seed -> seed.line().outcome().isValid()).or(() -> result);
       }
       return result;
     }

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.broadcast.BroadcastProgram;
+import glomers.core.message.CounterVerbs;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.UniqueIdsVerbs;
@@ -10,6 +11,7 @@ import glomers.core.node.RequestFailed;
 import glomers.core.runtime.Nodes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +47,35 @@ final class VerdictTest {
                 throw new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader");
               });
     }
+  }
+
+  /** A counter whose additions take effect after 15 s, as if it were backing off. */
+  public static final class LateCounter {
+    public static void main(String[] options) {
+      Nodes.run(
+          options,
+          CounterVerbs.Request.class,
+          context -> {
+            long[] sum = new long[1];
+            return request -> {
+              if (request.body() instanceof CounterVerbs.Add add) {
+                context.after(Duration.ofSeconds(15), () -> sum[0] += add.delta());
+                context.reply(request, new CounterVerbs.AddOk());
+              } else {
+                context.reply(request, new CounterVerbs.ReadOk(sum[0]));
+              }
+            };
+          });
+    }
+  }
+
+  @Test
+  void a_node_that_converges_late_passes_unless_the_recovery_time_is_given() throws IOException {
+    String swarm =
+        "swarm -w g-counter --mode deep --node-count 1 --runs 2 --seed 1 --time-limit 5 --rate 10 --no-shrink --no-store"
+            + bin(LateCounter.class);
+    assertVerdict(BenchCli.run(swarm), 0, "VALID  2 of 2 seeds valid");
+    assertVerdict(BenchCli.run(swarm + " --recovery 10"), 1, "wrong-sum");
   }
 
   private String bin(Class<?> program) throws IOException {

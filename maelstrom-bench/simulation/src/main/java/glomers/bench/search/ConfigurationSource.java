@@ -129,6 +129,33 @@ public record ConfigurationSource(
         && program.promises(givenArguments).consistencyModels().isEmpty();
   }
 
+  /**
+   * Returns a configuration with enough recovery time for nodes that back off exponentially: their
+   * next retry can be as far away as the faults were long. Empty if the recovery time is given or
+   * guaranteed, or if the configuration has nothing to recover from.
+   */
+  public Optional<Configuration> allowingForBackoff(Configuration configuration) {
+    Map<String, String> options = new LinkedHashMap<>(configuration.options());
+    boolean hasFaults = !faultsOf(options).isEmpty() || options.containsKey("--loss");
+    if (!hasFaults
+        || declaresSomething()
+        || given.containsKey("--recovery")
+        || workload.equals("lin-kv")) {
+      return Optional.empty();
+    }
+    double seconds =
+        Double.parseDouble(options.get("--recovery"))
+            + 2 * Double.parseDouble(options.get("--time-limit"));
+    options.put("--recovery", "" + (long) Math.ceil(seconds));
+    return Optional.of(
+        new Configuration(configuration.seed(), options, configuration.nodeArguments()));
+  }
+
+  private boolean declaresSomething() {
+    return !program.promises(givenArguments).equals(Promises.DEFAULTS)
+        || !program.tunables().isEmpty();
+  }
+
   /** Adds the checks that all runs of a search share. Options that are already set stay. */
   void addCommonChecks(Map<String, String> options, Promises promises) {
     boolean isTotal =
@@ -246,10 +273,7 @@ public record ConfigurationSource(
      * only a program that declares guarantees of its own must accept more.
      */
     private boolean takesLongValues() {
-      boolean declaresSomething =
-          !program.promises(givenArguments).equals(Promises.DEFAULTS)
-              || !program.tunables().isEmpty();
-      return declaresSomething && !workload.contains("counter") && !workload.equals("unique-ids");
+      return declaresSomething() && !workload.contains("counter") && !workload.equals("unique-ids");
     }
 
     /** Returns the lowest message size that the node supports, or 0 if it has no such option. */

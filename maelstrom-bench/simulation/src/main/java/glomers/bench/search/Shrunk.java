@@ -73,7 +73,14 @@ public record Shrunk(
     List<String> text = new ArrayList<>();
     text.add((isMinimal ? "Smallest failing run: " : "Partly shrunk failing run: ") + size());
     run.judgement().cause().ifPresent(cause -> text.add("  " + cause));
-    anomaly.reason().lines().forEach(line -> text.add("  " + line));
+    // The evidence has an aborted run's last output, so the first line of its failure is enough.
+    text.add(
+        "  "
+            + run.record()
+                .failure()
+                .map(failure ->
+                    failure.type() + ": " + failure.sentence().lines().findFirst().orElse(""))
+                .orElseGet(anomaly::reason));
     preemptions().forEach(line -> text.add("  " + line));
     text.add("");
     trace()
