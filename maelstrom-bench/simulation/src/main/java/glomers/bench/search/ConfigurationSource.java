@@ -68,6 +68,12 @@ public record ConfigurationSource(
   /** What challenge 6c, the course's last one with transactions, requires. */
   private static final String MODEL_OF_COURSE = "read-committed";
 
+  /**
+   * The highest mean latency for a program that declares nothing and may use a service. The course
+   * tests such programs without latency, so many of them wait for the service once per key.
+   */
+  private static final long MAX_SERVICE_LATENCY_MILLIS = 5;
+
   private static final long KILOBYTE = 1_000;
   private static final long MEGABYTE = 1_000 * KILOBYTE;
 
@@ -445,11 +451,22 @@ public record ConfigurationSource(
         set("--max-writes-per-key", 10_000);
       }
       set("--key-count", count("keys", 1, 50));
-      set("--max-writes-per-key", oneOf("writes per key", List.of(1, 2, 4, 16, 100, 10_000)));
+      List<Integer> writes =
+          isCourseLoad() ? List.of(16, 100, 10_000) : List.of(1, 2, 4, 16, 100, 10_000);
+      set("--max-writes-per-key", oneOf("writes per key", writes));
+    }
+
+    /**
+     * Returns whether the load stays close to the course's, so that slowness is not taken for a
+     * bug.
+     */
+    private boolean isCourseLoad() {
+      return !declaresSomething() && !isSet && !workload.equals("lin-kv");
     }
 
     private void network() {
-      long longest = promises.longestLatency().toMillis();
+      long longest =
+          isCourseLoad() ? MAX_SERVICE_LATENCY_MILLIS : promises.longestLatency().toMillis();
       if (nodes > 1 && scenario == Scenario.LATE_MESSAGES) {
         long late = promises.isTotallyAvailable() ? LATE * longest : longest;
         latencyMillis = Double.parseDouble(set("--latency", "" + late));
@@ -516,7 +533,7 @@ public record ConfigurationSource(
       long clients =
           scenario == Scenario.LATE_MESSAGES
               ? LATE_RATE
-              : count("concurrency", 1, valueBytes > 0 ? 5 : 60);
+              : count("concurrency", 1, isCourseLoad() ? 2L * nodes : valueBytes > 0 ? 5 : 60);
       if (scenario == Scenario.SUSTAINED_WRITES || scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
         clients = STEADY_RATE; // keeps up the rate while some clients wait for a timeout
       }

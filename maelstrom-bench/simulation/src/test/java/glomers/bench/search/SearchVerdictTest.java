@@ -165,6 +165,17 @@ final class SearchVerdictTest {
   }
 
   @Test
+  void a_log_that_declares_nothing_is_not_overloaded_by_latency_and_many_clients() {
+    var source = new ConfigurationSource("kafka", SmallNode.program(_ -> {}), Map.of(), List.of());
+    assertThat(
+            LongStream.range(0, 100)
+                .mapToObj(seed -> TestOptions.read(source.draw(seed).options())))
+        .allMatch(one ->
+            one.adversity().latency().meanMillis() <= 5
+                && one.load().concurrency() <= 2 * one.nodes().size());
+  }
+
+  @Test
   void an_echo_node_is_never_paused_because_it_must_reply_to_every_request() {
     var source = new ConfigurationSource("echo", SmallNode.program(_ -> {}), Map.of(), List.of());
     assertThat(LongStream.range(0, 100).mapToObj(source::draw))
