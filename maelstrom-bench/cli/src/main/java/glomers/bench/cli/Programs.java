@@ -207,9 +207,6 @@ final class Programs {
     if (LockstepProgram.namesKnownInterpreter(bin)) {
       return LockstepProgram.start(bin, arguments, TemporaryFolder.create(), node.keepFiles);
     }
-    if (!Files.isExecutable(bin) || ProgramFile.obstacle(bin).isPresent()) {
-      return untracedWrapper(bin, arguments, node, "is not executable as it is");
-    }
     TracedProgram traced;
     try {
       traced = TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
@@ -220,6 +217,7 @@ final class Programs {
         throw noTracing;
       }
     }
+    requireExecutable(bin);
     ScriptProbe probe = traced.probe(arguments, LockstepProgram::isKnownInterpreter);
     if (!probe.runsInterpreter()) {
       return traced;
@@ -227,7 +225,7 @@ final class Programs {
     if (probe.changesFiles()) {
       System.err.println(
           bin
-              + " changes files before it starts its interpreter. To protect them, the bench traces it, as with --trace.");
+              + " changes files before it starts its interpreter. To protect them, the bench traces it, as with --trace. Seeds and plans from runs without tracing will differ.");
       return traced;
     }
     try {

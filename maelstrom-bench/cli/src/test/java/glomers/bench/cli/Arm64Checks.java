@@ -37,6 +37,7 @@ final class Arm64Checks {
       """;
 
   private final Pattern selection;
+  private int passes;
   private int failures;
 
   private Arm64Checks(Pattern selection) {
@@ -47,8 +48,9 @@ final class Arm64Checks {
   public static void main(String[] arguments) throws Exception {
     Arm64Checks checks = new Arm64Checks(Pattern.compile(arguments[0]));
     checks.runAll();
-    System.out.println(checks.failures == 0 ? "All checks passed" : "Some checks failed");
-    System.exit(checks.failures);
+    boolean hasPassed = checks.failures == 0 && checks.passes > 0;
+    System.out.println(hasPassed ? "All checks passed" : "A check failed, or none was selected");
+    System.exit(hasPassed ? 0 : 1);
   }
 
   private void runAll() throws Exception {
@@ -84,6 +86,7 @@ final class Arm64Checks {
       Matcher match = Pattern.compile(expected).matcher(output);
       if (match.find()) {
         System.out.println("ok      " + name + ": " + match.group());
+        passes++;
       } else {
         System.out.println("FAILED  " + name + "\n" + output);
         failures++;

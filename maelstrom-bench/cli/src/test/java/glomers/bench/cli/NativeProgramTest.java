@@ -239,6 +239,8 @@ final class NativeProgramTest {
         script("#!/bin/sh\nrm %s\nmkfifo pipe\nexec %s\n".formatted(notes, build("threads.c")));
     BenchCli bench = BenchCli.run(SHORT + "--bin " + script);
     assertThat(bench.err()).contains("made the system call mknod");
+    assertThat(script.toFile().setExecutable(false, false)).isTrue();
+    assertThat(BenchCli.run(SHORT + "--bin " + script).err()).contains("chmod +x");
     assertThat(notes).hasContent("kept");
   }
 
@@ -250,6 +252,7 @@ final class NativeProgramTest {
         "rm NOTES; exec python3 PYTHON               | To protect them, the bench traces it",
         "python3 -c pass; rm NOTES; exec NATIVE      | Simulating",
         "cp -a NOTES NOTES.old; rm NOTES; exec NATIVE | Simulating",
+        "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating",
         "cat NOTES > /dev/null; python3 PYTHON       | can change your files"
       })
   void a_wrapper_script_is_traced_unless_a_warning_comes_first(String line, String start)

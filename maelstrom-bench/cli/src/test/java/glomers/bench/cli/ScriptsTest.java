@@ -81,9 +81,12 @@ final class ScriptsTest {
   @CsvSource({
     "time.time(); time.sleep(0.001), 20, 200",
     "time.time(), 20, 500",
-    "time.sleep(0.001), 300, 1000"
+    "time.sleep(0.001), 300, 1000",
+    "import asyncio; time.time(); time.sleep(0.001), 300, 1000",
+    "import signal; signal.alarm(99); time.time(); time.sleep(0.001), 300, 1000",
+    "import threading; rounds > 1 or threading.Timer(*[0.9] + [int]).start(); time.time(); time.sleep(0.001), 300, 1000"
   })
-  void an_idle_polling_loop_is_slowed_down_only_if_it_reads_the_clock(
+  void an_idle_polling_loop_is_slowed_down_only_if_it_is_alone_and_reads_the_clock(
       String idle, int fewest, int most) throws IOException {
     String node =
         """

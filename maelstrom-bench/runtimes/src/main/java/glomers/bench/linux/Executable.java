@@ -16,7 +16,8 @@ import java.util.SortedMap;
  * @param entryAddress where the program starts, according to the file
  * @param lines the program's own source lines; none if the file has no line table
  * @param isGo whether it is a Go program
- * @param goProcessorCountAddress where Go keeps {@code GOMAXPROCS}; 0 if that is unknown
+ * @param goProcessorCountAddress where Go keeps {@code GOMAXPROCS}; 0 if that is unknown, or if the
+ *     program has C code, which can hold a processor in any call
  * @param usesRandomDevice whether it uses {@code std::random_device} of C++
  * @param mayUseTimestampCounter whether its behavior may depend on the timestamp counter. Trapping
  *     it makes every turn slower
@@ -42,7 +43,7 @@ record Executable(
           elf.entryAddress(),
           lines(elf, go),
           go.isPresent(),
-          go.isPresent() ? elf.symbol("runtime.gomaxprocs").orElse(0) : 0,
+          go.isPresent() && !elf.has(".init") ? elf.symbol("runtime.gomaxprocs").orElse(0) : 0,
           Processor.HOST instanceof Amd64 && elf.mentions(RandomDevice.SYMBOL),
           go.map(GoLineTable::seedsFromTimestampCounter).orElse(true));
     } catch (IOException | RuntimeException e) { // the parsers rely on the checks of their buffers

@@ -15,13 +15,13 @@ final class GoMonitor {
   /** The monitor is the thread that first sleeps for exactly this long. */
   static final long FIRST_SLEEP_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
-  /** While goroutines may be waiting for the processor of a thread that is paused or syncs. */
+  /** The monitor sleeps this long if goroutines may need the processor of a paused thread. */
   private static final long URGENT_NANOS = TimeCalls.MIN_SLEEP_NANOS;
 
-  /** While all processors may be held by blocked threads. */
+  /** The monitor sleeps this long if blocked threads may hold all processors. */
   private static final long NORMAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** While a processor is free. */
+  /** The monitor sleeps this long if a processor is free. */
   private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final int ROUNDS_TO_HAND_OFF = 2;
@@ -30,7 +30,9 @@ final class GoMonitor {
   private final SharedMemory clock;
   private final Scheduler scheduler;
 
-  /** The number of processors; 1, the safe assumption, if the program has no symbols. */
+  /**
+   * The number of processors; 1, the safe assumption, if the program has no symbols or has C code.
+   */
   private int processors;
 
   private long othersTurns;

@@ -30,9 +30,10 @@ final class Preemptions {
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final double INTERVAL_GROWTH = 2.5;
 
-  /** A line has done its job after so many pauses, or after fewer during which messages arrived. */
+  /** A line is retired after this many pauses. */
   private static final int MAX_PAUSES = 6;
 
+  /** A line is also retired once messages have arrived during this many of its pauses. */
   private static final int MAX_OVERLAPPED_PAUSES = 2;
 
   /** Of a program with more lines, a seed samples a smaller share. */

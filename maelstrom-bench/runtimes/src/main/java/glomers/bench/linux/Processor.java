@@ -62,8 +62,9 @@ sealed interface Processor permits Amd64, Arm64 {
   OptionalLong callDistance(ByteBuffer code, int offset);
 
   /**
-   * Returns where a thread leaves the sequence of instructions that starts some code, if a stop
-   * within that sequence would make it fail. Otherwise the list is empty.
+   * Returns the exits of the atomic sequence at the start of some code. A thread must not be
+   * stopped inside such a sequence. The list is empty if the code starts with any other
+   * instruction.
    *
    * @return offsets from the start of the code
    */

@@ -45,8 +45,13 @@ public final class ScriptProbe implements RunObserver {
   public void saw(Packet packet, Fate fate, long nowNanos) {}
 
   void beforeTurn(TracedNode node) {
+    // A shell gives a background helper /dev/null as its STDIN.
     runsInterpreter =
-        node.processes.stream().anyMatch(process -> isInterpreter.test(process.program));
+        node.scheduler.threads.stream()
+            .anyMatch(thread ->
+                isInterpreter.test(thread.process.program)
+                    && node.descriptor(thread, StandardStreams.STDIN).kind()
+                        != Descriptor.Kind.MACHINE_FILE);
     if (!runsInterpreter) {
       changesFiles = node.overlay.hidesChangesToMachine();
     } else if (isInterpreter.test(node.processes.getFirst().program)) {

@@ -106,18 +106,12 @@ public final class TracedProgram implements ProgramSource {
    * Starts one node of a script, and reports what it does until it has answered {@code init}.
    *
    * @param isInterpreter recognizes the executables that can also be simulated without tracing
-   * @throws Guest.Unsupported if the node makes an unsupported call while no such executable runs
+   * @throws Guest.Unsupported if the node makes an unsupported call
    */
   public ScriptProbe probe(List<String> arguments, Predicate<Path> isInterpreter) {
     ScriptProbe probe = new ScriptProbe(isInterpreter);
     TestOptions options = Flags.with(TestOptions.defaults("echo", 1), Map.of("--time-limit", "1"));
-    try {
-      new SeedTest(options, cluster(arguments, probe::beforeTurn), arguments).run(probe);
-    } catch (Guest.Unsupported e) {
-      if (!probe.runsInterpreter()) {
-        throw e;
-      }
-    }
+    new SeedTest(options, cluster(arguments, probe::beforeTurn), arguments).run(probe);
     return probe;
   }
 
@@ -142,7 +136,7 @@ public final class TracedProgram implements ProgramSource {
       notices.add(
           "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races."
                   .formatted(file.getFileName())
-              + " For C, C++ or Rust, build with debug information and without remapped paths.");
+              + " If it is written in C, C++ or Rust, build it with debug information and without remapped paths.");
     }
     return notices.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", notices));
   }

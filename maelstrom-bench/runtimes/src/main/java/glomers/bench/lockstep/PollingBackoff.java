@@ -1,5 +1,6 @@
 package glomers.bench.lockstep;
 
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,7 +14,8 @@ final class PollingBackoff {
   private static final long MAX_POLLING_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private long idleSinceNanos;
+  /** When the node began to poll; empty if it does something else. */
+  private OptionalLong idleSinceNanos = OptionalLong.empty();
 
   /**
    * Returns when to wake a node whose turn has ended.
@@ -23,9 +25,11 @@ final class PollingBackoff {
    */
   long wakeUpNanos(long nowNanos, long dueNanos, boolean hasOnlyPolled) {
     if (!hasOnlyPolled || dueNanos - nowNanos > MAX_POLLING_SLEEP_NANOS) {
-      idleSinceNanos = nowNanos;
+      idleSinceNanos = OptionalLong.empty();
       return dueNanos;
     }
-    return Math.max(dueNanos, nowNanos + Math.min(nowNanos - idleSinceNanos, MAX_SLEEP_NANOS));
+    long sinceNanos = idleSinceNanos.orElse(nowNanos);
+    idleSinceNanos = OptionalLong.of(sinceNanos);
+    return Math.max(dueNanos, nowNanos + Math.min(nowNanos - sinceNanos, MAX_SLEEP_NANOS));
   }
 }

@@ -15,7 +15,7 @@ import stat
 import sys
 from types import FunctionType, MethodType
 
-from lockstep import bench, clock
+from lockstep import bench, clock, threads
 from lockstep.bench import direct, due_in, instead, refuse, unread
 from lockstep.threads import may_switch, until
 
@@ -227,7 +227,9 @@ def until_input(check, seconds=None):
         clock.nanos()  # who asks again and again lets time pass
     answer = until(lambda: bench.feed() or check(), due_in(seconds), True)
     if seconds == 0:
-        bench.polls = 0 if answer else bench.polls + 1
+        # An event loop polls between its callbacks, and a pause would delay other threads and alarms.
+        is_alone = threads.is_alone() and not {"asyncio", "trio"} & sys.modules.keys()
+        bench.polls = bench.polls + 1 if is_alone and not answer else 0
         if bench.polls > 2 and bench.is_polling():
             until(due=bench.now + 1)  # the loop does not sleep, so end its turn here
     return answer

@@ -86,6 +86,11 @@ def until(check=None, due=NEVER, for_input=False):
             return own.answer
 
 
+def is_alone() -> bool:
+    """Returns whether there is no other thread and no alarm."""
+    return len(_tasks) == 1 and _alarm[0] == NEVER
+
+
 def may_switch():
     if len(_tasks) > 1 and _chance.random() < SWITCHES:
         until(due=0)
