@@ -151,7 +151,8 @@ final class ElfFile implements AutoCloseable {
     while (bytes.get(end) != 0) {
       end++;
     }
-    return new String(bytes.array(), offset, end - offset, StandardCharsets.UTF_8);
+    return new String(
+        bytes.array(), bytes.arrayOffset() + offset, end - offset, StandardCharsets.UTF_8);
   }
 
   /** Reads an unsigned LEB128 number, which Go calls a varint. */

@@ -25,8 +25,17 @@ final class GoLineTable {
   private static final int MAGIC_1_18 = 0xffff_fff0;
   private static final int MAGIC_1_20 = 0xffff_fff1;
 
+  /**
+   * The sections that may hold the table. In a position-independent program with C code, the
+   * system's linker merges it into the last one.
+   */
+  private static final List<String> SECTIONS =
+      List.of(".gopclntab", ".data.rel.ro.gopclntab", ".data.rel.ro");
+
   // Offsets in the header.
+  private static final int PADDING = 4;
   private static final int ADDRESS_UNIT = 6;
+  private static final int POINTER_SIZE = 7;
   private static final int FUNCTION_COUNT = 8;
   private static final int TEXT_START = 24;
   private static final int FUNCTION_NAMES = 32;
@@ -51,6 +60,8 @@ final class GoLineTable {
   private static final Pattern MODULE = Pattern.compile("\nmod\t([^\t]+)");
 
   private final ElfFile elf;
+  private final String section;
+  private final int offsetInSection;
   private final ByteBuffer table;
   private final String buildInfo;
   private final SortedMap<Long, String> lines = new TreeMap<>();
@@ -59,9 +70,12 @@ final class GoLineTable {
   /** The total size of the functions read so far. */
   private long codeBytes;
 
-  private GoLineTable(ElfFile elf, ByteBuffer table) throws IOException {
+  /** Reads the table that begins at the position of a section's content. */
+  private GoLineTable(ElfFile elf, String section, ByteBuffer content) throws IOException {
     this.elf = elf;
-    this.table = table;
+    this.section = section;
+    this.offsetInSection = content.position();
+    this.table = content.slice().order(content.order());
     this.buildInfo = new String(elf.content(".go.buildinfo").array(), StandardCharsets.ISO_8859_1);
     long text = textStart();
     if (text != 0) {
@@ -71,10 +85,24 @@ final class GoLineTable {
 
   /** Returns the table of a Go program; empty for any other file. */
   static Optional<GoLineTable> of(ElfFile elf) throws IOException {
-    ByteBuffer table = elf.content(sectionName(elf));
-    boolean isKnown =
-        table.hasRemaining() && (table.getInt(0) == MAGIC_1_18 || table.getInt(0) == MAGIC_1_20);
-    return isKnown ? Optional.of(new GoLineTable(elf, table)) : Optional.empty();
+    Optional<String> section = SECTIONS.stream().filter(elf::has).findFirst();
+    if (section.isEmpty() || !elf.has(".go.buildinfo")) {
+      return Optional.empty();
+    }
+    ByteBuffer content = elf.content(section.get());
+    for (int offset = 0; offset + FUNCTIONS < content.limit(); offset += Long.BYTES) {
+      if (isHeader(content, offset)) {
+        return Optional.of(new GoLineTable(elf, section.get(), content.position(offset)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isHeader(ByteBuffer content, int offset) {
+    int magic = content.getInt(offset);
+    return (magic == MAGIC_1_18 || magic == MAGIC_1_20)
+        && content.getShort(offset + PADDING) == 0
+        && content.get(offset + POINTER_SIZE) == Long.BYTES;
   }
 
   boolean seedsFromTimestampCounter() {
@@ -133,12 +161,8 @@ final class GoLineTable {
     long declared =
         elf.has(".go.module")
             ? elf.pointer(".go.module", MODULE_TEXT)
-            : elf.pointer(sectionName(elf), TEXT_START);
+            : elf.pointer(section, offsetInSection + TEXT_START);
     return declared != 0 || elf.has(".init") ? declared : elf.textAddress();
-  }
-
-  private static String sectionName(ElfFile elf) {
-    return elf.has(".gopclntab") ? ".gopclntab" : ".data.rel.ro.gopclntab";
   }
 
   private void addLines(int function, long entry, LongPredicate callsMapWriter) {
