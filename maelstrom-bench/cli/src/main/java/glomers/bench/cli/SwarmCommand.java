@@ -226,8 +226,8 @@ final class SwarmCommand extends Subcommand {
           && source.allowingForBackoff(configuration).orElse(null)
               instanceof Configuration longer) {
         Optional<Sweep.Seed> later = simulate(index, longer, turn);
-        // A failure is cheaper to reproduce and to shrink with the shorter recovery time.
-        return later.filter(seed -> seed.line().outcome().isValid()).or(() -> result);
+        // A confirmed failure is cheaper to reproduce and to shrink with the shorter recovery time.
+        return hasFailed(later) ? result : later;
       }
       return result;
     }

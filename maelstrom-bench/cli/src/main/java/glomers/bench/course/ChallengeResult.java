@@ -3,8 +3,10 @@ package glomers.bench.course;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.course.Harness.Run;
+import glomers.bench.run.Judgement;
 import glomers.bench.run.RunFigures;
 import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The runs that checked a solution of one challenge, and their verdict. */
 public final class ChallengeResult {
@@ -50,8 +53,19 @@ public final class ChallengeResult {
    * may also fail. Neither says anything about the solution.
    */
   private boolean counts(Run run) {
-    boolean isStarved = !isFirstOfStage(run) && run.outcome().findings().equals(Set.of("never-ok"));
+    boolean isStarved =
+        !isFirstOfStage(run) && run.run().filter(ChallengeResult::isStarved).isPresent();
     return stage.isScenario() || !run.outcome().isUndecided() && !isStarved;
+  }
+
+  private static boolean isStarved(SeedRun run) {
+    Judgement judgement = run.judgement();
+    Set<String> decisive =
+        judgement.anomalies().stream()
+            .filter(anomaly -> judgement.rules() == RuleSet.ALL || anomaly.rule() == Rule.MAELSTROM)
+            .map(Anomaly::type)
+            .collect(Collectors.toSet());
+    return run.record().failure().isEmpty() && decisive.equals(Set.of("never-ok"));
   }
 
   private boolean isFirstOfStage(Run run) {

@@ -461,7 +461,9 @@ public record ConfigurationSource(
      * bug.
      */
     private boolean isCourseLoad() {
-      return !declaresSomething() && !isSet && !workload.equals("lin-kv");
+      return !declaresSomething()
+          && !isSet
+          && !Set.of("echo", "unique-ids", "lin-kv").contains(workload);
     }
 
     private void network() {
