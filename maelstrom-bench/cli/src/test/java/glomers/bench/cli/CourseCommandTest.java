@@ -174,7 +174,8 @@ final class CourseCommandTest {
   @Tag("thorough")
   @Timeout(300)
   void watch_checks_again_after_a_save() throws IOException, InterruptedException {
-    Files.writeString(repository.resolve("Echo.java"), "void main( { // echo_ok");
+    Files.writeString(
+        repository.resolve("Echo.java"), "import glomers.core.*; void main( { // echo_ok");
     var output = new PipedInputStream();
     var terminal = new Terminal(new PrintStream(new PipedOutputStream(output), true), false, false);
     List<String> words = List.of("1", "--watch", "--simulate", "-C", repository.toString());

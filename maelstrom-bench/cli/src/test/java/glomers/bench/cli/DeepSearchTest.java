@@ -179,8 +179,11 @@ final class DeepSearchTest {
                 + " --runs 4 --time-limit 2 --rate 20 --seed-time 3600 "
                 + options
                 + " -- --data data");
-    assertThat(bench.out()).as(bench.toString()).contains("of 4 seeds");
-    assertThat(bench.status()).as(bench.toString()).isZero();
+    assertThat(bench.out()).as(bench.toString()).contains("0 of 4 seeds failed");
+    // Such short runs may end before any cas has succeeded, which leaves the verdict unknown.
+    assertThat(bench.status())
+        .as(bench.toString())
+        .isEqualTo(bench.out().contains("never-ok") ? 2 : 0);
   }
 
   @ParameterizedTest

@@ -99,7 +99,8 @@ final class ProcessesTest {
     BenchCli smaller =
         BenchCli.run("shrink " + directory.resolve("store/latest") + bin + " --shrink-seconds 8");
     assertThat(smaller.status()).as(smaller.toString()).isZero();
-    assertThat(smaller.out()).contains("Smallest failing run: ");
+    // Real processes may need longer to finish shrinking, depending on the machine.
+    assertThat(smaller.out()).containsPattern("(Smallest|Partly shrunk) failing run: ");
     BenchCli again =
         BenchCli.run(
             "test --no-store --plan " + directory.resolve("store/latest/shrunk/plan.json") + bin);

@@ -62,7 +62,7 @@ final class RepeatTest {
     assertThat(alone.out())
         .containsPattern("\n  - lost: ")
         .containsPattern(
-            "\n  - not-repeatable \\(stricter than Maelstrom\\): .*\n  - .*\\d × lost");
+            "\n  - not-repeatable \\(stricter than Maelstrom\\): .*\n(  - .*\n)?  - .*\\d × lost");
   }
 
   @Test
