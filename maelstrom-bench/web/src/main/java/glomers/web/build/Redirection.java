@@ -142,13 +142,19 @@ public final class Redirection extends AbstractDependencyListener
     Class<?> family = load(type.getName());
     if (family != null && family.isSealed()) {
       List<AnnotationValue> members =
-          Stream.of(family.getPermittedSubclasses())
+          members(family)
               .map(member -> new AnnotationValue(ValueType.object(member.getName())))
               .toList();
       AnnotationHolder note = new AnnotationHolder(Missing.Members.class.getName());
       note.getValues().put("value", new AnnotationValue(members));
       type.getAnnotations().add(note);
     }
+  }
+
+  /** Replaces a nested family with its members, because TeaVM drops an unused type's metadata. */
+  private static Stream<Class<?>> members(Class<?> family) {
+    return Stream.of(family.getPermittedSubclasses())
+        .flatMap(member -> member.isSealed() ? members(member) : Stream.of(member));
   }
 
   /** Turns {@code new String(bytes, …)} into {@code new String(Text.decode(bytes, …))}. */
