@@ -6,7 +6,6 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.course.Harness.Run;
-import glomers.bench.run.Judgement;
 import glomers.bench.run.RunFigures;
 import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
@@ -14,12 +13,12 @@ import glomers.bench.search.Tally;
 import glomers.bench.suite.Figure;
 import glomers.bench.suite.Limits;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The runs that checked a solution of one challenge, and their verdict. */
 public final class ChallengeResult {
@@ -53,19 +52,23 @@ public final class ChallengeResult {
    * may also fail. Neither says anything about the solution.
    */
   private boolean counts(Run run) {
-    boolean isStarved =
-        !isFirstOfStage(run) && run.run().filter(ChallengeResult::isStarved).isPresent();
+    boolean isStarved = !isFirstOfStage(run) && decisiveFindings(run).equals(Set.of("never-ok"));
     return stage.isScenario() || !run.outcome().isUndecided() && !isStarved;
   }
 
-  private static boolean isStarved(SeedRun run) {
-    Judgement judgement = run.judgement();
-    Set<String> decisive =
-        judgement.anomalies().stream()
-            .filter(anomaly -> judgement.rules() == RuleSet.ALL || anomaly.rule() == Rule.MAELSTROM)
-            .map(Anomaly::type)
-            .collect(Collectors.toSet());
-    return run.record().failure().isEmpty() && decisive.equals(Set.of("never-ok"));
+  /** Returns a run's findings, without those that only a stricter rule set would count. */
+  private static Set<String> decisiveFindings(Run run) {
+    Set<String> findings = new HashSet<>(run.outcome().findings());
+    run
+        .run()
+        .map(SeedRun::judgement)
+        .filter(judgement -> judgement.rules() == RuleSet.MAELSTROM)
+        .stream()
+        .flatMap(judgement -> judgement.anomalies().stream())
+        .filter(anomaly -> anomaly.rule() != Rule.MAELSTROM)
+        .map(Anomaly::type)
+        .forEach(findings::remove);
+    return findings;
   }
 
   private boolean isFirstOfStage(Run run) {
