@@ -94,6 +94,8 @@ const LOG = {
       ? `${asking.message.src} is running for leader, and needs the votes of ${Math.floor(view.nodes.length / 2) + 1} of ${view.nodes.length} nodes.`
       : undefined;
   },
+  /** Returns the timestamps and commands of an update. Stored runs of earlier releases have `commands`. */
+  stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? body.commands?.map(({ time, command }) => [time, command]) ?? [],
   says(body, words) {
     // Of the commands only ["send", key, message, …] is shown.
     const isSend = (command) => command?.[0] === "send";
@@ -122,7 +124,7 @@ const LOG = {
       case "append_entries_result":
         return { text: (body.success === false ? "log mismatch" : "ack") + (wanted.length > 0 ? `, forward ${wanted.join(", ")}` : ""), isAnswer: wanted.length === 0 };
       case "update":
-        return { text: placed(body.commands.map(({ time, command }) => [time, command])) || `clock ${body.time}` };
+        return { text: placed(LOG.stamped(body)) || `clock ${body.time}` };
       default:
         return { text: body.type === "update_ok" ? "ack" : words, isAnswer: body.type.endsWith("_ok") };
     }
@@ -139,7 +141,7 @@ const LOG = {
       }
       for (const { message } of view.sight.logs[name] ? [] : view.sent.filter((sent) => sent.message.dest === name && bodyOf(sent).type === "update")) {
         const hasCome = message.fate === "DELIVERED" && message.endNanos <= nowOf(view) && message.endNanos > born;
-        hasCome && JSON.parse(message.json).body.commands.forEach(({ time, command }) => command[0] === "send" && command[1] === "k" && stored.set(time, command[2]));
+        hasCome && LOG.stamped(JSON.parse(message.json).body).forEach(([time, command]) => command[0] === "send" && command[1] === "k" && stored.set(time, command[2]));
       }
     }
     const cells = [...new Map([...stored, ...shown])].sort(([a], [b]) => a - b);
