@@ -467,8 +467,9 @@ public record ConfigurationSource(
     }
 
     private void network() {
+      boolean mayWaitPerKey = isCourseLoad() && !workload.endsWith("-counter");
       long longest =
-          isCourseLoad() ? MAX_SERVICE_LATENCY_MILLIS : promises.longestLatency().toMillis();
+          mayWaitPerKey ? MAX_SERVICE_LATENCY_MILLIS : promises.longestLatency().toMillis();
       if (nodes > 1 && scenario == Scenario.LATE_MESSAGES) {
         long late = promises.isTotallyAvailable() ? LATE * longest : longest;
         latencyMillis = Double.parseDouble(set("--latency", "" + late));
