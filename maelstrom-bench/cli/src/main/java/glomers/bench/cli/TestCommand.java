@@ -59,7 +59,9 @@ final class TestCommand extends Subcommand {
           flags.runs == null && flags.seed == null && !flags.given().containsKey("--workload"),
           "--plan already sets --workload, --seed and --runs. Leave them out.");
       require(flags.bin != null, "--plan needs --bin, the node's program.");
-      SeedTest test = Programs.replay(Programs.plan(flags.plan), flags.bin, flags.wasm);
+      Plan stored = Programs.plan(flags.plan);
+      Plan plan = flags.arguments.isEmpty() ? stored : stored.withArguments(flags.arguments);
+      SeedTest test = Programs.replay(plan, flags.bin, flags.wasm);
       return replaying.areGiven()
           ? Replay.run(test, replaying, main.terminal, main.arguments)
           : run(test, CommandText.of(main.arguments)).exitStatus();

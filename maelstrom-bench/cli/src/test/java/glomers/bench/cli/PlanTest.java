@@ -62,6 +62,13 @@ final class PlanTest {
   }
 
   @Test
+  void given_node_arguments_replace_those_of_the_plan() {
+    BenchCli repaired =
+        BenchCli.run("test --no-store --plan " + smallest() + bin + " -- --step retry");
+    assertThat(repaired.status()).as(repaired.toString()).isZero();
+  }
+
+  @Test
   void without_its_one_loss_the_run_is_valid() throws IOException {
     String plan = Files.readString(smallest());
     assertThat(plan).contains("\"isLost\":true");

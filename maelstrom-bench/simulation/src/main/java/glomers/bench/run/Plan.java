@@ -91,6 +91,12 @@ public record Plan(
         clock, others, arguments, clients, operations, faults, decisions, endNanos, hasFinalPhase);
   }
 
+  /** Returns a copy that starts the nodes with another command line. */
+  public Plan withArguments(List<String> others) {
+    return new Plan(
+        clock, options, others, clients, operations, faults, decisions, endNanos, hasFinalPhase);
+  }
+
   public Plan withDecisions(SortedMap<DecisionName, Long> others) {
     return new Plan(
         clock, options, arguments, clients, operations, faults, others, endNanos, hasFinalPhase);
