@@ -56,7 +56,7 @@ public final class NodeHost {
   private final NodeProgram<Request, PeerMessage> program;
   private final Options options;
   private final Platform platform;
-  private final TimerQueue timers = new TimerQueue();
+  private final Agenda timers = new Agenda();
   private final Map<Long, PendingCall<?>> calls = new HashMap<>();
   private final List<Message<?>> beforeInit = new ArrayList<>();
   private final String incarnationSuffix;

@@ -1,7 +1,7 @@
 package glomers.bench.engine;
 
 import glomers.core.node.Context;
-import glomers.core.runtime.TimerQueue;
+import glomers.core.runtime.Agenda;
 import java.util.OptionalDouble;
 
 /**
@@ -13,7 +13,7 @@ import java.util.OptionalDouble;
  */
 public abstract class EventLoop {
 
-  final TimerQueue agenda = new TimerQueue();
+  final Agenda agenda = new Agenda();
   boolean isStopped;
 
   /** Returns the time since the loop was created, in nanoseconds. */

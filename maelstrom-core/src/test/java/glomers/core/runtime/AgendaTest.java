@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class TimerQueueTest {
+final class AgendaTest {
 
-  private final TimerQueue timers = new TimerQueue();
+  private final Agenda timers = new Agenda();
   private final List<String> done = new ArrayList<>();
 
   @Test
