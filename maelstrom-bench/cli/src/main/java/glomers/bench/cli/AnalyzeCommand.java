@@ -1,10 +1,12 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.options.TestOptions;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

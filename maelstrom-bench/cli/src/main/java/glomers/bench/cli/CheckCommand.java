@@ -1,6 +1,6 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.exchange.HistoryReader;
@@ -15,6 +15,8 @@ import glomers.bench.run.RunRecord;
 import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
 import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,12 +1,14 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
-import static glomers.bench.cli.UsageException.requirePositive;
+import static glomers.bench.terminal.UsageException.require;
+import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.course.Challenge;
+import glomers.bench.launch.Programs;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Project;
+import glomers.bench.terminal.CommandText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

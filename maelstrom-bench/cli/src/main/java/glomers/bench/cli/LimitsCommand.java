@@ -1,12 +1,13 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.page.PageWriter;
 import glomers.bench.run.RunMetrics;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.suite.Limits;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
 import glomers.bench.run.RunObserver;
+import glomers.bench.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -1,11 +1,12 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.exchange.UserText;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.suite.SweepResults;
+import glomers.bench.terminal.UsageException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

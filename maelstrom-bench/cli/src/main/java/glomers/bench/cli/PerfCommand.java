@@ -1,8 +1,10 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.CommandText.JAVA;
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.CommandText.JAVA;
+import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.launch.Programs;
+import glomers.bench.launch.TemporaryFolder;
 import glomers.bench.perf.EmptyJvm;
 import glomers.bench.perf.Measurements;
 import glomers.bench.perf.Measurements.Program;

@@ -1,7 +1,9 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.launch.Programs;
 import glomers.bench.options.TestOptions;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
@@ -9,6 +11,8 @@ import glomers.bench.play.PlayServer;
 import glomers.bench.run.Plan;
 import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

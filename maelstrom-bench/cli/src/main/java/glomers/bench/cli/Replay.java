@@ -1,6 +1,6 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.explain.Summary;
@@ -16,6 +16,9 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.explain.Trace;
 import glomers.bench.page.Overview;
@@ -9,6 +9,7 @@ import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.store.UnfinishedRun;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,12 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.serve.StoreServer;
 import glomers.bench.serve.StoreServer.App;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.UnknownHostException;

@@ -1,7 +1,9 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.requirePositive;
+import static glomers.bench.terminal.UsageException.requirePositive;
 
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.launch.Programs;
 import glomers.bench.run.SeedTest;
 import glomers.bench.store.RunFolder;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.run.Plan;
 import glomers.bench.run.RunRecord;
@@ -11,6 +12,8 @@ import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.cli.CourseHarness.Mode;
@@ -18,6 +18,9 @@ import glomers.bench.run.RunMetrics;
 import glomers.bench.run.Validity;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SuiteTable;
+import glomers.bench.terminal.StageProgress;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.terminal.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

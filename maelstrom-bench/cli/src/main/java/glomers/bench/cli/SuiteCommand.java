@@ -1,9 +1,10 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
-import static glomers.bench.cli.UsageException.requirePositive;
+import static glomers.bench.terminal.UsageException.require;
+import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.exchange.UserText;
+import glomers.bench.launch.Programs;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
@@ -15,6 +16,8 @@ import glomers.bench.suite.Limits;
 import glomers.bench.suite.Scenario;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SuiteTable;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

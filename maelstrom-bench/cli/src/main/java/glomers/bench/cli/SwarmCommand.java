@@ -1,9 +1,10 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
-import static glomers.bench.cli.UsageException.requirePositive;
+import static glomers.bench.terminal.UsageException.require;
+import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.engine.Decisions;
+import glomers.bench.launch.Programs;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.HarshCondition;

@@ -1,8 +1,9 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.RunObserver;
@@ -16,6 +17,10 @@ import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shard;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

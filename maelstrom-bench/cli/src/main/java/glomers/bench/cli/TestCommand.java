@@ -1,9 +1,10 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.explain.Summary;
+import glomers.bench.launch.Programs;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
@@ -26,6 +27,9 @@ import glomers.bench.store.UnfinishedRun;
 import glomers.bench.suite.Limits;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,17 +1,20 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
-import static glomers.bench.cli.UsageException.requirePositive;
+import static glomers.bench.terminal.UsageException.require;
+import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.exchange.UserText;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.launch.Programs;
 import glomers.bench.network.Services;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.NodeFaults;
+import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.Padding;
 import glomers.bench.workload.Workload;

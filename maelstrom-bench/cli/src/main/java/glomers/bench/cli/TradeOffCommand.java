@@ -1,7 +1,8 @@
 package glomers.bench.cli;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.launch.Programs;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;

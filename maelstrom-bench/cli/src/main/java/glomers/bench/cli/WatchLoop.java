@@ -1,6 +1,9 @@
 package glomers.bench.cli;
 
 import glomers.bench.project.SourceWatcher;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package glomers.bench.cli;
 
+import glomers.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -2,6 +2,8 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

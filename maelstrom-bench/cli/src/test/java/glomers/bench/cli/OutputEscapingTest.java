@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
 import glomers.bench.store.RunFolder;
+import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.ErrorCode;

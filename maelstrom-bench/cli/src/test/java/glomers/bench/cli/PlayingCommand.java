@@ -1,6 +1,7 @@
 package glomers.bench.cli;
 
 import glomers.bench.page.Browser;
+import glomers.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -11,6 +11,7 @@ import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.event.BreakpointEvent;
 import com.sun.jdi.event.EventSet;
 import glomers.bench.json.Json;
+import glomers.bench.terminal.CommandText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package glomers.bench.cli;
+package glomers.bench.terminal;
 
 import glomers.bench.text.PlainText;
 import java.util.concurrent.Executors;
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Shows that a long step is still running. It prints a line every second on a terminal, and less
  * often if the output is a pipe.
  */
-final class StageProgress implements AutoCloseable {
+public final class StageProgress implements AutoCloseable {
 
   private static final int PIPE_SECONDS = 5;
 
@@ -18,7 +18,7 @@ final class StageProgress implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
   private volatile String state;
 
-  StageProgress(Terminal terminal, String name, String state) {
+  public StageProgress(Terminal terminal, String name, String state) {
     this.state = state;
     int period = terminal.isInteractive() ? 1 : PIPE_SECONDS;
     timer.scheduleAtFixedRate(
@@ -31,11 +31,11 @@ final class StageProgress implements AutoCloseable {
   }
 
   /** Changes the text of the next line. Any thread may call this method. */
-  void update(String state) {
+  public void update(String state) {
     this.state = state;
   }
 
-  double seconds() {
+  public double seconds() {
     return (System.nanoTime() - startNanos) / 1e9;
   }
 

@@ -1,4 +1,4 @@
-package glomers.bench.cli;
+package glomers.bench.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

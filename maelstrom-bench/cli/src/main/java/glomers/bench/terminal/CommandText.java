@@ -1,4 +1,4 @@
-package glomers.bench.cli;
+package glomers.bench.terminal;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
@@ -12,10 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Formats a command line so that it can be pasted into a shell. */
-final class CommandText {
+public final class CommandText {
 
   /** The path of the {@code java} executable that runs the bench. */
-  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  public static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+  private static final String MAIN_CLASS = "glomers.bench.cli.Main";
 
   /** The options that select a sweep's seeds and output. They do not affect an individual run. */
   private static final Set<String> REPETITIONS =
@@ -26,11 +29,11 @@ final class CommandText {
   private CommandText() {}
 
   /** Returns the shell command that runs the bench with the given arguments. */
-  static String of(List<String> arguments) {
+  public static String of(List<String> arguments) {
     return program() + " " + String.join(" ", arguments.stream().map(CommandText::quote).toList());
   }
 
-  static String of(String... arguments) {
+  public static String of(String... arguments) {
     return of(List.of(arguments));
   }
 
@@ -39,7 +42,7 @@ final class CommandText {
    *
    * @param more options to add
    */
-  static String repeating(List<String> arguments, long seed, String... more) {
+  public static String repeating(List<String> arguments, long seed, String... more) {
     int end = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
     List<String> words = new ArrayList<>();
     for (int i = 0; i < end; i++) {
@@ -84,7 +87,7 @@ final class CommandText {
   }
 
   /** Returns the command that starts another bench process with the same heap and JIT options. */
-  static List<String> ownCommand() {
+  public static List<String> ownCommand() {
     String classPath = System.getProperty("java.class.path", "");
     Path jar = Path.of(classPath).toAbsolutePath();
     boolean isJar = Files.isRegularFile(jar);
@@ -95,8 +98,7 @@ final class CommandText {
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> option.startsWith("-X"))
         .forEach(command::add);
-    command.addAll(
-        isJar ? List.of("-jar", jar.toString()) : List.of("-cp", classPath, Main.class.getName()));
+    command.addAll(isJar ? List.of("-jar", jar.toString()) : List.of("-cp", classPath, MAIN_CLASS));
     return command;
   }
 

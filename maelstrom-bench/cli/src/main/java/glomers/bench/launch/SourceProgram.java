@@ -1,9 +1,11 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 import static javax.tools.StandardLocation.CLASS_OUTPUT;
 
 import glomers.bench.node.LoadedProgram;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
 import glomers.core.node.NodeProgram;
 import java.io.File;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,7 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
 import glomers.bench.json.Json;
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

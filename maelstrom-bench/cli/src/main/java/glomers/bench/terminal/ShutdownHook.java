@@ -1,4 +1,4 @@
-package glomers.bench.cli;
+package glomers.bench.terminal;
 
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -7,12 +7,12 @@ import java.util.concurrent.locks.LockSupport;
  * Runs an action if the process is terminated, for example by Ctrl-C, while this hook is still
  * open.
  */
-record ShutdownHook(Thread thread) implements AutoCloseable {
+public record ShutdownHook(Thread thread) implements AutoCloseable {
 
   private static final int MAX_ROUNDS = 50;
   private static final long ROUND_MILLIS = 20;
 
-  static ShutdownHook of(Runnable action) {
+  public static ShutdownHook of(Runnable action) {
     Thread thread = new Thread(action);
     try {
       Runtime.getRuntime().addShutdownHook(thread);
@@ -26,7 +26,7 @@ record ShutdownHook(Thread thread) implements AutoCloseable {
    * Blocks forever if the process is being terminated. The shutdown hooks kill the nodes and delete
    * their files, and the resulting failures must not be reported as a verdict or a crash.
    */
-  static void blockIfTerminating() {
+  public static void blockIfTerminating() {
     of(() -> {}).close();
   }
 
@@ -37,7 +37,7 @@ record ShutdownHook(Thread thread) implements AutoCloseable {
   }
 
   /** Kills all descendant processes, including those that are still being started. */
-  static void killDescendants() {
+  public static void killDescendants() {
     int quietRounds = 0;
     for (int round = 0; round < MAX_ROUNDS && quietRounds < 2; round++) {
       List<ProcessHandle> descendants = ProcessHandle.current().descendants().toList();

@@ -1,8 +1,10 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.linux.PreemptionPolicy;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
 import glomers.bench.wasm.WasmProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,22 +13,22 @@ import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The options of simulated nodes that are not built on maelstrom-core. */
-final class NodeOptions {
+public final class NodeOptions {
 
   @Option(names = "--node-memory", paramLabel = "MB")
-  int memoryMegabytes = WasmProgram.DEFAULT_MEMORY_MEGABYTES;
+  public int memoryMegabytes = WasmProgram.DEFAULT_MEMORY_MEGABYTES;
 
   @Option(names = "--keep-files")
-  boolean keepFiles;
+  public boolean keepFiles;
 
   @Option(names = "--trace")
-  boolean trace;
+  public boolean trace;
 
   @Option(names = "--preempt", paramLabel = "WHEN")
-  PreemptionPolicy preemption = PreemptionPolicy.SOMETIMES;
+  public PreemptionPolicy preemption = PreemptionPolicy.SOMETIMES;
 
   /** Returns the options that differ from their defaults, as command-line arguments. */
-  List<String> words() {
+  public List<String> words() {
     List<String> words = new ArrayList<>();
     if (memoryMegabytes != WasmProgram.DEFAULT_MEMORY_MEGABYTES) {
       words.addAll(List.of("--node-memory", "" + memoryMegabytes));
@@ -47,7 +49,7 @@ final class NodeOptions {
    * Returns the command that replays a plan. The command includes the node options, because a plan
    * does not record them.
    */
-  String replayCommand(String subcommand, Path bin, String plan) {
+  public String replayCommand(String subcommand, Path bin, String plan) {
     List<String> words =
         new ArrayList<>(List.of(subcommand, "--bin", bin.toString(), "--plan", plan));
     words.addAll(words());
@@ -55,7 +57,7 @@ final class NodeOptions {
   }
 
   /** Returns a node's memory limit, or throws a {@link UsageException} if it is out of range. */
-  int memoryMegabytes() {
+  public int memoryMegabytes() {
     int max = WasmProgram.MAX_MEMORY_MEGABYTES;
     require(
         memoryMegabytes >= 1 && memoryMegabytes <= max,

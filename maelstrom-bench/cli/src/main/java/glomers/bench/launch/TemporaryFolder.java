@@ -1,5 +1,6 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
+import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Creates temporary folders for compiler output. */
-final class TemporaryFolder {
+public final class TemporaryFolder {
 
   private TemporaryFolder() {}
 
@@ -18,7 +19,7 @@ final class TemporaryFolder {
    *
    * @throws UsageException if the folder cannot be created
    */
-  static Path create() {
+  public static Path create() {
     try {
       Path folder = Files.createTempDirectory("maelstrom-bench-");
       Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));

@@ -1,4 +1,4 @@
-package glomers.bench.cli;
+package glomers.bench.terminal;
 
 import static glomers.bench.text.PlainText.format;
 
@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The bench's console output. It uses colours and a live progress line only on a terminal. */
-final class Terminal {
+public final class Terminal {
 
   private static final String ERASE_LINE = "\r\u001b[K";
 
@@ -37,13 +37,13 @@ final class Terminal {
   private final boolean hasColor;
   private boolean isLineOpen;
 
-  Terminal(PrintStream out, boolean isInteractive, boolean hasColor) {
+  public Terminal(PrintStream out, boolean isInteractive, boolean hasColor) {
     this.out = out;
     this.isInteractive = isInteractive;
     this.hasColor = hasColor;
   }
 
-  static Terminal standard() {
+  public static Terminal standard() {
     Console console = System.console();
     return of(System.out, console != null && console.isTerminal(), System.getenv());
   }
@@ -54,17 +54,17 @@ final class Terminal {
    *
    * @param environment the environment variables
    */
-  static Terminal of(PrintStream out, boolean isTerminal, Map<String, String> environment) {
+  public static Terminal of(PrintStream out, boolean isTerminal, Map<String, String> environment) {
     boolean isCapable = isTerminal && !"dumb".equals(environment.get("TERM"));
     boolean isColorWanted = environment.getOrDefault("NO_COLOR", "").isEmpty();
     return new Terminal(out, isCapable, isCapable && isColorWanted);
   }
 
-  boolean isInteractive() {
+  public boolean isInteractive() {
     return isInteractive;
   }
 
-  boolean hasColor() {
+  public boolean hasColor() {
     return hasColor;
   }
 
@@ -72,7 +72,7 @@ final class Terminal {
    * Prints a permanent line. Line breaks and control characters are escaped, because the text may
    * come from a node.
    */
-  synchronized void println(String line) {
+  public synchronized void println(String line) {
     if (isLineOpen) {
       out.print(ERASE_LINE);
       isLineOpen = false;
@@ -84,7 +84,7 @@ final class Terminal {
   }
 
   /** Shows a progress line. On a terminal, the next line overwrites it. */
-  synchronized void progress(String line) {
+  public synchronized void progress(String line) {
     out.print(isInteractive ? ERASE_LINE + line : line + System.lineSeparator());
     out.flush();
     isLineOpen = isInteractive;
@@ -97,7 +97,7 @@ final class Terminal {
    * @param isSimulated whether the run is simulated, in which case a short analysis is not logged
    * @return a listener to call with each checker's name when that checker starts
    */
-  Consumer<String> analysis(int operations, boolean isSimulated) {
+  public Consumer<String> analysis(int operations, boolean isSimulated) {
     String what = format("  analysing %,d operations", operations);
     if (!isSimulated || isInteractive || operations >= MANY_OPERATIONS) {
       progress(what);
@@ -118,7 +118,7 @@ final class Terminal {
    * @return the child's exit status
    * @throws IOException if the child cannot be started
    */
-  int run(ProcessBuilder builder) throws IOException, InterruptedException {
+  public int run(ProcessBuilder builder) throws IOException, InterruptedException {
     Process process = start(builder);
     try (var _ = ShutdownHook.of(process::destroy)) {
       relayOutput(process);
@@ -127,7 +127,7 @@ final class Terminal {
   }
 
   /** Starts a child process. The caller must call {@link #relayOutput} and terminate the child. */
-  Process start(ProcessBuilder builder) throws IOException {
+  public Process start(ProcessBuilder builder) throws IOException {
     // With inherited streams, the child can detect whether it writes to a terminal.
     Process process =
         (out == System.out ? builder.inheritIO() : builder.redirectErrorStream(true)).start();
@@ -138,7 +138,7 @@ final class Terminal {
   /**
    * Prints a child's output until the child exits. Does nothing if the child inherited the streams.
    */
-  void relayOutput(Process process) {
+  public void relayOutput(Process process) {
     process.inputReader().lines().forEach(this::println);
   }
 }

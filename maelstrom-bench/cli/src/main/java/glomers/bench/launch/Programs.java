@@ -1,6 +1,6 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
-import static glomers.bench.cli.UsageException.require;
+import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.exchange.UserText;
@@ -15,6 +15,7 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.PlanFormatException;
 import glomers.bench.run.SeedTest;
+import glomers.bench.terminal.UsageException;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,12 +32,12 @@ import java.util.jar.Manifest;
 import java.util.zip.ZipException;
 
 /** Validates, starts or loads a node's program. Every problem becomes a {@link UsageException}. */
-final class Programs {
+public final class Programs {
 
   private Programs() {}
 
   /** Returns the bench's cache folder, or a temporary folder if the user has no home directory. */
-  static Path cacheFolder() {
+  public static Path cacheFolder() {
     String wanted = System.getenv("XDG_CACHE_HOME");
     Path caches =
         wanted == null || wanted.isBlank()
@@ -45,7 +46,7 @@ final class Programs {
     return caches.startsWith("?") ? TemporaryFolder.create() : caches.resolve("maelstrom-bench");
   }
 
-  static Plan plan(Path file) {
+  public static Plan plan(Path file) {
     try {
       return PlanFile.read(String.join("\n", UserText.lines(file)));
     } catch (PlanFormatException e) {
@@ -58,7 +59,7 @@ final class Programs {
   }
 
   /** Throws a {@link UsageException} if the file does not exist. */
-  static void requireExists(Path bin) {
+  public static void requireExists(Path bin) {
     if (Files.exists(bin)) {
       return;
     }
@@ -83,7 +84,7 @@ final class Programs {
   }
 
   /** Returns the test that replays a plan, in virtual or real time as the plan specifies. */
-  static SeedTest replay(Plan plan, Path bin, NodeOptions node) throws IOException {
+  public static SeedTest replay(Plan plan, Path bin, NodeOptions node) throws IOException {
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
     return SeedTest.of(plan, isSimulated ? load(bin, plan.arguments(), node) : processes(bin));
   }
@@ -91,7 +92,7 @@ final class Programs {
   /**
    * Returns a program whose nodes run as processes. A Java source file is compiled if necessary.
    */
-  static ProgramSource processes(Path bin) throws IOException {
+  public static ProgramSource processes(Path bin) throws IOException {
     requireRunnable(bin);
     return ProgramSource.ofProcesses(
         SourceProgram.isSource(bin)
@@ -100,7 +101,7 @@ final class Programs {
   }
 
   /** Throws a {@link UsageException} unless the file can be executed. */
-  static void requireExecutable(Path bin) {
+  public static void requireExecutable(Path bin) {
     requireExists(bin);
     require(!isWasm(bin), bin + " is WebAssembly. Add --simulate, or use the native program.");
     require(
@@ -117,7 +118,7 @@ final class Programs {
   }
 
   /** Throws a {@link UsageException} unless the file is executable or a Java source file. */
-  static void requireRunnable(Path bin) {
+  public static void requireRunnable(Path bin) {
     if (SourceProgram.isSource(bin)) {
       requireExists(bin);
     } else {
@@ -133,7 +134,7 @@ final class Programs {
    * @param arguments the program's command line
    * @param node the options for its nodes
    */
-  static ProgramSource load(Path bin, List<String> arguments, NodeOptions node) {
+  public static ProgramSource load(Path bin, List<String> arguments, NodeOptions node) {
     return load(bin, arguments, node, new HashMap<>());
   }
 
@@ -142,7 +143,7 @@ final class Programs {
    *
    * @param loaded the cache of loaded programs by file, which this method updates
    */
-  static ProgramSource load(
+  public static ProgramSource load(
       Path bin, List<String> arguments, NodeOptions node, Map<Path, LoadedProgram> loaded) {
     try {
       if (loaded.containsKey(bin)) {
