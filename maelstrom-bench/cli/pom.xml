@@ -97,6 +97,15 @@
 
   <build>
     <directory>${project.basedir}/../target</directory>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <!-- ASM's licence has to come along, and stands in none of its jars but that of the sources: any version's will do. -->
       <plugin>

@@ -36,14 +36,16 @@ interface Inspector {
 interface Test {
   flags: string;
   limits?: string;
+  /** Whether the run is a quick one, which may be too short for a verdict. */
+  isExploratory?: boolean;
 }
 
 /** An entry of `CHALLENGES`. */
 interface Challenge extends Test {
   /** The number of runs in the full test. */
   seeds: number;
-  /** For each quick run, the flags that override those of the test. */
-  quickRuns: string[];
+  /** The flags and the seed of each quick run. */
+  quickRuns: { flags: string; seed: number }[];
 }
 
 /** Why a program cannot be parsed. */
@@ -69,6 +71,8 @@ interface Reply {
   /** Whether the browser ended the sandbox. */
   isCrash?: boolean;
   verdict?: string;
+  /** Whether the run keeps the check from passing. */
+  isFailure?: boolean;
   reason?: string;
   messagesPerOperation?: number;
   line?: number;

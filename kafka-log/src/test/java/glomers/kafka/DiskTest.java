@@ -60,7 +60,14 @@ final class DiskTest {
             .findFirst()
             .orElseThrow();
     assertThat(
-            Shrinker.shrink(failed, Integer.MAX_VALUE, Shrinker.Progress.NONE).orElseThrow().text())
+            Shrinker.shrink(
+                    failed.program(),
+                    SeedRun.recorded(failed),
+                    System.nanoTime(),
+                    Integer.MAX_VALUE,
+                    Shrinker.Progress.NONE)
+                .orElseThrow()
+                .text())
         .anyMatch(line -> line.matches(".* n. and n. both lead in term \\d+.*"))
         .anyMatch(line -> line.matches(".* request_vote_result term=.* voteGranted=true .*"));
   }

@@ -10,21 +10,23 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedOutcome;
+import glomers.bench.runner.Finished;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Metric;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.Series;
 import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
-import glomers.bench.suite.Limits;
-import glomers.bench.suite.Metric;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,14 +35,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class LearnerProgram {
 
-  private static final int SHRINK_SECONDS = 20;
-
-  /** The number of seeds that are tried to reproduce a failure with a light load. */
-  private static final int LIGHT_RUNS = 10;
-
-  /** A run with at most this many requests is shrunk directly. */
-  private static final int FEW_REQUESTS = 300;
-
   /** The page shows only this many lines from the end of a transcript. */
   private static final int TRANSCRIPT_LINES = 200;
 
@@ -48,31 +42,28 @@ final class LearnerProgram {
 
   private final TestOptions options;
   private final Limits limits;
+  private final boolean isExploratory;
   private PlayApp app;
 
   /**
    * Selects a test.
    *
-   * @param test the {@code flags} and {@code limits} by their command-line names, and optionally
-   *     the {@code nodes} of the live cluster, which default to the test's first nodes
+   * @param test the {@code flags} and {@code limits} by their command-line names, whether it {@code
+   *     isExploratory} as a quick run is, and optionally the {@code nodes} of the live cluster,
+   *     which default to the test's first nodes
    */
   LearnerProgram(JsonNode test) {
-    this.options =
-        TestOptions.read(
-            test.path("flags").properties().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, flag -> flag.getValue().asString())));
-    JsonNode maxima = test.path("limits");
-    this.limits =
-        new Limits(
-            limit(maxima.path("--messages-per-operation")),
-            limit(maxima.path("--median-millis")),
-            limit(maxima.path("--max-millis")));
+    this.options = TestOptions.read(words(test.path("flags")));
+    this.limits = Limits.parse(words(test.path("limits")));
+    this.isExploratory = test.path("isExploratory").asBoolean(false);
+
     List<String> nodes = test.path("nodes").values().stream().map(JsonNode::asString).toList();
     this.app = app(nodes.isEmpty() ? options.nodes() : nodes, Optional.empty());
   }
 
-  private static OptionalDouble limit(JsonNode maximum) {
-    return maximum.isMissingNode() ? OptionalDouble.empty() : OptionalDouble.of(maximum.asDouble());
+  private static Map<String, String> words(JsonNode flags) {
+    return flags.properties().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, flag -> flag.getValue().asString()));
   }
 
   private PlayApp app(List<String> nodes, Optional<Plan> plan) {
@@ -110,14 +101,18 @@ final class LearnerProgram {
     return new String(app.answer(request.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
   }
 
-  private SeedTest test(long seed) {
-    return new SeedTest(options.withSeed(seed), PROGRAM, List.of());
+  private Result run(long seed, Runner.Listener listener) {
+    var test = new SeedTest(options.withSeed(seed), PROGRAM, List.of());
+    return Runner.run(
+        List.of(new Series("", 1, _ -> test, limits, isExploratory)), Policy.BRIEF_CHECK, listener);
   }
 
   /** Simulates a seed, and returns its verdict, its message count and the reason for a failure. */
   String check(long seed) {
-    SeedRun run = SeedRun.briefly(test(seed), Repetition.NEVER);
-    SeedOutcome outcome = SeedOutcome.of(run);
+    List<Finished> runs = new ArrayList<>();
+    run(seed, runs::add);
+    SeedOutcome outcome = runs.getFirst().outcome();
+
     String exceededLimits =
         limits.compare(outcome.metrics()).stream()
             .filter(row -> !row.isKept())
@@ -127,12 +122,14 @@ final class LearnerProgram {
         Map.of(
             "verdict",
             outcome.validity().word(),
+            "isFailure",
+            runs.getFirst().preventsPass(),
             "isValidByOtherRules",
             outcome.isValidByOtherRules(),
             "reason",
             outcome.isValid() ? exceededLimits : outcome.reason(),
             "cause",
-            cause(run),
+            runs.getFirst().run().map(LearnerProgram::cause).orElse(outcome.reason()),
             "messagesPerOperation",
             outcome.metrics().messagesPerOperation().orElse(0)));
   }
@@ -162,28 +159,15 @@ final class LearnerProgram {
   }
 
   /**
-   * Looks for a failing run with a light load, because 20,000 operations take minutes to shrink.
-   */
-  private Optional<SeedTest> findLightRun() {
-    if (options.load().rate() * options.load().timeLimitSeconds() <= FEW_REQUESTS) {
-      return Optional.empty();
-    }
-    return LongStream.rangeClosed(1, LIGHT_RUNS)
-        .mapToObj(
-            seed -> new SeedTest(options.with("--rate 10").withSeed(seed), PROGRAM, List.of()))
-        .filter(test -> !SeedOutcome.of(test, Repetition.NEVER).isValid())
-        .findFirst();
-  }
-
-  /**
-   * Shrinks a seed's failing run, or a lighter run that fails, and returns its cause and report.
-   * The next request that names no program opens the shrunk run in the live cluster. A run that
-   * cannot be shrunk, such as a message storm, is explained as it is, and has no {@code size}.
+   * Shrinks a seed's failing run, and returns its cause and report. The next request that names no
+   * program opens the shrunk run in the live cluster. A run that cannot be shrunk, such as a
+   * message storm, is explained as it is, and has no {@code size}.
    */
   String shrink(long seed) {
-    SeedRun failed = SeedRun.recorded(findLightRun().orElseGet(() -> test(seed)));
-    Optional<Shrunk> result =
-        Shrinker.shrink(PROGRAM, failed, System.nanoTime(), SHRINK_SECONDS, Shrinker.Progress.NONE);
+    Result.Failure failure = run(seed, Runner.Listener.NONE).failures().getFirst();
+    SeedRun failed = failure.run().orElseThrow();
+    Optional<Shrunk> result = failure.shrink(Shrinker.Progress.NONE);
+
     if (result.isEmpty()) {
       List<String> report = new ArrayList<>(failed.verdict().reasons());
       report.addAll(failed.verdict().evidence().lines());

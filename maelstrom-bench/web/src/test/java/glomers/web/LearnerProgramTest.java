@@ -6,10 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.json.Json;
 import glomers.bench.lockstep.LockstepProgram;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.SeedTest;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.Series;
 import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedOutcome;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.Shrinker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +56,7 @@ final class LearnerProgramTest {
   /** Checks seeds as the page's workers do, and prints one line per seed, or else the problem. */
   private static final String NODE =
       """
-      const [, site, program, challenge, seeds] = process.argv;
+      const [, site, program, challenge, seeds, method] = process.argv;
       const read = (name) => require("fs").readFileSync(name, "utf8");
       globalThis.onmessage = null;
       globalThis.postMessage = ({ answer, line }) => answer && answer !== "{}" && console.log(line ?? 0, answer);
@@ -64,7 +70,7 @@ final class LearnerProgramTest {
         (0, eval)(page.workerText(plain(text)));
         onmessage({ data: ["begin", challenge] });
         for (let seed = 1; seed <= seeds; seed++) {
-          onmessage({ data: ["check", seed] });
+          onmessage({ data: [method, seed] });
         }
       }).catch((error) => console.log(error.line, JSON.stringify({ problem: error.message })));
       """;
@@ -119,12 +125,24 @@ final class LearnerProgramTest {
   }
 
   private static List<String> checkWithSiteScripts(Path program, int seeds) throws IOException {
+    return askSiteScripts("check", program, seeds);
+  }
+
+  private static List<String> askSiteScripts(String method, Path program, int seeds)
+      throws IOException {
     String challenge = Json.line(Map.of("flags", BROADCAST));
     Process node;
     try {
       node =
           new ProcessBuilder(
-                  "node", "-e", NODE, SITE.toString(), program.toString(), challenge, "" + seeds)
+                  "node",
+                  "-e",
+                  NODE,
+                  SITE.toString(),
+                  program.toString(),
+                  challenge,
+                  "" + seeds,
+                  method)
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
     } catch (IOException e) {
@@ -147,7 +165,7 @@ final class LearnerProgramTest {
             List.of());
     assertThat(found).hasSize(SEEDS);
     for (int seed = 1; seed <= SEEDS; seed++) {
-      SeedOutcome expected = SeedOutcome.of(test.withSeed(seed), Repetition.NEVER);
+      SeedOutcome expected = SeedOutcome.of(SeedRun.of(test.withSeed(seed), Repetition.NEVER));
       String line = found.get(seed - 1);
       JsonNode answer = Json.parse(line.substring(line.indexOf(' ')));
       assertThat(answer.path("verdict").asString()).isEqualTo(expected.validity().word());
@@ -164,6 +182,30 @@ final class LearnerProgramTest {
   @Test
   void slow_gossip_loses_the_same_values_as_on_the_command_line() throws IOException {
     assertSameVerdictsAsCommandLine(GOSSIP.replace("sleep(200", "sleep(3000"));
+  }
+
+  @Test
+  void a_failure_shrinks_to_the_same_run_as_on_the_command_line() throws IOException {
+    Path program = program(GOSSIP.replace("values.size > 0", "false"));
+    ProgramSource source =
+        LockstepProgram.start(
+            program, List.of(), Files.createDirectory(folder.resolve("own")), false);
+    Series seed =
+        Series.of(new SeedTest(TestOptions.read(BROADCAST).withSeed(1), source, List.of()));
+    List<String> expected =
+        Runner.run(List.of(seed), Policy.CHECK, Runner.Listener.NONE)
+            .failures()
+            .getFirst()
+            .shrink(Shrinker.Progress.NONE)
+            .orElseThrow()
+            .text();
+
+    String line = askSiteScripts("shrink", program, 1).getFirst();
+
+    JsonNode answer = Json.parse(line.substring(line.indexOf(' ')));
+    assertThat(answer.path("size").asString()).isEqualTo(expected.getFirst());
+    assertThat(answer.path("report").asString())
+        .contains(expected.subList(1, expected.size() - 1).stream().map(String::strip).toList());
   }
 
   @Test

@@ -1,5 +1,8 @@
 package glomers.bench.cli;
 
+import glomers.bench.cli.course.CourseCommand;
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.Subcommand;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -8,9 +11,13 @@ import picocli.CommandLine.Command;
 @Command(name = "completion")
 final class CompletionCommand extends Subcommand {
 
+  CompletionCommand(Session session) {
+    super(session);
+  }
+
   @Override
   public Integer call() {
-    CommandLine program = Main.program(main.arguments, main.terminal, main.errors);
+    CommandLine program = Main.program(session.arguments(), terminal, session.errors());
     // Unhide the course command, because picocli omits hidden commands from the script.
     program.getSubcommands().get(CourseCommand.NAME).getCommandSpec().usageMessage().hidden(false);
     AutoComplete.bash(program.getCommandName(), program).lines().forEach(this::print);

@@ -1,8 +1,24 @@
 package glomers.bench.cli;
 
-import glomers.bench.course.Challenge;
+import glomers.bench.cli.course.CourseCommand;
+import glomers.bench.cli.options.ParseErrors;
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.run.PerfCommand;
+import glomers.bench.cli.run.ShrinkCommand;
+import glomers.bench.cli.run.SuiteCommand;
+import glomers.bench.cli.run.SwarmCommand;
+import glomers.bench.cli.run.TestCommand;
+import glomers.bench.cli.run.TradeOffCommand;
+import glomers.bench.cli.stored.AnalyzeCommand;
+import glomers.bench.cli.stored.CheckCommand;
+import glomers.bench.cli.stored.LimitsCommand;
+import glomers.bench.cli.stored.MergeCommand;
+import glomers.bench.cli.stored.PlayCommand;
+import glomers.bench.cli.stored.ReportCommand;
+import glomers.bench.cli.stored.ServeCommand;
 import glomers.bench.node.Guest;
 import glomers.bench.project.ProjectException;
+import glomers.bench.suite.Course;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
@@ -11,63 +27,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point of {@code maelstrom-bench}. */
-@Command(
-    name = "maelstrom-bench",
-    synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      TestCommand.class,
-      SwarmCommand.class,
-      ShrinkCommand.class,
-      TradeOffCommand.class,
-      LimitsCommand.class,
-      ReportCommand.class,
-      CheckCommand.class,
-      SuiteCommand.class,
-      MergeCommand.class,
-      AnalyzeCommand.class,
-      ServeCommand.class,
-      PlayCommand.class,
-      PerfCommand.class,
-      CompletionCommand.class,
-    })
+@Command(name = "maelstrom-bench", synopsisSubcommandLabel = "COMMAND")
 public final class Main implements Runnable {
 
   private static final int STATUS_USAGE = 254;
   private static final int STATUS_BROKEN = 255;
 
-  /** The character that Java substitutes for bytes that are invalid in the current locale. */
-  private static final char UNREADABLE = '\uFFFD';
-
   @Option(
-      names = {"-h", "--help"},
+      names = {"-h", "--help", OptionHelp.FULL},
       usageHelp = true,
       scope = ScopeType.INHERIT)
   boolean isHelpWanted;
 
-  final Terminal terminal;
+  @Option(
+      names = {"-V", "--version"},
+      versionHelp = true)
+  boolean isVersionWanted;
 
-  /** Receives error messages about an invalid command line or a failed build. */
-  final PrintWriter errors;
-
-  /** The unmodified command-line arguments. */
-  final List<String> arguments;
-
-  private Main(Terminal terminal, PrintWriter errors, List<String> arguments) {
-    this.terminal = terminal;
-    this.errors = errors;
-    this.arguments = arguments;
-  }
+  private Main() {}
 
   /** Runs the bench, and exits with the same status codes as Maelstrom. */
   public static void main(String[] arguments) {
@@ -110,9 +97,34 @@ public final class Main implements Runnable {
   }
 
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {
-    return new CommandLine(new Main(terminal, err, arguments))
-        .addSubcommand(
-            CourseCommand.NAME, new CourseCommand(), Challenge.selectors().toArray(String[]::new))
+    Session session = new Session(terminal, err, arguments);
+    CommandLine program = new CommandLine(new Main());
+    Stream.of(
+            new TestCommand(session),
+            new SwarmCommand(session),
+            new ShrinkCommand(session),
+            new TradeOffCommand(session),
+            new LimitsCommand(session),
+            new ReportCommand(session),
+            new CheckCommand(session),
+            new SuiteCommand(session),
+            new MergeCommand(session),
+            new AnalyzeCommand(session),
+            new ServeCommand(session),
+            new PlayCommand(session),
+            new PerfCommand(session),
+            new CompletionCommand(session))
+        .forEach(program::addSubcommand);
+    program.addSubcommand(
+        CourseCommand.NAME, new CourseCommand(session), Course.selectors().toArray(String[]::new));
+    String version = ResourceBundle.getBundle("glomers.bench.cli.version").getString("version");
+    program.getCommandSpec().version("maelstrom-bench " + version);
+    program
+        .getSubcommands()
+        .values()
+        .forEach(command -> OptionHelp.install(command, arguments.contains(OptionHelp.FULL)));
+    return program
+        .setOut(new PrintWriter(terminal.out(), true))
         .setResourceBundle(ResourceBundle.getBundle("glomers.bench.cli.help"))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true) // the last value wins, as in Maelstrom
@@ -122,7 +134,7 @@ public final class Main implements Runnable {
         })
         .setColorScheme(Help.defaultColorScheme(terminal.hasColor() ? Help.Ansi.ON : Help.Ansi.OFF))
         .setParameterExceptionHandler((e, unused) -> {
-          err.println(explain(e, e.getCommandLine().getCommandSpec().qualifiedName()));
+          err.println(ParseErrors.explain(e, e.getCommandLine().getCommandSpec().qualifiedName()));
           return STATUS_USAGE;
         })
         .setExecutionExceptionHandler((e, unused, parsed) -> {
@@ -150,35 +162,6 @@ public final class Main implements Runnable {
                 .formatted(option.longestName(), String.join(", ", values), values.getLast()));
       }
     }
-  }
-
-  /** Returns a usage error, with suggestions for a misspelled option and a pointer to the help. */
-  static String explain(ParameterException e, String command) {
-    List<String> similar =
-        e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
-            ? unmatched.getSuggestions()
-            : List.of();
-    String guess = similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
-    return "%s.%s All options: %s --help".formatted(sentence(e), guess, command);
-  }
-
-  /** Rewrites picocli's error message for end users. */
-  private static String sentence(ParameterException e) {
-
-    if (e.getMessage().indexOf(UNREADABLE) >= 0) {
-      return "The current locale cannot represent the command line. Run the command with LC_ALL=C.UTF-8";
-    }
-    if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
-      String word = unmatched.getUnmatched().getFirst();
-      String commands = String.join(", ", e.getCommandLine().getSubcommands().keySet());
-      return commands.isEmpty()
-          ? "'" + word + "' is not expected here"
-          : "Unknown command '" + word + "'. Known: " + commands;
-    }
-    return e.getMessage()
-        .replaceFirst("\\.\\z", "")
-        .replaceAll("is not an? (int|long)$", "is not an integer")
-        .replaceAll("is not a double$", "is not a number");
   }
 
   @Override

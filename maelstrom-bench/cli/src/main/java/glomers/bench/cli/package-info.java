@@ -1,2 +1,2 @@
-/** The command line: one class per command, option parsing, and terminal output. */
+/** The entry point of the command line, and its help. The commands are in the subpackages. */
 package glomers.bench.cli;

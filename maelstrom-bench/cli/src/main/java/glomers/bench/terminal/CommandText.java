@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,11 +17,7 @@ public final class CommandText {
   public static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-  private static final String MAIN_CLASS = "glomers.bench.cli.Main";
-
-  /** The options that select a sweep's seeds and output. They do not affect an individual run. */
-  private static final Set<String> REPETITIONS =
-      Set.of("--seed", "--runs", "--test-count", "--shard", "--results");
+  public static final String MAIN_CLASS = "glomers.bench.cli.Main";
 
   private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
@@ -35,28 +30,6 @@ public final class CommandText {
 
   public static String of(String... arguments) {
     return of(List.of(arguments));
-  }
-
-  /**
-   * Returns the command that reproduces one seed of a test.
-   *
-   * @param more options to add
-   */
-  public static String repeating(List<String> arguments, long seed, String... more) {
-    int end = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
-    List<String> words = new ArrayList<>();
-    for (int i = 0; i < end; i++) {
-      String word = arguments.get(i);
-      if (!REPETITIONS.contains(word.split("=", 2)[0])) {
-        words.add(word);
-      } else if (!word.contains("=")) {
-        i++; // skip the option's value
-      }
-    }
-    words.addAll(List.of("--seed", "" + seed));
-    words.addAll(List.of(more));
-    words.addAll(arguments.subList(end, arguments.size()));
-    return of(words);
   }
 
   /**

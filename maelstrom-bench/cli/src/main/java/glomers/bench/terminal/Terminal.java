@@ -60,6 +60,11 @@ public final class Terminal {
     return new Terminal(out, isCapable, isCapable && isColorWanted);
   }
 
+  /** Returns the stream itself, for text that contains nothing from a node. */
+  public PrintStream out() {
+    return out;
+  }
+
   public boolean isInteractive() {
     return isInteractive;
   }

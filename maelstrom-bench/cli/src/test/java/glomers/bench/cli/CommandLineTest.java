@@ -2,14 +2,17 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.terminal.CommandText;
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.flag.Flags;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.SeedTest;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,17 +218,63 @@ final class CommandLineTest {
 
   @Test
   void the_command_that_reproduces_a_seed_keeps_the_node_arguments_at_the_end() {
-    List<String> arguments =
-        List.of(
-            "test", "--bin", "a b", "--runs", "100", "--seed=3", "--simulate", "--", "--seed", "x");
-    assertThat(CommandText.repeating(arguments, 17))
-        .endsWith("test --bin 'a b' --simulate --seed 17 -- --seed x");
-    assertThat(CommandText.repeating(List.of("test", "--seed", "4", "--simulate"), 17))
-        .endsWith("test --simulate --seed 17");
-    assertThat(CommandText.repeating(List.of("test", "--test-count", "5", "--rate", "2"), 17))
-        .endsWith("test --rate 2 --seed 17");
-    assertThat(CommandText.repeating(List.of("test", "--test-count=5", "--rate", "2"), 17))
-        .endsWith("test --rate 2 --seed 17");
+    TestFlags flags =
+        TestFlags.parse(
+            List.of(
+                "-w",
+                "echo",
+                "--node-count=2",
+                "--bin",
+                "a b",
+                "--runs",
+                "100",
+                "--seed=3",
+                "--trace",
+                "--",
+                "--seed",
+                "x"),
+            false);
+    var test =
+        new SeedTest(
+            flags.given().toOptions().withSeed(17), SmallNode.program(_ -> {}), flags.arguments);
+
+    assertThat(flags.program().testCommand(test))
+        .endsWith(
+            "test -w echo --bin 'a b' --node-count 2 --trace --simulate --seed 17 -- --seed x");
+  }
+
+  @Test
+  void the_version_is_that_of_the_poms() throws IOException {
+    BenchCli bench = BenchCli.run("--version");
+
+    assertThat(bench.status()).isZero();
+    assertThat(Files.readString(Path.of("../../pom.xml")))
+        .contains(
+            "\n  <version>" + bench.out().strip().replace("maelstrom-bench ", "") + "</version>");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3c", "test", "swarm", "trade-off"})
+  void a_short_help_leads_to_a_full_help_with_every_option_by_subject(String command) {
+    String full = BenchCli.run(command + " --help-all").out();
+
+    assertThat(BenchCli.run(command + " --help").out())
+        .contains("--help-all")
+        .doesNotContain("--loss=")
+        .satisfies(help ->
+            assertThat(help.lines()).hasSizeLessThanOrEqualTo(command.equals("3c") ? 40 : 55));
+    assertThat(full).containsSubsequence("\nLoad:\n", "--rate=", "\nNetwork:\n", "--loss=");
+    assertThat(TestOptions.flags())
+        .map(Flags::name)
+        .filteredOn(name -> !name.equals("--workload"))
+        .allMatch(name -> full.indexOf(name + "=") > full.indexOf("\nProgram and cluster:"));
+  }
+
+  @Test
+  void the_help_of_a_challenge_lists_no_option_that_the_command_refuses() {
+    assertThat(BenchCli.run("3c --help-all").out())
+        .contains("--watch", "--no-quick")
+        .doesNotContain("--bin=", "--workload=", "--plan=", "--test-count=");
   }
 
   @Test
@@ -245,7 +294,6 @@ final class CommandLineTest {
             "--flag",
             "value");
     assertThat(flags.arguments).containsExactly("--flag", "value");
-    assertThat(flags.node).containsExactly("d");
-    assertThat(flags.given()).containsExactly(Map.entry("--nodes", "a,b"));
+    assertThat(flags.given().words()).containsExactly("--nodes", "a,b,d");
   }
 }

@@ -3,7 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import glomers.bench.course.Challenge;
+import glomers.bench.suite.Challenge;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PipedInputStream;
@@ -64,6 +64,82 @@ final class CourseCommandTest {
             "\nINVALID  3c fails in a quick run", "Smallest failing run", "dropped by partition")
         .doesNotContain("scenario 3c");
     assertThat(bench.status()).isEqualTo(1);
+  }
+
+  /** Writes a counter that refuses its requests at first, and then ignores every nth addition. */
+  private void writeCounter(int refusedMillis, int ignoredEvery) throws IOException {
+    Files.writeString(
+        repository.resolve("Counter.java"),
+        """
+        import glomers.core.message.*;
+        import glomers.core.message.CounterVerbs.*;
+        import glomers.core.node.*;
+        import glomers.core.runtime.Nodes;
+
+        void main(String[] options) {
+          Nodes.run(options, Request.class, context -> new Node<>() {
+            boolean isReady;
+            long sum;
+            long additions;
+
+            {
+              context.after(java.time.Duration.ofMillis(%d), () -> isReady = true);
+            }
+
+            public void onRequest(Message<Request> request) {
+              if (!isReady) {
+                throw new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader yet");
+              } else if (request.body() instanceof Add add) {
+                sum += ++additions %% %d == 0 ? 0 : add.delta();
+                context.reply(request, new AddOk());
+              } else {
+                context.reply(request, new ReadOk(sum));
+              }
+            }
+          });
+        }
+        """
+            .formatted(refusedMillis, ignoredEvery));
+  }
+
+  @Test
+  void a_node_that_needs_two_seconds_to_start_passes_and_its_refusals_are_named()
+      throws IOException {
+    writeCounter(2_000, Integer.MAX_VALUE);
+
+    BenchCli bench = run("4 --simulate --node-count 1 --time-limit 4");
+
+    assertThat(bench.out())
+        .contains("\nVALID  4 passes")
+        .containsPattern("0 timed out, [1-9]\\d* refused");
+  }
+
+  @Test
+  void a_failure_that_only_some_seeds_of_the_scenario_show_is_called_intermittent()
+      throws IOException {
+    writeCounter(0, 34);
+
+    BenchCli bench =
+        run("4 --simulate --node-count 1 --time-limit 1 --no-quick --no-shrink --runs 6");
+
+    assertThat(bench.out())
+        .contains(
+            "\nINVALID  4 fails in the course's scenario",
+            "Maelstrom shows this bug only now and then");
+  }
+
+  @Test
+  void limits_apply_to_the_scenario_but_not_to_quick_runs() throws IOException {
+    solve("3d", "Broadcast.java");
+
+    BenchCli bench = run("3d --simulate --node-count 3 --time-limit 3 -- --round-millis 2000");
+
+    assertThat(bench.out())
+        .containsSubsequence(
+            "quick runs    3 of 3 valid",
+            "\nINVALID  3d is correct, but exceeds the course's limits",
+            "per operation (limit 30; ours ",
+            "(OVER the limit of 400; ours ");
   }
 
   @Test
@@ -150,7 +226,7 @@ final class CourseCommandTest {
         }
         """);
     assertThat(run("1 --no-quick --time-limit 2").out())
-        .containsSubsequence("stricter      Message storm", "as processes;", "as processes in");
+        .containsSubsequence("  Message storm", "as processes;", "as processes in");
     assertThat(run("1 --rules all --no-quick --no-shrink").out()).contains("\nINVALID  1 fails");
   }
 
@@ -205,7 +281,7 @@ final class CourseCommandTest {
   }
 
   @ParameterizedTest
-  @FieldSource("glomers.bench.course.Challenge#ALL")
+  @FieldSource("glomers.bench.suite.Course#ALL")
   @Tag("thorough")
   void our_solution_passes_with_metrics_close_to_the_reference_metrics(Challenge challenge)
       throws IOException {
@@ -224,12 +300,13 @@ final class CourseCommandTest {
 
   /** Returns the options that the Makefile passes to our solution. */
   private static String makefileOptions(Challenge challenge) throws IOException {
-    return Pattern.compile("call scenario,[^,]+," + challenge.id() + ",[^,)]+,([^)]+)")
-        .matcher(Files.readString(Path.of("../../Makefile")))
-        .results()
-        .map(match -> "-- " + match.group(1))
+    return Files.readAllLines(
+            Path.of("../reports/src/main/resources/glomers/bench/suite/course.txt"))
+        .stream()
+        .filter(line -> line.startsWith(challenge.id() + " |"))
+        .map(line -> line.replaceFirst(".*\\| \\S+ \\S+", "--"))
         .findFirst()
-        .orElse("");
+        .orElseThrow();
   }
 
   private static double number(String text) {

@@ -80,10 +80,7 @@ final class DeepSwarmTest {
                 + options
                 + " -- --data data");
     assertThat(bench.out()).as(bench.toString()).contains("of 4 seeds");
-    // Such short runs may end before any cas has succeeded, which leaves the verdict unknown.
-    assertThat(bench.status())
-        .as(bench.toString())
-        .isEqualTo(bench.out().contains("never-ok") ? 2 : 0);
+    assertThat(bench.status()).as(bench.toString()).isZero();
   }
 
   @ParameterizedTest

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
 import glomers.bench.run.Validity;
-import glomers.bench.search.SeedOutcome;
+import glomers.bench.runner.SeedOutcome;
 import glomers.bench.suite.SeedLine;
 import glomers.uniqueids.UniqueIdsProgram;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.checker.txn.ConsistencyModel;
+import glomers.bench.cli.options.TestFlags;
 import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,8 +38,8 @@ final class ReadmeTest {
     assertThat(
             new CommandLine(new TestFlags())
                 .getCommandSpec().options().stream()
-                    .map(OptionSpec::longestName)
-                    .dropWhile(name -> !name.equals("--simulate"))) // skip Maelstrom's
+                    .filter(option -> !option.hidden())
+                    .map(OptionSpec::longestName))
         .hasSizeGreaterThan(20)
         .allSatisfy(option -> assertThat(text).contains("`" + option));
     assertThat(Workloads.names()).allSatisfy(name -> assertThat(text).contains(name));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.search.Shard;
+import glomers.bench.runner.Shard;
 import glomers.broadcast.BroadcastProgram;
 import java.io.IOException;
 import java.nio.charset.Charset;

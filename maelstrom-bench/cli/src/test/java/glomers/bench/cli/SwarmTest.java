@@ -2,18 +2,23 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.options.TestedProgram;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Settings;
+import glomers.bench.run.SeedTest;
+import glomers.bench.swarm.Configuration;
+import glomers.bench.swarm.Probe;
+import glomers.bench.swarm.SearchSpace;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.HubProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 final class SwarmTest {
 
@@ -55,26 +60,24 @@ final class SwarmTest {
 
   @Test
   void the_command_line_of_a_configuration_parses_to_the_same_test_options() throws IOException {
-    String bin = swarm().replaceFirst(".* ", "");
-    List<String> words = List.of("test", "--bin", bin);
-    var source =
-        new glomers.bench.search.ConfigurationSource(
-            "broadcast",
+    var program = new TestedProgram(Path.of(swarm().replaceFirst(".* ", "")), new NodeOptions());
+    var space =
+        new SearchSpace(
             ProgramSource.of(new HubProgram()),
-            Map.of("--time-limit", "2"),
+            Settings.parse("-w broadcast --time-limit 2"),
             List.of());
     for (long seed = 0; seed < 20; seed++) {
-      var configuration = source.draw(seed);
-      List<String> all = Stream.concat(words.stream(), configuration.words().stream()).toList();
-      var flags = new TestFlags();
-      new CommandLine(flags).parseArgs(all.subList(1, all.size()).toArray(String[]::new));
-      var options = flags.read(seed);
-      assertThat(options).isEqualTo(TestFlags.read(configuration.options(), seed));
-      assertThat(options.seed()).isEqualTo(seed);
-      assertThat(options.load().timeLimitSeconds()).isEqualTo(2);
-      assertThat("" + options.nodes().size())
-          .isEqualTo(configuration.options().get("--node-count"));
-      assertThat(source.draw(seed)).isEqualTo(configuration);
+      for (Configuration configuration :
+          List.of(space.sampleBroad(seed), space.sampleDeep(seed, Probe.NONE))) {
+        SeedTest test = configuration.toTest(space.program());
+        TestFlags flags =
+            TestFlags.parse(
+                List.of(program.testCommand(test).replaceFirst(".*? test ", "").split(" ")), false);
+
+        assertThat(flags.read(flags.seed)).isEqualTo(test.options());
+        assertThat(flags.arguments).isEqualTo(test.arguments());
+        assertThat(test.options().load().timeLimitSeconds()).isEqualTo(2);
+      }
     }
   }
 
@@ -94,7 +97,7 @@ final class SwarmTest {
         BenchCli.run(swarm().replace("-limit 10", "-limit 100000") + " --runs 2 --seed-time 1");
     assertThat(bench.out())
         .contains(
-            "2 seeds, first seed 1: the simulation took more than 1 s",
+            "2 seeds, first seed 1: the simulation took more than 1 s of processor time",
             "UNKNOWN  0 of 2 seeds failed, 2 unfinished");
     assertThat(bench.status()).isEqualTo(2);
   }

@@ -104,19 +104,22 @@ final class VerdictTest {
         "swarm -w unique-ids --mode deep --runs 12 --seed 1 --time-limit 2 --no-shrink --no-store"
             + bin(Refuser.class);
     assertVerdict(
-        BenchCli.run(swarm), 1, "INVALID  ", "no generate operation succeeded in any seed");
+        BenchCli.run(swarm),
+        1,
+        "INVALID  12 of 12 seeds failed",
+        "no generate operation succeeded");
     for (int shard = 1; shard <= 2; shard++) {
       assertVerdict(
           BenchCli.run(
               swarm + " --shard " + shard + "/2 --results " + directory.resolve("" + shard)),
-          2,
-          "UNKNOWN  ");
+          1,
+          "INVALID  6 of 6 seeds failed");
     }
     assertVerdict(
         BenchCli.run("merge " + directory.resolve("1") + " " + directory.resolve("2")),
         1,
-        "INVALID  ",
-        "no generate operation succeeded in any seed");
+        "INVALID  12 of 12 seeds failed",
+        "no generate operation succeeded");
   }
 
   @Test

@@ -12,7 +12,7 @@ import glomers.bench.node.LogLine;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.RunRecord;
-import glomers.bench.suite.Limits;
+import glomers.bench.runner.Limits;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -21,6 +21,7 @@ import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
 import glomers.bench.search.SeedRun;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -101,10 +102,22 @@ public record RunReport(
     json.put("fault-count", result.faults().size());
     json.setAll(Json.tree(verdict.results()));
     putAnomalies(json, verdict, traces);
-    ObjectNode options = Json.tree(Flags.values(run.options()));
+    ObjectNode options = Json.object();
+    Flags.values(run.options())
+        .forEach((name, value) ->
+            options.set(name.replaceFirst("^--", ""), Json.value(labelled(value))));
     json.set("options", options.put("max-down", run.options().maxDownOrMinority()));
     json.set(StoredRecords.KEY, StoredRecords.toJson(result));
     return json;
+  }
+
+  /** Replaces enum constants with their names on the command line. */
+  private static Object labelled(Object value) {
+    return switch (value) {
+      case Enum<?> constant -> label(constant);
+      case Collection<?> items -> items.stream().map(RunReport::labelled).toList();
+      default -> value;
+    };
   }
 
   static void putVerdict(ObjectNode json, RunVerdict verdict) {

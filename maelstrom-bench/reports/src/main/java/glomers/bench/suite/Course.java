@@ -1,107 +1,110 @@
 package glomers.bench.suite;
 
+import glomers.bench.flag.Flags;
+import glomers.bench.options.Settings;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Metric;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 
-/** The scenarios of Gossip Glomers, as the resource {@code course.txt} defines them. */
+/** The challenges of Gossip Glomers, as the resource {@code course.txt} defines them. */
 public final class Course {
 
-  private static final List<Scenario> SCENARIOS = read();
-
-  /**
-   * Options for a short run that exposes protocol errors. It has few operations, so failures shrink
-   * quickly.
-   */
-  private static final String PROTOCOL = "--time-limit 1 --rate 20";
-
-  /**
-   * Options that make operations on one key overlap, which exposes a read-modify-write without a
-   * CAS.
-   */
-  private static final String CONTENTION = "--time-limit 1 --rate 60 --key-count 1 --latency 10";
-
-  /**
-   * Options that partition the network while most values are in transit, which exposes a missing
-   * retry.
-   */
-  private static final String PARTITIONS =
-      "--time-limit 1 --rate 20 --nemesis partition --nemesis-interval 0.2";
-
-  private static final int PARTITION_SEEDS = 2;
+  /** All challenges, in the order of the course. */
+  public static final List<Challenge> ALL = read();
 
   private Course() {}
 
-  /** Returns the challenges, such as {@code 3c}, in the order of the course. */
+  /** Returns the challenges' numbers, such as {@code 3c}. */
   public static List<String> challenges() {
-    return SCENARIOS.stream().map(Course::challenge).distinct().toList();
-  }
-
-  /** Returns the scenarios of a challenge. The last scenario is the hardest. */
-  public static List<Scenario> scenarios(String challenge) {
-    return SCENARIOS.stream().filter(scenario -> challenge(scenario).equals(challenge)).toList();
-  }
-
-  /** Returns the limits on the metrics of a challenge. */
-  public static Limits limits(String challenge) {
-    List<String> words = scenarios(challenge).getLast().limits();
-    return new Limits(
-        number(words, "--messages-per-operation"),
-        number(words, "--median-millis"),
-        number(words, "--max-millis"));
+    return ALL.stream().map(Challenge::id).toList();
   }
 
   /**
-   * Returns the options that turn a challenge's hardest scenario into small runs, one string per
-   * run. They keep the node count, because solutions may rely on it, and inject only faults that
-   * the challenge must tolerate.
+   * Returns the challenges that a selector such as {@code 3c}, {@code 3} or {@code all} refers to.
    */
-  public static List<String> quickRuns(String challenge) {
-    List<String> runs = new ArrayList<>(List.of(PROTOCOL));
-    if (!List.of("echo", "broadcast").contains(option(challenge, "-w").orElseThrow())) {
-      runs.add(CONTENTION);
-    }
-    if (toleratesPartitions(challenge)) {
-      runs.addAll(Collections.nCopies(PARTITION_SEEDS, PARTITIONS));
-    }
-    return runs;
+  public static List<Challenge> select(String word) {
+    return ALL.stream().filter(it -> word.equals("all") || it.id().startsWith(word)).toList();
+  }
+
+  /** Returns all valid selectors except {@code all}. */
+  public static List<String> selectors() {
+    return challenges().stream()
+        .flatMap(id -> Stream.of(id.substring(0, 1), id))
+        .distinct()
+        .toList();
   }
 
   /**
-   * Returns whether a solution must survive partitions. This includes 3d and 3e: the course
-   * measures their performance without faults, but still requires partition tolerance.
+   * Returns one line for each challenge whose limits apply to a run with these options, stating
+   * whether the run met them.
    */
-  public static boolean toleratesPartitions(String challenge) {
-    return option(challenge, "--nemesis").isPresent() || !limits(challenge).equals(Limits.NONE);
+  public static List<String> compareWithLimits(TestOptions options, RunMetrics metrics) {
+    List<String> lines = new ArrayList<>();
+    for (Challenge challenge : ALL) {
+      Limits limits = challenge.limits();
+      if (!limits.equals(Limits.NONE)
+          && conditions(options).equals(conditions(challenge.hardest().toOptions()))) {
+        String result = limits.areKept(metrics) ? "passed" : "not passed";
+        List<String> words = limits.compare(metrics).stream().map(Metric.Row::words).toList();
+        lines.add(
+            "  challenge %s  %s: %s".formatted(challenge.id(), result, String.join("; ", words)));
+      }
+    }
+    return lines;
   }
 
-  /** Returns the value of an option in a challenge's hardest scenario. */
-  public static Optional<String> option(String challenge, String name) {
-    return scenarios(challenge).getLast().arguments().stream()
-        .dropWhile(word -> !word.equals(name))
-        .skip(1)
-        .findFirst();
+  /** Returns the options that a scenario's metrics depend on. */
+  private static List<Object> conditions(TestOptions options) {
+    return List.of(
+        options.workload(),
+        options.nodes().size(),
+        options.load().rate(),
+        options.adversity().latency().meanMillis(),
+        options.adversity().nemeses());
   }
 
-  private static OptionalDouble number(List<String> words, String option) {
-    return words.contains(option)
-        ? OptionalDouble.of(Double.parseDouble(words.get(words.indexOf(option) + 1)))
-        : OptionalDouble.empty();
+  private static List<Challenge> read() {
+    Map<String, Challenge> byId = new LinkedHashMap<>();
+    for (String line : text().lines().filter(line -> !line.startsWith("#")).toList()) {
+      List<String> columns = Stream.of(line.split("\\|")).map(String::strip).toList();
+      String id = columns.get(0).split("-")[0];
+      SequencedMap<String, Settings> scenarios =
+          new LinkedHashMap<>(byId.containsKey(id) ? byId.get(id).scenarios() : Map.of());
+      scenarios.put(columns.get(0), Settings.parse(columns.get(1)));
+      List<Double> runs = numbers(columns.get(4));
+      Limits limits = Limits.parse(Flags.split(columns.get(2)));
+      byId.put(
+          id,
+          new Challenge(
+              id,
+              columns.get(3),
+              scenarios,
+              limits,
+              runs.get(0).intValue(),
+              runs.get(1).intValue(),
+              numbers(columns.get(5))));
+    }
+    return List.copyOf(byId.values());
   }
 
-  private static String challenge(Scenario scenario) {
-    return scenario.name().split("-")[0];
+  private static List<Double> numbers(String column) {
+    return Stream.of(column.split(" ")).map(Double::valueOf).toList();
   }
 
-  private static List<Scenario> read() {
+  private static String text() {
     try (InputStream in = Course.class.getResourceAsStream("course.txt")) {
-      return Scenario.list(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

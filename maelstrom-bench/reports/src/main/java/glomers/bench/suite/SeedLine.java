@@ -7,12 +7,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.bench.json.Json;
-import glomers.bench.search.FaultCoverage;
-import glomers.bench.search.SeedOutcome;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.SeedOutcome;
+import glomers.bench.swarm.FaultCoverage;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The outcome of one seed of a sweep, stored as one line so that the files of several shards can be
@@ -33,23 +36,10 @@ public record SeedLine(
     String command,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FaultCoverage> coverage) {
 
-  /** Creates a line without coverage. */
-  public SeedLine(
-      Test test,
-      int place,
-      SeedOutcome outcome,
-      double seconds,
-      List<String> features,
-      String command) {
-    this(test, place, outcome, seconds, features, command, Optional.empty());
-  }
-
-  public SeedLine with(SeedOutcome other) {
-    return new SeedLine(test, place, other, seconds, features, command, coverage);
-  }
-
-  public SeedLine with(FaultCoverage measured) {
-    return new SeedLine(test, place, outcome, seconds, features, command, Optional.of(measured));
+  /** Returns whether a search sampled the seed's configuration. */
+  @JsonIgnore
+  public boolean isSampled() {
+    return !features.isEmpty();
   }
 
   /**
@@ -86,6 +76,7 @@ public record SeedLine(
     } catch (JacksonException e) {
       throw new IllegalArgumentException(Json.flaw(e), e);
     }
+    upgrade(json);
     try {
       Json.convert(json, Test.class); // parse each part to detect missing fields
       Json.convert(json, SeedOutcome.class);
@@ -94,6 +85,25 @@ public record SeedLine(
       return seed;
     } catch (JacksonException e) {
       throw new IllegalArgumentException(Json.flaw(e, json), e);
+    }
+  }
+
+  /**
+   * Upgrades the line of an earlier release. Its searches did not wait for recovery, so a seed in
+   * which a type of operation never succeeded proves nothing.
+   */
+  private static void upgrade(JsonNode json) {
+    if (json instanceof ObjectNode line && line.path("details") instanceof ObjectNode details) {
+      details.putIfAbsent("requests", Json.tree(SeedOutcome.Requests.NONE));
+      if (details.path("models") instanceof ObjectNode models) {
+        models.putIfAbsent("tested", Json.tree(true));
+      }
+      if (!line.path("features").isEmpty()
+          && !details.path("neverSucceeded").isEmpty()
+          && line.path("verdict").asString("").equals(Validity.VALID.label())) {
+        line.put("verdict", Validity.UNKNOWN.label())
+            .put("reason", "a type of operation never succeeded");
+      }
     }
   }
 }

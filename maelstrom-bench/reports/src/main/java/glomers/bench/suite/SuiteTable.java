@@ -2,6 +2,8 @@ package glomers.bench.suite;
 
 import glomers.bench.run.RunMetrics;
 import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -18,8 +20,8 @@ public final class SuiteTable {
           "verdict",
           "messages/op",
           "bytes/op",
-          "median, ms",
-          "maximum, ms",
+          "stable latency, ms",
+          "operation latency, ms",
           "ok",
           "time");
 
@@ -82,8 +84,8 @@ public final class SuiteTable {
           verdict,
           beside(metrics.messagesPerOperation(), limits.messagesPerOperation(), "%.2f"),
           text(metrics.bytesPerOperation(), "%,.0f"),
-          latency(metrics.medianMillis(), limits.medianMillis(), metrics.operationMedianMillis()),
-          latency(metrics.maxMillis(), limits.maxMillis(), metrics.operationMaxMillis()),
+          latency(metrics.medianMillis(), metrics.maxMillis(), limits),
+          latency(metrics.operationMedianMillis(), metrics.operationMaxMillis(), Limits.NONE),
           text(Metric.OK.of(metrics), "%.2f %%"),
           "%.1f s".formatted(seconds));
     }
@@ -132,10 +134,16 @@ public final class SuiteTable {
     return lines;
   }
 
-  /** Formats the stable latency if it has a limit, and otherwise the latency of operations. */
-  private static String latency(
-      OptionalDouble stable, OptionalDouble limit, OptionalDouble ofOperations) {
-    OptionalDouble value = limit.isPresent() ? stable : ofOperations;
+  /** Formats a median and a maximum latency. */
+  private static String latency(OptionalDouble median, OptionalDouble max, Limits limits) {
+    String both =
+        millis(median, limits.medianMillis()) + ", max " + millis(max, limits.maxMillis());
+    return median.isEmpty() && limits.medianMillis().isEmpty() && limits.maxMillis().isEmpty()
+        ? "-"
+        : both;
+  }
+
+  private static String millis(OptionalDouble value, OptionalDouble limit) {
     return beside(value, limit, value.orElse(0) >= ROUND_FROM ? "%.0f" : "%.1f");
   }
 

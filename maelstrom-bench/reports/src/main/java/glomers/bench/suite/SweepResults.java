@@ -5,9 +5,10 @@ import static glomers.bench.flag.Flags.require;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.run.RunMetrics;
 import glomers.bench.run.Validity;
-import glomers.bench.search.FaultCoverage;
-import glomers.bench.search.SeedOutcome;
-import glomers.bench.search.Tally;
+import glomers.bench.runner.Metric;
+import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.Tally;
+import glomers.bench.swarm.FaultCoverage;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -18,14 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Aggregates the seeds of a sweep, either as they complete or from the files of its shards, in any
- * order. A duplicate seed counts once. Thread-safe.
+ * Aggregates the seeds of a sweep for its tables and lists of failures, either as they complete or
+ * from the files of its shards, in any order. A duplicate seed counts once. Thread-safe.
  */
 public final class SweepResults {
 
@@ -48,8 +48,7 @@ public final class SweepResults {
   private FaultCoverage faultCoverage = FaultCoverage.NONE;
 
   private String sweep = "";
-  private Tally tally = Tally.ofTests();
-  private boolean expectsAllShards;
+
   private int repeated;
 
   /**
@@ -62,15 +61,14 @@ public final class SweepResults {
   private record Seeds(BitSet places, SortedMap<Integer, SeedLine> lines) {}
 
   /**
-   * Adds a seed.
+   * Adds a seed, and returns false if it is a duplicate.
    *
    * @throws IllegalArgumentException if it belongs to a different sweep than the earlier seeds
    */
-  public synchronized void add(SeedLine line) {
+  public synchronized boolean add(SeedLine line) {
     SeedLine.Test test = line.test();
     if (tests.isEmpty()) {
       sweep = test.sweep();
-      tally = line.features().isEmpty() ? Tally.ofTests() : Tally.ofSearch();
     }
     boolean isSame =
         sweep.equals(test.sweep())
@@ -82,10 +80,9 @@ public final class SweepResults {
     Seeds seeds = tests.computeIfAbsent(test, _ -> new Seeds(new BitSet(), new TreeMap<>()));
     if (seeds.places.get(line.place())) {
       repeated++;
-      return;
+      return false;
     }
     seeds.places.set(line.place());
-    tally.add(line.outcome(), line.isWithinLimits());
     int failures = isFailure(line) ? 1 : 0;
     for (String feature : line.features()) {
       long[] counts = countsByFeature.computeIfAbsent(feature, _ -> new long[2]);
@@ -93,51 +90,19 @@ public final class SweepResults {
       counts[1] += failures;
     }
     faultCoverage = line.coverage().map(faultCoverage::plus).orElse(faultCoverage);
-    if (line.features().isEmpty() || failures > 0 || !line.outcome().isValid()) {
+    if (!line.isSampled() || !line.outcome().isValid()) {
       seeds.lines.put(line.place(), line);
     }
+    return true;
   }
 
-  private boolean isFailure(SeedLine line) {
-    return tally.isFailure(line.outcome()) || line.outcome().isValid() && !line.isWithinLimits();
+  private static boolean isFailure(SeedLine line) {
+    return line.outcome().validity().isFailure()
+        || line.outcome().isValid() && !line.isWithinLimits();
   }
 
   private Stream<SeedLine> all() {
     return tests.values().stream().flatMap(seeds -> seeds.lines.values().stream());
-  }
-
-  public synchronized int seeds() {
-    return tally.seeds();
-  }
-
-  /**
-   * Counts the seeds that match a predicate. The valid seeds of a swarm are not stored, and are
-   * therefore never counted.
-   */
-  public synchronized int count(Predicate<SeedOutcome> kind) {
-    return (int) all().map(SeedLine::outcome).filter(kind).count();
-  }
-
-  /** Counts the seeds that failed or exceeded a limit. */
-  public synchronized int failed() {
-    return tally.failed();
-  }
-
-  public int count(Validity validity) {
-    return count(outcome -> outcome.validity() == validity);
-  }
-
-  /** Requires results from all shards. If any seeds are missing, the verdict cannot be valid. */
-  public synchronized void expectAllShards() {
-    expectsAllShards = true;
-  }
-
-  /** Returns the combined verdict of all seeds. */
-  public synchronized Validity validity() {
-    Validity validity = tally.validity();
-    return validity == Validity.VALID && expectsAllShards && missing() > 0
-        ? Validity.UNKNOWN
-        : validity;
   }
 
   public synchronized List<RunMetrics> metrics(SeedLine.Test test) {
@@ -152,14 +117,14 @@ public final class SweepResults {
    * @param suffix the end of the first line, such as the elapsed time
    */
   public synchronized List<String> verdict(
-      Optional<RuleSet> otherRules, String suffix, boolean color) {
+      Validity validity, Tally tally, Optional<RuleSet> otherRules, String suffix, boolean color) {
     List<String> lines = new ArrayList<>();
     String harsh =
         tally
             .harshConditions()
             .map(conditions -> ", each with " + conditions + " (harsher than Maelstrom)")
             .orElse("");
-    lines.add(validity().word(color) + "  " + tally.counts(otherRules) + harsh + suffix);
+    lines.add(validity.word(color) + "  " + tally.counts(otherRules) + harsh + suffix);
     lines.addAll(tests.size() > 1 ? notesByTest() : tally.notes());
     if (faultCoverage != FaultCoverage.NONE) {
       lines.addAll(faultCoverage.describe());
@@ -177,8 +142,12 @@ public final class SweepResults {
   }
 
   private Tally tally(SeedLine.Test test) {
-    Tally own = Tally.ofTests();
-    tests.get(test).lines.values().forEach(line -> own.add(line.outcome(), line.isWithinLimits()));
+    Tally own = new Tally();
+    tests
+        .get(test)
+        .lines
+        .values()
+        .forEach(line -> own.add(line.outcome(), line.isWithinLimits(), false));
     return own;
   }
 
@@ -198,13 +167,14 @@ public final class SweepResults {
 
   /**
    * Groups the failed seeds by kind of failure. Each group shows its size, and the reason and
-   * command of its first seed. Failures that occurred under the mildest conditions come first. A
-   * swarm lists its inconclusive seeds only if they made the overall verdict unknown.
+   * command of its first seed. Failures that occurred under the mildest conditions come first. *
+   *
+   * @param isUnknown whether the sweep has no verdict. Only then does a swarm list its inconclusive
+   *     seeds
    */
-  public synchronized List<String> failures(boolean color) {
+  public synchronized List<String> failures(boolean isUnknown, boolean color) {
     List<String> lines = new ArrayList<>();
-    boolean listsUnknown =
-        tally.failed() == 0 && tally.validity() == Validity.UNKNOWN || !isSwarm();
+    boolean listsUnknown = isUnknown || !isSwarm();
     var byKind =
         all()
             .filter(line -> isFailure(line) || listsUnknown && !line.outcome().isValid())
@@ -227,10 +197,9 @@ public final class SweepResults {
 
   private static String describe(SeedLine line, int count, boolean color) {
     SeedOutcome first = line.outcome();
-    boolean isOverLimit = first.isValid() && first.findings().isEmpty();
-    // A seed can fail despite a valid history, for example if it is not reproducible. Show it as
-    // invalid.
-    Validity validity = first.isValid() ? Validity.INVALID : first.validity();
+    boolean isOverLimit = first.isValid();
+    Validity validity = isOverLimit ? Validity.INVALID : first.validity();
+
     return "%s  %s, %s%d: %s"
         .formatted(
             validity.paint(isOverLimit ? "OVER LIMIT" : validity.word(), color),

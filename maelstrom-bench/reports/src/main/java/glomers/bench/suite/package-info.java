@@ -1,5 +1,2 @@
-/**
- * Suites of scenarios, their performance limits, and tables of their results. The command line runs
- * the scenarios.
- */
+/** The course's challenges, suites of scenarios, and tables of their results. */
 package glomers.bench.suite;

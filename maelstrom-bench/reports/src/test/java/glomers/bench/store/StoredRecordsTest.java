@@ -11,8 +11,8 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.runner.SeedOutcome;
 import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedOutcome;
 import glomers.bench.search.SeedRun;
 import glomers.bench.text.PlainText;
 import java.io.IOException;
@@ -180,6 +180,7 @@ final class StoredRecordsTest {
             SeedRun.of(
                 new SeedTest(options, broadcast(bug), List.of()),
                 Repetition.ALWAYS,
+                SeedRun.Detail.FULL,
                 RunObserver.NONE);
         new RunReport("title", "command", true, live).write(RunFolder.at(folder));
         FinishedRun files = FinishedRun.read(folder);

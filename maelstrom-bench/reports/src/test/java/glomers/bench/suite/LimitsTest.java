@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.run.RunMetrics;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import java.io.IOException;
 import java.nio.file.Files;

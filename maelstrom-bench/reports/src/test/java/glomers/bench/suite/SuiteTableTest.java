@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.run.RunMetrics;
 import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;

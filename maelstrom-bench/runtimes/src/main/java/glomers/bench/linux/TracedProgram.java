@@ -110,7 +110,7 @@ public final class TracedProgram implements ProgramSource {
    */
   public ScriptProbe probe(List<String> arguments, Predicate<Path> isInterpreter) {
     ScriptProbe probe = new ScriptProbe(isInterpreter);
-    TestOptions options = Flags.with(TestOptions.defaults("echo", 1), Map.of("--time-limit", "1"));
+    TestOptions options = Flags.with(TestOptions.defaults("echo", 1), Map.of("--time-limit", 1));
     new SeedTest(options, cluster(arguments, probe::beforeTurn), arguments).run(probe);
     return probe;
   }

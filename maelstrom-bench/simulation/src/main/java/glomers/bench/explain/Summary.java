@@ -61,7 +61,7 @@ public final class Summary {
           anomaly.map(Anomaly::reason).equals(Optional.of(reason)) ? lines.size() : traceIndex;
     }
     unlistedAnomalies(verdict).ifPresent(lines::add);
-    CheckedModels.of(verdict)
+    CheckedModels.of(verdict, record.history())
         .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
         .ifPresent(models -> lines.add("  model         " + models.describe()));
     if (lines.size() > maxLines) {

@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds records from command-line options, with a readable error for each invalid value. */
@@ -27,12 +25,15 @@ public final class Flags {
 
   /** Returns the flags of a record and of its nested records. */
   public static List<Flag> of(Class<?> type) {
+    return flagged(type).map(component -> component.getAnnotation(Flag.class)).toList();
+  }
+
+  private static Stream<Field> flagged(Class<?> type) {
     return components(type).stream()
         .flatMap(component ->
             component.isAnnotationPresent(Flag.class)
-                ? Stream.of(component.getAnnotation(Flag.class))
-                : of(component.getType()).stream())
-        .toList();
+                ? Stream.of(component)
+                : flagged(component.getType()));
   }
 
   public static String name(Flag flag) {
@@ -55,35 +56,62 @@ public final class Flags {
     return values;
   }
 
-  /** Formats enum constants as an option's value. */
-  public static String text(Collection<? extends Enum<?>> constants) {
-    return constants.stream().map(PlainText::label).collect(Collectors.joining(","));
+  /** Formats a value as a user would write it. */
+  public static String text(Object value) {
+    return switch (value) {
+      case Number number -> decimal(number).stripTrailingZeros().toPlainString();
+      case Enum<?> constant -> label(constant);
+      case Collection<?> items -> PlainText.join(items.stream().map(Flags::text), ",");
+      default -> value.toString();
+    };
   }
 
   /**
-   * Builds a record from options.
+   * Parses options into numbers, strings, enum constants and collections. An empty string unsets an
+   * optional number.
    *
-   * @param values the given options, under any of their names
-   * @throws IllegalArgumentException if a value is invalid
+   * @param words the given options, under any of their names
+   * @param types the records that declare the options
+   * @return the values by each option's longest name
+   * @throws IllegalArgumentException if an option is unknown, or its value has the wrong type
    */
-  public static <R extends Record> R read(Class<R> type, Map<String, String> values) {
-    requireKnown(type, values);
+  public static Map<String, Object> parse(Map<String, String> words, Class<?>... types) {
+    Map<String, Field> known = new LinkedHashMap<>();
+    for (Field component : Stream.of(types).flatMap(Flags::flagged).toList()) {
+      Stream.of(component.getAnnotation(Flag.class).value())
+          .forEach(name -> known.put(name, component));
+    }
+    Map<String, Object> values = new LinkedHashMap<>();
+    words.forEach((name, text) -> {
+      String all = String.join(", ", known.keySet());
+      require(known.containsKey(name), "%s is unknown. The known options are: %s", name, all);
+      Flag flag = known.get(name).getAnnotation(Flag.class);
+      values.put(name(flag), parse(known.get(name), flag, text));
+    });
+    return values;
+  }
+
+  /**
+   * Builds a record from parsed options, with defaults for the others.
+   *
+   * @throws IllegalArgumentException if a number is out of range
+   */
+  public static <R extends Record> R build(Class<R> type, Map<String, ?> values) {
     return type.cast(record(type, values, Optional.empty()));
   }
 
   /**
-   * Returns a copy of a record with some options changed.
+   * Returns a copy of a record in which the given parsed options are changed.
    *
-   * @throws IllegalArgumentException if a value is invalid
+   * @throws IllegalArgumentException if a number is out of range
    */
-  public static <R extends Record> R with(R record, Map<String, String> values) {
+  public static <R extends Record> R with(R record, Map<String, ?> values) {
     @SuppressWarnings("unchecked")
     Class<R> type = (Class<R>) record.getClass();
-    requireKnown(type, values);
     return type.cast(record(type, values, Optional.of(record)));
   }
 
-  /** Returns a record's non-empty option values, by name without the leading dashes. */
+  /** Returns the values of a record's options by name, without those that are unset. */
   public static Map<String, Object> values(Record record) {
     Map<String, Object> values = new LinkedHashMap<>();
     for (Field component : components(record.getClass())) {
@@ -92,13 +120,10 @@ public final class Flags {
         values.putAll(values((Record) value));
         continue;
       }
-      String name = name(component.getAnnotation(Flag.class)).replaceFirst("^--", "");
+      String name = name(component.getAnnotation(Flag.class));
       switch (value) {
         case OptionalInt number -> number.ifPresent(known -> values.put(name, known));
         case OptionalDouble number -> number.ifPresent(known -> values.put(name, known));
-        case Enum<?> constant -> values.put(name, label(constant));
-        case Set<?> constants ->
-            values.put(name, constants.stream().map(each -> label((Enum<?>) each)).toList());
         default -> values.put(name, value);
       }
     }
@@ -124,22 +149,11 @@ public final class Flags {
     }
   }
 
-  private static void requireKnown(Class<?> type, Map<String, String> values) {
-    List<String> known = of(type).stream().flatMap(flag -> Stream.of(flag.value())).toList();
-    for (String name : values.keySet()) {
-      require(
-          known.contains(name),
-          "%s is unknown. The known options are: %s",
-          name,
-          String.join(", ", known));
-    }
-  }
-
   /**
    * Builds a record. A missing option keeps its value from {@code former} if that is present, and
    * otherwise takes its default.
    */
-  private static Object record(Class<?> type, Map<String, String> values, Optional<?> former) {
+  private static Object record(Class<?> type, Map<String, ?> values, Optional<?> former) {
     List<Field> components = components(type);
     Class<?>[] types = new Class<?>[components.size()];
     Object[] arguments = new Object[components.size()];
@@ -157,49 +171,65 @@ public final class Flags {
     }
   }
 
-  private static Object value(
-      Field component, Map<String, String> values, Optional<Object> former) {
+  private static Object value(Field component, Map<String, ?> values, Optional<Object> former) {
     Flag flag = component.getAnnotation(Flag.class);
     Class<?> type = component.getType();
     if (flag == null) {
       return record(type, values, former);
     }
-    Optional<String> given =
-        Stream.of(flag.value()).filter(values::containsKey).map(values::get).findFirst();
-    if (given.isEmpty() && former.isPresent()) {
+    boolean isGiven = values.containsKey(name(flag));
+    if (!isGiven && former.isPresent()) {
       return former.get();
     }
-    String text = given.orElse(flag.preset());
+    Object value = isGiven ? values.get(name(flag)) : parse(component, flag, flag.preset());
     try {
-      return parse(component, flag, text);
-    } catch (ArithmeticException | NumberFormatException e) {
-      String kind =
-          type == double.class || type == OptionalDouble.class ? "a number" : "an integer";
-      throw new IllegalArgumentException(
-          "%s must be %s, not '%s'".formatted(name(flag), kind, text), e);
+      return switch (type.getSimpleName()) {
+        case "int" -> inRange(flag, value).intValueExact();
+        case "long" -> inRange(flag, value).longValueExact();
+        case "double" -> inRange(flag, value).doubleValue();
+        case "OptionalInt" ->
+            value.equals("")
+                ? OptionalInt.empty()
+                : OptionalInt.of(inRange(flag, value).intValueExact());
+        case "OptionalDouble" ->
+            value.equals("")
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(inRange(flag, value).doubleValue());
+        default -> value;
+      };
+    } catch (ArithmeticException e) {
+      throw notANumber(flag, type, text(value));
     }
   }
 
   private static Object parse(Field component, Flag flag, String text) {
-    return switch (component.getType().getSimpleName()) {
-      case "String" -> text;
-      case "int" -> number(flag, text).intValueExact();
-      case "long" -> number(flag, text).longValueExact();
-      case "double" -> number(flag, text).doubleValue();
-      case "OptionalInt" ->
-          text.isEmpty() ? OptionalInt.empty() : OptionalInt.of(number(flag, text).intValueExact());
-      case "OptionalDouble" ->
-          text.isEmpty()
-              ? OptionalDouble.empty()
-              : OptionalDouble.of(number(flag, text).doubleValue());
-      case "List" -> items(text).toList();
-      case "Set" -> {
-        var item = ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
-        yield new LinkedHashSet<>(
-            items(text).map(name -> constant(flag, (Class<?>) item, name)).toList());
-      }
-      default -> constant(flag, component.getType(), text);
-    };
+    Class<?> type = component.getType();
+    try {
+      return switch (type.getSimpleName()) {
+        case "String" -> text;
+        case "int", "long", "double" -> new BigDecimal(text);
+        case "OptionalInt", "OptionalDouble" -> text.isEmpty() ? text : new BigDecimal(text);
+        case "List" -> items(text).toList();
+        case "Set" -> {
+          var item = ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
+          yield new LinkedHashSet<>(
+              items(text).map(name -> constant(flag, (Class<?>) item, name)).toList());
+        }
+        default -> constant(flag, type, text);
+      };
+    } catch (NumberFormatException e) {
+      throw notANumber(flag, type, text);
+    }
+  }
+
+  private static IllegalArgumentException notANumber(Flag flag, Class<?> type, String text) {
+    String kind = type == double.class || type == OptionalDouble.class ? "a number" : "an integer";
+    return new IllegalArgumentException(
+        "%s must be %s, not '%s'".formatted(name(flag), kind, text));
+  }
+
+  private static BigDecimal decimal(Object number) {
+    return new BigDecimal(number.toString());
   }
 
   private static Stream<String> items(String list) {
@@ -217,8 +247,8 @@ public final class Flags {
     return known.get(name);
   }
 
-  private static BigDecimal number(Flag flag, String text) {
-    BigDecimal number = new BigDecimal(text);
+  private static BigDecimal inRange(Flag flag, Object value) {
+    BigDecimal number = decimal(value);
     require(number.signum() >= 0, "%s must not be negative", name(flag));
     require(number.signum() > 0 || !flag.isPositive(), "%s must be positive", name(flag));
     require(

@@ -1,5 +1,28 @@
 package glomers.bench.junit;
 
+import static glomers.bench.options.Setting.AVAILABILITY;
+import static glomers.bench.options.Setting.CONCURRENCY;
+import static glomers.bench.options.Setting.DUPLICATE;
+import static glomers.bench.options.Setting.KEY_COUNT;
+import static glomers.bench.options.Setting.LATENCY;
+import static glomers.bench.options.Setting.LATENCY_DIST;
+import static glomers.bench.options.Setting.LOSS;
+import static glomers.bench.options.Setting.MAX_DOWN;
+import static glomers.bench.options.Setting.MAX_STALE;
+import static glomers.bench.options.Setting.MAX_STALL;
+import static glomers.bench.options.Setting.MODELS;
+import static glomers.bench.options.Setting.NEMESIS;
+import static glomers.bench.options.Setting.NEMESIS_INTERVAL;
+import static glomers.bench.options.Setting.NODES;
+import static glomers.bench.options.Setting.NODE_COUNT;
+import static glomers.bench.options.Setting.RATE;
+import static glomers.bench.options.Setting.RECOVERY;
+import static glomers.bench.options.Setting.REORDER;
+import static glomers.bench.options.Setting.RETRY;
+import static glomers.bench.options.Setting.SEED;
+import static glomers.bench.options.Setting.TIME_LIMIT;
+import static glomers.bench.options.Setting.WORKLOAD;
+
 import glomers.bench.checker.Anomaly;
 import glomers.bench.flag.Flags;
 import glomers.bench.history.Operation;
@@ -7,6 +30,9 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Setting.Count;
+import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
@@ -16,13 +42,14 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
-import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedOutcome;
-import glomers.bench.search.SeedPool;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
 import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
-import glomers.bench.search.Tally;
 import glomers.bench.workload.Workloads;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Promises.Durability;
@@ -33,7 +60,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,11 +68,9 @@ import java.util.OptionalInt;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AssertionFailureBuilder;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -86,8 +111,6 @@ public final class Seeds {
   /** The time budget for shrinking a failed seed, in seconds. */
   private static final String SHRINK_PROPERTY = "simulated.shrinkSeconds";
 
-  private static final int DEFAULT_SHRINK_SECONDS = 20;
-
   private final TestOptions options;
   private final long firstSeed;
   private final long count;
@@ -118,7 +141,7 @@ public final class Seeds {
     Map<String, String> words = Flags.split(conditions.value());
     String runs = words.getOrDefault(RUNS, "" + conditions.seeds());
     words.remove(RUNS);
-    TestOptions options = options(conditions, words);
+    TestOptions options = options(conditions, Settings.parse(words));
     Long only = Long.getLong(SEED_PROPERTY);
     long first = only != null ? only : options.seed();
     long count = only != null ? 1 : multiplied(Integer.parseInt(runs));
@@ -243,44 +266,52 @@ public final class Seeds {
     return allowingUnreplicatedLoss();
   }
 
-  private static TestOptions options(Simulated conditions, Map<String, String> words) {
-    Map<String, String> options = new HashMap<>();
-    options.put("--seed", "" + conditions.seed());
-    options.put("--workload", conditions.workload());
-    options.put("--node-count", "" + conditions.nodes());
-    options.put("--time-limit", "" + conditions.timeLimit());
-    options.put("--rate", "" + conditions.rate());
-    options.put("--recovery", "" + conditions.recovery());
-    options.put("--nemesis", Flags.text(List.of(conditions.faults())));
-    options.put("--nemesis-interval", "" + conditions.nemesisInterval());
-    options.put("--latency", "" + conditions.latency());
-    options.put("--latency-dist", "exponential");
-    options.put("--loss", "" + conditions.loss());
-    options.put("--duplicate", "" + conditions.duplicate());
-    options.put("--reorder", "" + conditions.reorder());
-    options.put("--retry", "" + conditions.retry());
-    Map.of(
-            "--concurrency", "" + conditions.concurrency(),
-            "--max-down",
-                conditions.maxDown() >= conditions.nodes() ? "all" : "" + conditions.maxDown(),
-            "--key-count", "" + conditions.keyCount(),
-            "--max-stall", "" + conditions.maxStall(),
-            "--max-stale", "" + conditions.maxStale(),
-            "--availability", conditions.totallyAvailable() ? "total" : "",
-            "--consistency-models", String.join(",", conditions.consistencyModels()))
-        .forEach((name, value) -> {
-          if (!Set.of("", "0", "0.0").contains(value)) {
-            options.put(name, value);
-          }
-        });
-    if (words.containsKey("--nodes")) {
-      options.remove("--node-count"); // the node count would override the explicit node names
+  private static TestOptions options(Simulated conditions, Settings given) {
+    Settings settings =
+        Settings.NONE
+            .with(SEED, conditions.seed())
+            .with(WORKLOAD, conditions.workload())
+            .with(TIME_LIMIT, conditions.timeLimit())
+            .with(RATE, conditions.rate())
+            .with(RECOVERY, conditions.recovery())
+            .with(NEMESIS, new LinkedHashSet<>(List.of(conditions.faults())))
+            .with(NEMESIS_INTERVAL, conditions.nemesisInterval())
+            .with(LATENCY, conditions.latency())
+            .with(LATENCY_DIST, Latency.Distribution.EXPONENTIAL)
+            .with(LOSS, conditions.loss())
+            .with(DUPLICATE, conditions.duplicate())
+            .with(REORDER, conditions.reorder())
+            .with(RETRY, conditions.retry());
+    int maxDown = conditions.maxDown();
+    settings = withUnlessZero(settings, KEY_COUNT, conditions.keyCount());
+    settings = withUnlessZero(settings, MAX_STALL, conditions.maxStall());
+    settings = withUnlessZero(settings, MAX_STALE, conditions.maxStale());
+    settings = withUnlessZero(settings, AVAILABILITY, conditions.totallyAvailable() ? 1 : 0);
+    if (maxDown != 0) {
+      settings =
+          settings.with(
+              MAX_DOWN, maxDown >= conditions.nodes() ? Count.perNode(1) : Count.of(maxDown));
     }
-    options.putAll(words);
-    TestOptions read = TestOptions.read(options);
-    int nodes = read.nodes().size();
-    int clients = Math.max(nodes, Workloads.concurrencyUnit(read.workload(), nodes));
-    return options.containsKey("--concurrency") ? read : read.with("--concurrency " + clients);
+    if (conditions.consistencyModels().length > 0) {
+      settings =
+          settings.with(
+              MODELS, List.of(String.join(",", conditions.consistencyModels()).split("\\s*,\\s*")));
+    }
+    if (!given.has(NODES)) { // the node count would override the explicit node names
+      settings = settings.with(NODE_COUNT, conditions.nodes());
+    }
+    settings = settings.overriddenBy(given);
+    TestOptions options = settings.toOptions();
+    int nodes = options.nodes().size();
+    int clients =
+        conditions.concurrency() != 0
+            ? conditions.concurrency()
+            : Math.max(nodes, Workloads.concurrencyUnit(options.workload(), nodes));
+    return settings.withDefault(CONCURRENCY, Count.of(clients)).toOptions();
+  }
+
+  private static Settings withUnlessZero(Settings settings, Setting<Number> setting, double value) {
+    return value == 0 ? settings : settings.with(setting, value);
   }
 
   /** Asserts that every seed is valid. */
@@ -294,11 +325,11 @@ public final class Seeds {
   }
 
   private void expectValid(ProgramSource program) {
-    limited()
-        .first(
-            program,
-            run -> Tally.ofTests().add(SeedOutcome.of(run), true).validity() != Validity.VALID)
-        .ifPresent(run -> fail(test(program, seed(run)), run));
+    int seconds = Integer.getInteger(SHRINK_PROPERTY, Policy.DEFAULT_SHRINK_SECONDS);
+    Policy policy = Policy.CHECK.shrinkingFor(OptionalInt.of(seconds));
+    Runner.run(limited().series(program), policy, Runner.Listener.NONE)
+        .failures()
+        .forEach(this::fail);
   }
 
   /**
@@ -315,10 +346,9 @@ public final class Seeds {
 
   private void expectAnomaly(String anomaly, ProgramSource program) {
     Set<String> found = new TreeSet<>();
-    try (Stream<Set<String>> types = runs(program, Seeds::types)) {
-      if (types.peek(found::addAll).noneMatch(each -> each.contains(anomaly))) {
-        fail("no seed of " + range() + " shows " + anomaly + "; the anomalies found are " + found);
-      }
+    runUntil(program, run -> found.addAll(types(run)) && found.contains(anomaly));
+    if (!found.contains(anomaly)) {
+      fail("no seed of " + range() + " shows " + anomaly + "; the anomalies found are " + found);
     }
   }
 
@@ -343,23 +373,27 @@ public final class Seeds {
   private void expectInAll(String anomaly, boolean isAlone, ProgramSource program) {
     String flaw = isAlone ? " shows not only " : " does not show ";
     limited()
-        .first(program, run -> !types(run).contains(anomaly) || isAlone && types(run).size() > 1)
-        .ifPresent(run -> fail("seed " + seed(run) + flaw + anomaly + ", but " + types(run)));
+        .runEach(
+            program,
+            run -> {
+              if (!types(run).contains(anomaly) || isAlone && types(run).size() > 1) {
+                fail("seed " + run.options().seed() + flaw + anomaly + ", but " + types(run));
+              }
+            });
   }
 
   /** Returns the types of the anomalies in all seeds. */
   public Set<String> anomalies(NodeProgram<?, ?> program) {
-    try (Stream<Set<String>> types = runs(ProgramSource.of(program), Seeds::types)) {
-      return types.flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
-    }
+    Set<String> found = new TreeSet<>();
+    runEach(ProgramSource.of(program), run -> found.addAll(types(run)));
+    return found;
   }
 
   /** Returns each seed's history, for assertions beyond those of the checkers. */
   public List<List<Operation>> histories(NodeProgram<?, ?> program) {
-    try (Stream<List<Operation>> histories =
-        runs(ProgramSource.of(program), run -> run.record().history())) {
-      return histories.toList();
-    }
+    List<List<Operation>> histories = new ArrayList<>();
+    runEach(ProgramSource.of(program), run -> histories.add(run.record().history()));
+    return List.copyOf(histories);
   }
 
   private ProgramSource sourceOf(Main<?> main) {
@@ -375,32 +409,29 @@ public final class Seeds {
     }
   }
 
-  /** Returns the first run that matches a predicate, without waiting for later seeds. */
-  private Optional<SeedRun> first(ProgramSource program, Predicate<SeedRun> isWanted) {
-    try (Stream<Optional<SeedRun>> runs = runs(program, run -> Optional.of(run).filter(isWanted))) {
-      return runs.filter(Optional::isPresent).findFirst().flatMap(run -> run);
-    }
+  private List<Series> series(ProgramSource program) {
+    var first = new SeedTest(options.withSeed(firstSeed), program, arguments);
+    return List.of(
+        plan.map(one -> Series.of(SeedTest.of(one, program)))
+            .orElse(
+                Series.ofSeeds(
+                    options.workload(),
+                    first,
+                    Math.clamp(count, 0, Integer.MAX_VALUE),
+                    Limits.NONE)));
   }
 
-  /**
-   * Runs the seeds on all cores, and applies a function to each run. The results are in seed order.
-   * The caller must close the stream.
-   */
-  private <T> Stream<T> runs(ProgramSource program, Function<SeedRun, T> outcome) {
-    return SeedPool.inOrder(
-        LongStream.range(firstSeed, firstSeed + count)
-            .<Supplier<T>>mapToObj(
-                seed -> () -> outcome.apply(SeedRun.of(test(program, seed), Repetition.NEVER)))
-            .iterator());
+  /** Passes the runs to a predicate in seed order, until it returns true. */
+  private void runUntil(ProgramSource program, Predicate<SeedRun> isLast) {
+    Policy policy = Policy.CHECK.stopping((last, _) -> isLast.test(last.run().orElseThrow()));
+    Runner.run(series(program), policy, Runner.Listener.NONE);
   }
 
-  private SeedTest test(ProgramSource program, long seed) {
-    return plan.map(one -> SeedTest.of(one, program))
-        .orElseGet(() -> new SeedTest(options.withSeed(seed), program, arguments));
-  }
-
-  private static long seed(SeedRun run) {
-    return run.options().seed();
+  private void runEach(ProgramSource program, Consumer<SeedRun> action) {
+    Runner.run(
+        series(program),
+        Policy.CHECK.stopping(Policy.Stop.NEVER),
+        done -> action.accept(done.run().orElseThrow()));
   }
 
   /** Returns the types of a run's anomalies and warnings. */
@@ -428,8 +459,9 @@ public final class Seeds {
     return gradle + " test --tests " + name.replace('#', '.');
   }
 
-  private void fail(SeedTest failed, SeedRun run) {
-    String seed = "" + seed(run);
+  private void fail(Result.Failure failure) {
+    SeedRun run = failure.run().orElseThrow();
+    String seed = "" + run.options().seed();
     String command =
         test.map(name -> command(name) + " -D" + SEED_PROPERTY + "=" + seed)
             .orElse("use the same " + (plan.isPresent() ? "plan" : "conditions and seed " + seed));
@@ -440,19 +472,15 @@ public final class Seeds {
         "%s  %s, seed %s of %s"
             .formatted(run.verdict().words(), options.workload(), seed, range()));
     run.verdict().reasons().stream().limit(3).forEach(reason -> lines.add("  - " + reason));
-    CheckedModels.of(run.verdict())
+    CheckedModels.of(run.verdict(), run.record().history())
         .ifPresent(models -> lines.add("  model         " + models.describe()));
     lines.add("  reproduce     " + command);
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
-    SeedRun whole = SeedRun.recorded(failed);
+
     archive.ifPresent(kept ->
-        lines.add(
-            page(kept, folder, command, whole, whole.record().plan().orElseThrow(), List.of())));
-    int maxSeconds = Integer.getInteger(SHRINK_PROPERTY, DEFAULT_SHRINK_SECONDS);
-    if (Shrinker.shrink(
-                failed.program(), whole, System.nanoTime(), maxSeconds, Shrinker.Progress.NONE)
-            .orElse(null)
-        instanceof Shrunk small) {
+        lines.add(page(kept, folder, command, run, run.record().plan().orElseThrow(), List.of())));
+    if (failure.shrink(Shrinker.Progress.NONE).orElse(null) instanceof Shrunk small) {
+
       lines.addAll(small.text());
       Path inner = folder.resolve("shrunk");
       archive.ifPresent(kept ->

@@ -39,6 +39,9 @@ public final class Network {
 
   private static final long MAX_HANDLING_NANOS = 100_000;
 
+  /** The fraction of the requests to services that {@code --service-delay} delays. */
+  private static final double SERVICE_DELAY_PROBABILITY = 0.1;
+
   private final EventLoop loop;
   private final Set<String> nodes;
   private final boolean isHandlingSimulated;
@@ -260,7 +263,7 @@ public final class Network {
     Packet packet =
         new Packet(nextId++, src, dest, loop.nowNanos(), json, link.subject, link.sent++, 0);
     report(packet, Fate.PENDING);
-    // Random faults never affect services, but a plan may delay or drop a service's messages.
+    // Random faults never drop a service's messages, but a plan may.
     boolean isPlanned = linkFaults == LinkFaults.AS_PLANNED && !packet.involvesClient();
     if (link.isBetweenNodes || isPlanned) {
       if (packet.happens(Kind.LOSS, linkFaults.lossProbability())) {
@@ -277,6 +280,9 @@ public final class Network {
       if (packet.happens(Kind.COPY, linkFaults.duplicateProbability())) {
         routeBetweenNodes(packet.copied());
       }
+    } else if (linkFaults.serviceDelaySeconds().isPresent() && Services.NAMES.contains(dest)) {
+      long maxHoldNanos = 1 + (long) (1e9 * linkFaults.serviceDelaySeconds().getAsDouble());
+      route(packet, SERVICE_DELAY_PROBABILITY, maxHoldNanos);
     } else {
       enqueue(packet, latencyNanos(packet));
       if (link.canBeRetried && packet.happens(Kind.COPY, linkFaults.retryProbability())) {
@@ -301,10 +307,14 @@ public final class Network {
   }
 
   private void routeBetweenNodes(Packet packet) {
+    route(packet, linkFaults.reorderProbability(), MAX_HOLD_NANOS);
+  }
+
+  /** Sends a message on its way, and holds it back first with the given probability. */
+  private void route(Packet packet, double probability, long maxHoldNanos) {
     long latencyNanos = latencyNanos(packet);
-    double probability = linkFaults.reorderProbability();
     Decisions.Draw hold =
-        random -> random.nextDouble() < probability ? 1 + random.nextLong(MAX_HOLD_NANOS) : 0;
+        random -> random.nextDouble() < probability ? 1 + random.nextLong(maxHoldNanos) : 0;
     long holdNanos = probability == 0 ? 0 : packet.decide(Kind.HOLD, 0, hold);
     if (holdNanos > 0) {
       // Delay the message before it enters the receiver's queue, where it would block all others.

@@ -92,8 +92,27 @@ public interface Guest {
   final class Unsupported extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String reason;
+
     public Unsupported(String explanation) {
       super(explanation);
+      this.reason = explanation;
+    }
+
+    /**
+     * Creates the exception.
+     *
+     * @param reason a sentence without its full stop
+     * @param advice what a user who asked for simulation can do
+     */
+    public Unsupported(String reason, String advice) {
+      super(reason + ". " + advice);
+      this.reason = reason;
+    }
+
+    /** Returns why the program cannot be simulated, without advice. */
+    public String reason() {
+      return reason;
     }
   }
 

@@ -10,15 +10,13 @@ import glomers.bench.flag.Flags;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.core.node.Promises.Durability;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +35,12 @@ public record TestOptions(
     Demands demands,
     @Flag(value = "--seed", label = "NUM", preset = "0") long seed) {
 
-  /** The client load. Worker i sends its requests to node i modulo the cluster size. */
+  /**
+   * The client load. Worker i sends its requests to node i modulo the cluster size.
+   *
+   * @param recoveryDeadlineSeconds how long clients retry after all faults have ended; empty if the
+   *     run ends as on Maelstrom
+   */
   public record Load(
       @Flag(value = "--concurrency", label = "NUM", preset = "1n", isPositive = true)
           int concurrency,
@@ -47,7 +50,27 @@ public record TestOptions(
       @Flag(value = "--recovery", label = "SECONDS", preset = "10") double recoverySeconds,
       @Flag(value = "--idle", label = "SECONDS", preset = "0") double idleSeconds,
       @Flag(value = "--patience", label = "SECONDS", isPositive = true)
-          OptionalDouble patienceSeconds) {
+          OptionalDouble patienceSeconds,
+      @Flag(value = "--recovery-deadline", label = "SECONDS", max = 1e9)
+          OptionalDouble recoveryDeadlineSeconds) {
+
+    /** Creates a load without a recovery deadline. */
+    public Load(
+        int concurrency,
+        long timeLimitSeconds,
+        double rate,
+        double recoverySeconds,
+        double idleSeconds,
+        OptionalDouble patienceSeconds) {
+      this(
+          concurrency,
+          timeLimitSeconds,
+          rate,
+          recoverySeconds,
+          idleSeconds,
+          patienceSeconds,
+          OptionalDouble.empty());
+    }
 
     /** Creates a load without idle periods, in which each client uses one node. */
     public Load(int concurrency, long timeLimitSeconds, double rate, double recoverySeconds) {
@@ -74,7 +97,7 @@ public record TestOptions(
       @Flag(value = "--nemesis-timing", label = "TIMING", preset = "random") NemesisTiming timing) {
 
     /** No latency and no faults. */
-    public static final Adversity NONE = Flags.read(Adversity.class, Map.of());
+    public static final Adversity NONE = Flags.build(Adversity.class, Map.of());
 
     /** Creates faults with random timing. */
     public Adversity(
@@ -129,26 +152,29 @@ public record TestOptions(
 
     /** Returns a copy that delays the first fault by the given time. */
     public Adversity withNemesisDelay(double seconds) {
-      return Flags.with(this, Map.of("--nemesis-delay", "" + seconds));
+      return Flags.with(this, Map.of(Setting.NEMESIS_DELAY.name(), seconds));
     }
 
     public Adversity withLatency(Latency other) {
       return Flags.with(
           this,
           Map.of(
-              "--latency", "" + other.meanMillis(), "--latency-dist", label(other.distribution())));
+              Setting.LATENCY.name(),
+              other.meanMillis(),
+              Setting.LATENCY_DIST.name(),
+              other.distribution()));
     }
 
     public Adversity withNemeses(Set<NemesisKind> others) {
-      return Flags.with(this, Map.of("--nemesis", Flags.text(others)));
+      return Flags.with(this, Map.of(Setting.NEMESIS.name(), new LinkedHashSet<>(others)));
     }
 
     public Adversity withMaxDown(int nodes) {
-      return Flags.with(this, Map.of("--max-down", "" + nodes));
+      return Flags.with(this, Map.of(Setting.MAX_DOWN.name(), nodes));
     }
 
     public Adversity withDurability(Durability other) {
-      return Flags.with(this, Map.of("--durability", label(other)));
+      return Flags.with(this, Map.of(Setting.DURABILITY.name(), other));
     }
   }
 
@@ -164,7 +190,7 @@ public record TestOptions(
       @Flag(value = "--generator", label = "NAME", preset = "maelstrom") Generator generator) {
 
     /** Maelstrom's defaults. */
-    public static final Data DEFAULTS = Flags.read(Data.class, Map.of());
+    public static final Data DEFAULTS = Flags.build(Data.class, Map.of());
 
     /** Creates options for Maelstrom's generator. */
     public Data(
@@ -177,7 +203,7 @@ public record TestOptions(
     }
 
     public Data withValueBytes(int bytes) {
-      return Flags.with(this, Map.of("--value-bytes", "" + bytes));
+      return Flags.with(this, Map.of(Setting.VALUE_BYTES.name(), bytes));
     }
   }
 
@@ -194,7 +220,7 @@ public record TestOptions(
       @Flag(value = "--exceptions", label = "LEVEL", preset = "fail") Severity exceptions) {
 
     /** Maelstrom's defaults, which require only that transactions are strict serializable. */
-    public static final Demands DEFAULTS = Flags.read(Demands.class, Map.of());
+    public static final Demands DEFAULTS = Flags.build(Demands.class, Map.of());
 
     /** Creates checks under which an exception in a node fails the run. */
     public Demands(
@@ -309,8 +335,7 @@ public record TestOptions(
   }
 
   /** An alternative to listing the nodes: a count, for nodes named n0, n1 and so on. */
-  private record NodeCount(
-      @Flag(value = "--node-count", label = "NUM", isPositive = true) int nodes) {}
+  record NodeCount(@Flag(value = "--node-count", label = "NUM", isPositive = true) int nodes) {}
 
   /** Returns all options that {@link #read} accepts. */
   public static List<Flag> flags() {
@@ -321,7 +346,10 @@ public record TestOptions(
 
   /** Returns Maelstrom's default options for a workload, with one worker per node. */
   public static TestOptions defaults(String workload, int nodeCount) {
-    return read(Map.of("--workload", workload, "--node-count", "" + nodeCount));
+    return Settings.NONE
+        .with(Setting.WORKLOAD, workload)
+        .with(Setting.NODE_COUNT, nodeCount)
+        .toOptions();
   }
 
   /**
@@ -331,15 +359,11 @@ public record TestOptions(
    * @throws IllegalArgumentException if an option is invalid
    */
   public static TestOptions read(Map<String, String> options) {
-    Map<String, String> all = new HashMap<>(options);
-    all.putIfAbsent("--concurrency", "1n");
-    TestOptions read = Flags.read(TestOptions.class, inFull(all, 5));
-    read.check();
-    return read;
+    return Settings.parse(options).toOptions();
   }
 
   /** Checks the options that depend on each other. */
-  private void check() {
+  void check() {
     double delay = adversity.nemesisDelaySeconds();
     require(
         adversity.nemeses().isEmpty() || delay < load.timeLimitSeconds(),
@@ -362,31 +386,11 @@ public record TestOptions(
    * @throws IllegalArgumentException if an option is invalid
    */
   public TestOptions with(String options) {
-    return Flags.with(this, inFull(Flags.split(options), nodes.size()));
+    return Settings.parse(options).applyTo(this);
   }
 
-  /** Returns the options with symbolic values replaced by numbers. */
-  private static Map<String, String> inFull(Map<String, String> options, int formerNodes) {
-    Map<String, String> full = new HashMap<>(options);
-    if (full.containsKey("--node-count")) {
-      String count = full.remove("--node-count");
-      int nodes = Flags.read(NodeCount.class, Map.of("--node-count", count)).nodes();
-      full.put(
-          "--nodes",
-          IntStream.range(0, nodes).mapToObj(i -> "n" + i).collect(Collectors.joining(",")));
-    }
-    int nodes = full.containsKey("--nodes") ? full.get("--nodes").split(",").length : formerNodes;
-    full.computeIfPresent("--concurrency", (name, text) -> number(text, nodes));
-    full.computeIfPresent("--max-down", (name, text) -> text.equals("all") ? "" + nodes : text);
-    full.computeIfPresent("--availability", (name, text) -> text.equals("total") ? "1" : text);
-    return full;
-  }
-
-  /** Resolves a client count, which may be a multiple of the node count such as {@code 2n}. */
-  private static String number(String clients, int nodes) {
-    return clients.matches("\\d{1,6}n")
-        ? "" + Long.parseLong(clients.substring(0, clients.length() - 1)) * nodes
-        : clients;
+  private <T> TestOptions with(Setting<T> setting, T value) {
+    return Settings.NONE.with(setting, value).applyTo(this);
   }
 
   /**
@@ -423,19 +427,19 @@ public record TestOptions(
 
   /** Returns a copy with a bound on the staleness of reads. */
   public TestOptions withMaxStale(double seconds) {
-    return with("--max-stale " + seconds);
+    return with(Setting.MAX_STALE, seconds);
   }
 
   public TestOptions withRules(RuleSet other) {
-    return with("--rules " + label(other));
+    return with(Setting.RULES, other);
   }
 
   /** Returns a copy that requires all operations to succeed. */
   public TestOptions withTotalAvailability() {
-    return with("--availability total");
+    return with(Setting.AVAILABILITY, 1);
   }
 
   public TestOptions withConsistencyModels(List<String> models) {
-    return with("--consistency-models " + String.join(",", models));
+    return with(Setting.MODELS, List.copyOf(models));
   }
 }

@@ -1,10 +1,16 @@
 package glomers.bench.run;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.checker.txn.ConsistencyModel;
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The consistency models that one or more transactional runs were required to satisfy, and the
@@ -12,8 +18,10 @@ import java.util.stream.Stream;
  *
  * @param required the names of the required models
  * @param held the names of the well-known models that were checked and held, weakest first
+ * @param isTested whether a transaction read another's write. Without that, every model holds
  */
-public record CheckedModels(List<String> required, List<String> held) {
+public record CheckedModels(
+    List<String> required, List<String> held, @JsonProperty("tested") boolean isTested) {
 
   private static final List<ConsistencyModel> WELL_KNOWN =
       List.of(
@@ -27,7 +35,7 @@ public record CheckedModels(List<String> required, List<String> held) {
           ConsistencyModel.STRICT_SERIALIZABLE);
 
   /** Extracts the models from a verdict; empty if its workload has no transactions. */
-  public static Optional<CheckedModels> of(RunVerdict verdict) {
+  public static Optional<CheckedModels> of(RunVerdict verdict, List<Operation> history) {
     Map<String, Object> metrics = verdict.results().getOrDefault("workload", Map.of());
     if (metrics.get("demanded") instanceof List<?> required
         && metrics.get("levels") instanceof Map<?, ?> levels) {
@@ -37,16 +45,32 @@ public record CheckedModels(List<String> required, List<String> held) {
               WELL_KNOWN.stream()
                   .map(ConsistencyModel::modelName)
                   .filter(name -> "ok".equals(levels.get(name)))
-                  .toList()));
+                  .toList(),
+              history.stream().anyMatch(CheckedModels::readsAnotherWrite)));
     }
     return Optional.empty();
+  }
+
+  private static boolean readsAnotherWrite(Operation txn) {
+    Set<JsonNode> written = new HashSet<>();
+    for (JsonNode step : txn.isFinal() ? Json.array() : txn.output()) {
+      JsonNode value = step.path(2);
+      if (!step.path(0).asString("").equals("r")) {
+        written.add(step.path(1));
+      } else if (!written.contains(step.path(1))
+          && (value.isArray() ? !value.isEmpty() : !value.isNull())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Combines the models of these runs with those of other runs. */
   public CheckedModels and(CheckedModels other) {
     return new CheckedModels(
         Stream.concat(required.stream(), other.required.stream()).distinct().toList(),
-        held.stream().filter(other.held::contains).toList());
+        held.stream().filter(other.held::contains).toList(),
+        isTested || other.isTested);
   }
 
   /** Describes the required models, and the strongest models that were satisfied. */
@@ -58,8 +82,10 @@ public record CheckedModels(List<String> required, List<String> held) {
                 model -> models.stream().noneMatch(other -> other != model && other.implies(model)))
             .map(ConsistencyModel::modelName)
             .toList();
-    return String.join(", ", required)
-        + " required (--consistency-models)"
-        + (strongest.isEmpty() ? "" : "; strongest that held: " + String.join(", ", strongest));
+    String result =
+        !isTested
+            ? "; no transaction read another's write, so no model was tested"
+            : strongest.isEmpty() ? "" : "; strongest that held: " + String.join(", ", strongest);
+    return String.join(", ", required) + " required (--consistency-models)" + result;
   }
 }

@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs every worker through the final phase at its own pace, repeats the phase if necessary, and
- * then ends the run.
+ * Runs every worker through the final phase at its own pace, and repeats the phase if the nodes
+ * differ.
  */
 final class FinalPhaseDriver {
 
@@ -29,6 +29,7 @@ final class FinalPhaseDriver {
   private final FinalPhase phase;
   private final List<Worker> workers;
   private final long pauseNanos;
+  private final Runnable onDone;
   private final Map<JsonNode, JsonNode> firstAnswers = new HashMap<>();
   private boolean doNodesDiffer;
   private long startNanos;
@@ -41,8 +42,10 @@ final class FinalPhaseDriver {
    * @param workers the workers, starting with one per node
    * @param pauseNanos the idle time between two rounds
    */
-  FinalPhaseDriver(TestRun run, FinalPhase phase, List<Worker> workers, long pauseNanos) {
+  FinalPhaseDriver(
+      TestRun run, FinalPhase phase, List<Worker> workers, long pauseNanos, Runnable onDone) {
     this.run = run;
+    this.onDone = onDone;
     this.phase = phase;
     this.workers = workers;
     this.pauseNanos = pauseNanos;
@@ -116,7 +119,7 @@ final class FinalPhaseDriver {
       run.network.statistics().endCounting(); // Maelstrom has no second round
       run.loop.after(pauseNanos, this::start);
     } else {
-      run.loop.stop();
+      onDone.run();
     }
   }
 }

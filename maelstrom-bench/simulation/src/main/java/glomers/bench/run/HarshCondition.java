@@ -2,6 +2,7 @@ package glomers.bench.run;
 
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.Setting;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.ArrayList;
@@ -20,16 +21,19 @@ import java.util.stream.Stream;
  * @param option the option of {@code test} that causes it
  * @param fault the value of {@code --nemesis} that causes it, if that is the option
  */
-public record HarshCondition(String name, String option, Optional<NemesisKind> fault) {
+public record HarshCondition(String name, Setting<?> option, Optional<NemesisKind> fault) {
 
-  public static final HarshCondition DUPLICATION = ofOption("duplicated messages", "--duplicate");
-  private static final HarshCondition LOSS = ofOption("messages lost outside partitions", "--loss");
-  private static final HarshCondition RETRIES = ofOption("retried client requests", "--retry");
+  public static final HarshCondition DUPLICATION =
+      ofOption("duplicated messages", Setting.DUPLICATE);
+  private static final HarshCondition LOSS =
+      ofOption("messages lost outside partitions", Setting.LOSS);
+  private static final HarshCondition RETRIES = ofOption("retried client requests", Setting.RETRY);
   private static final HarshCondition FAILOVER =
-      ofOption("clients that retry at another node", "--patience");
-  private static final HarshCondition STRINGS = ofOption("long strings as values", "--value-bytes");
+      ofOption("clients that retry at another node", Setting.PATIENCE);
+  private static final HarshCondition STRINGS =
+      ofOption("long strings as values", Setting.VALUE_BYTES);
 
-  private static HarshCondition ofOption(String name, String option) {
+  private static HarshCondition ofOption(String name, Setting<?> option) {
     return new HarshCondition(name, option, Optional.empty());
   }
 
@@ -43,7 +47,7 @@ public record HarshCondition(String name, String option, Optional<NemesisKind> f
                   .filter(fault -> !fault.isMaelstroms())
                   .map(fault -> fault.noun() + "s");
         };
-    return name.map(known -> new HarshCondition(known, "--nemesis", Optional.of(kind)));
+    return name.map(known -> new HarshCondition(known, Setting.NEMESIS, Optional.of(kind)));
   }
 
   /** Returns the conditions that a test's options allow. */

@@ -20,7 +20,9 @@ import glomers.bench.checker.Verdict;
 import glomers.bench.checker.Verdict.Outcome;
 import glomers.bench.checker.Verdict.Undecided;
 import glomers.bench.checker.stale.Freshness;
+import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
+import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
@@ -35,6 +37,7 @@ import glomers.bench.workload.Workloads;
 import glomers.core.node.Promises.Durability;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +47,6 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Computes the verdict of a run from its record. Every command, the site and JUnit tests use this
@@ -105,24 +107,23 @@ public final class RunChecker {
     if (!run.logs().conflicts().isEmpty()) {
       check("invariants", new InvariantChecker(run.logs().conflicts()));
     }
-    boolean mayAllFail =
-        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
-    Set<String> mayFail =
-        mayAllFail
-            ? history.stream().map(Operation::function).collect(Collectors.toSet())
-            : workload.functionsThatMayAlwaysFail();
-    check("stats", new StatisticsChecker(mayFail, isMaelstroms));
+    check("stats", new StatisticsChecker(functionsThatMayAlwaysFail(), isMaelstroms));
+    if (run.unresolved().filter(RunRecord.Unresolved::hasEverSucceeded).isPresent()) {
+      check("recovery", _ -> missedRecovery());
+    }
+
     check("availability", new AvailabilityChecker(demands.okFraction(), isMaelstroms));
     if (!isBrief || demands.maxStallSeconds().isPresent()) {
       Set<String> mayStall = workload.functionsThatMayAlwaysFail();
       check("stall", new StallChecker(run.majorities(), mayStall, demands.maxStallSeconds()));
     }
     check("format", new ReplyFormatChecker());
-    Deaths excuses =
-        options.adversity().durability() == Durability.SURVIVORS
-            ? Deaths.of(run.memoryLosses())
-            : Deaths.NONE;
+    Deaths excuses = excuses(options, run.memoryLosses());
     check("workload", isBrief ? workload.briefChecker(excuses) : workload.checker(excuses));
+    if (isKnownToBeFaultFree()) {
+      workload.faultFreeChecker().ifPresent(checker -> check("fault-free", checker));
+    }
+
     check("rest", new RestChecker(run.waiting()));
     demands.maxStaleSeconds().stream()
         .mapToObj(
@@ -130,6 +131,59 @@ public final class RunChecker {
         .flatMap(freshness -> workload.staleChecker(freshness).stream())
         .forEach(checker -> check("stale", checker));
     return summedUp(SmallMachine.diagnostic(options.nodes().size(), run));
+  }
+
+  /** Returns the crashes that excuse the loss of data. */
+  static Deaths excuses(TestOptions options, List<MemoryLoss> losses) {
+    return options.adversity().durability() == Durability.SURVIVORS
+        ? Deaths.of(losses)
+        : Deaths.NONE;
+  }
+
+  /** Returns false for an imported history, which does not record its faults. */
+  private boolean isKnownToBeFaultFree() {
+    Traffic network = run.network();
+    return !run.isDisturbed()
+        && network.all().sendCount() > 0
+        && network.duplicates() + network.retries() == 0
+        && options.load().patienceSeconds().isEmpty();
+  }
+
+  /**
+   * Returns the functions that are exempt from {@code never-ok}. With a recovery deadline, a
+   * function fails that rule only if it did not succeed until the deadline either.
+   */
+  private Set<String> functionsThatMayAlwaysFail() {
+    Demands demands = options.demands();
+    boolean mayAllFail =
+        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
+    if (!mayAllFail && options.load().recoveryDeadlineSeconds().isEmpty()) {
+      return workload.functionsThatMayAlwaysFail();
+    }
+    Set<String> functions = new HashSet<>(run.history().stream().map(Operation::function).toList());
+    run.unresolved()
+        .filter(unresolved -> !unresolved.hasEverSucceeded())
+        .ifPresent(_ -> functions.remove(lastAttempt().function()));
+    return functions;
+  }
+
+  private Operation lastAttempt() {
+    int index = run.unresolved().orElseThrow().operation();
+    return run.history().stream().filter(one -> one.index() == index).findFirst().orElseThrow();
+  }
+
+  private Verdict missedRecovery() {
+    Operation last = lastAttempt();
+    AnomalyList found = new AnomalyList();
+    found
+        .add(
+            AnomalyType.ours("no-recovery"),
+            "after all faults had ended, a client retried its %s for %s s without success; last failure: %s",
+            last.function(),
+            Flags.text(options.load().recoveryDeadlineSeconds().orElseThrow()),
+            last.failure())
+        .shownBy(last);
+    return found.toVerdict(Map.of());
   }
 
   private Verdict observedViolations(List<Operation> history) {
@@ -185,15 +239,19 @@ public final class RunChecker {
   }
 
   /**
-   * Combines the checkers' verdicts. A node crash aborts the run, as it does on Maelstrom. If a
-   * node wrote invalid output, the verdict under Maelstrom's rules is unknown, because Maelstrom
-   * would ignore the node and continue.
+   * Combines the checkers' verdicts. A node crash aborts the run, as it does on Maelstrom, unless
+   * an overloaded machine kept the nodes from starting. A message storm aborts only a simulation,
+   * so its verdict under Maelstrom's rules is unknown.
    */
   private RunVerdict summedUp(Optional<Diagnostic> smallMachine) {
     if (run.failure().isPresent()) {
-      boolean isCrash = run.failure().get().isCrash();
-      validities.put(RuleSet.ALL, isCrash ? Validity.CRASHED : Validity.INVALID);
-      validities.put(RuleSet.MAELSTROM, isCrash ? Validity.CRASHED : Validity.UNKNOWN);
+      Validity validity =
+          !run.failure().get().isCrash()
+              ? Validity.INVALID
+              : smallMachine.isPresent() ? Validity.UNKNOWN : Validity.CRASHED;
+      validities.put(RuleSet.ALL, validity);
+      validities.put(RuleSet.MAELSTROM, run.isAbortedStorm() ? Validity.UNKNOWN : validity);
+
       diagnostics.clear();
       diagnostic(Diagnostic.Kind.ABORTED, run.failure().get().sentence());
     }

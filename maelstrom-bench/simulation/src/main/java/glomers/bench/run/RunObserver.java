@@ -39,6 +39,9 @@ public interface RunObserver extends Network.Observer {
   /** Signals that the nemesis has started or ended a fault. */
   default void fault(FaultEvent event) {}
 
+  /** Signals that the cluster has not recovered yet, so that clients will try again. */
+  default void awaitsRecovery() {}
+
   /** Signals that the run has ended and a checker is starting on its operations. */
   default void checks(String checker, int operations) {}
 }

@@ -43,6 +43,7 @@ import tools.jackson.databind.deser.std.NullifyingDeserializer;
  * @param violations the violations that cannot be derived from the other components
  * @param blockedThreads the threads of each simulated node that were waiting when the run ended, by
  *     node name. They are recorded only if a request got no reply
+ * @param unresolved the operation that a client retried in vain until the recovery deadline
  */
 public record RunRecord(
     TestOptions options,
@@ -63,7 +64,8 @@ public record RunRecord(
     @JsonDeserialize(contentUsing = NullifyingDeserializer.class) Optional<Plan> plan,
     NodeLogs logs,
     List<Violation> violations,
-    Map<String, List<BlockedThread>> blockedThreads) {
+    Map<String, List<BlockedThread>> blockedThreads,
+    Optional<Unresolved> unresolved) {
 
   /** Accepts the records of earlier releases, which have no blocked threads. */
   public RunRecord {
@@ -110,7 +112,8 @@ public record RunRecord(
         Optional.empty(),
         NodeLogs.NONE,
         List.of(),
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   /** Returns a copy with new values for the components that are stored in separate files. */
@@ -139,7 +142,8 @@ public record RunRecord(
         otherPlan,
         new NodeLogs(otherLines, logs.count(), logs.conflicts()),
         violations,
-        blockedThreads);
+        blockedThreads,
+        unresolved);
   }
 
   /** Returns a copy with one more violation. */
@@ -163,7 +167,8 @@ public record RunRecord(
         plan,
         logs,
         Stream.concat(violations.stream(), Stream.of(violation)).toList(),
-        blockedThreads);
+        blockedThreads,
+        unresolved);
   }
 
   /** Returns whether the run had a fault or lost a message. */
@@ -172,6 +177,11 @@ public record RunRecord(
     return !faults.isEmpty()
         || network.missedCount(TracedMessage.Fate.LOST) > 0
         || network.missedCount(TracedMessage.Fate.CUT) > 0;
+  }
+
+  /** Returns whether the processors were saturated, which can delay nodes that are processes. */
+  public boolean wasMachineBusy() {
+    return busyPart.orElse(0) >= SmallMachine.BUSY;
   }
 
   /** Returns whether the run was aborted in the middle of a message storm. */
@@ -188,6 +198,14 @@ public record RunRecord(
   public boolean isRepeatable() {
     return violations.stream().noneMatch(one -> one.type().equals(Violation.NOT_REPEATABLE));
   }
+
+  /**
+   * The last attempt at an operation that did not succeed before the recovery deadline.
+   *
+   * @param operation its index in the history
+   * @param hasEverSucceeded whether any operation of its type succeeded, at any node
+   */
+  public record Unresolved(int operation, boolean hasEverSucceeded) {}
 
   /**
    * The reason why a run was aborted.

@@ -41,9 +41,19 @@ public record SeedTest(
     return new SeedTest(options.withDemands(demands), program, arguments, plan);
   }
 
+  /** Returns whether both tests produce the same run, and differ at most in their checks. */
+  public boolean runsLike(SeedTest other) {
+    Demands others = other.options.demands();
+    return demanding(others).equals(other) && options.demands().rules() == others.rules();
+  }
+
+  public SeedTest withProgram(ProgramSource other) {
+    return new SeedTest(options, other, arguments, plan);
+  }
+
   /** Returns a copy with freshly loaded classes, as after a restart of the bench. */
   public SeedTest withFreshClasses() {
-    return new SeedTest(options, program.withFreshClasses(), arguments, plan);
+    return withProgram(program.withFreshClasses());
   }
 
   public boolean isSimulated() {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class SmallMachine {
 
   /** Below this processor utilization, the machine is not considered overloaded. */
-  private static final double BUSY = 0.85;
+  static final double BUSY = 0.85;
 
   /** Half of the timeout for {@code init}. */
   private static final double LONG_START_SECONDS = 5;

@@ -5,6 +5,7 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.engine.Chance;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.EventLoop;
+import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.MessageJournal;
@@ -73,7 +74,8 @@ public final class TestRun {
   private final List<Operation> operations = new ArrayList<>();
 
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
-  private Map<String, String> waiting = Map.of();
+  Map<String, String> waiting = Map.of();
+  Optional<RunRecord.Unresolved> unresolved = Optional.empty();
   private OptionalDouble busyPart = OptionalDouble.empty();
   private Optional<RunRecord.Failure> failure = Optional.empty();
 
@@ -169,7 +171,8 @@ public final class TestRun {
         isRecorded ? Optional.of(plan()) : test.plan(),
         cluster.logs(beganNanos),
         List.of(),
-        blockedThreads);
+        blockedThreads,
+        unresolved);
   }
 
   /**
@@ -270,7 +273,9 @@ public final class TestRun {
                 .finalPhase(decisions)
                 .or(() -> FinalPhaseDriver.afterRestarts(this, cluster.memoryLosses))
             : Optional.empty();
-    if (finalPhase.isEmpty()) {
+    boolean requiresRecovery =
+        hasFinalPhase() && options.load().recoveryDeadlineSeconds().isPresent();
+    if (finalPhase.isEmpty() && !requiresRecovery) {
       nemesis.end();
       loop.stop();
       return;
@@ -281,17 +286,39 @@ public final class TestRun {
       network.statistics().endCounting();
     }
     endFaults();
-    long recoveryNanos = (long) (options.load().recoverySeconds() * 1e9);
-    loop.after(
-        recoveryNanos,
-        () -> {
-          phase = "final reads";
-          if (workload.expectsRestBeforeFinalPhase()) {
-            waiting = cluster.ask(ServerNode::waitsFor);
-          }
-          new FinalPhaseDriver(this, finalPhase.get(), clients.forFinalPhase(), recoveryNanos)
-              .start();
-        });
+    if (!requiresRecovery) {
+      loop.after(
+          recoveryNanos(),
+          () -> readFinally(finalPhase.get(), clients.forFinalPhase(), loop::stop));
+      return;
+    }
+    RecoveryPhase recovery = new RecoveryPhase(this, clients.forFinalPhase());
+    finalPhase.ifPresentOrElse(
+        reads ->
+            loop.after(
+                recoveryNanos() + RecoveryPhase.READ_OFFSET_NANOS, () -> recovery.read(reads)),
+        () -> recovery.probe(List.of()));
+  }
+
+  private long recoveryNanos() {
+    return (long) (options.load().recoverySeconds() * 1e9);
+  }
+
+  void readFinally(FinalPhase reads, List<Worker> workers, Runnable onDone) {
+    phase = "final reads";
+    if (workload.expectsRestBeforeFinalPhase()) {
+      waiting = cluster.ask(ServerNode::waitsFor);
+    }
+    new FinalPhaseDriver(this, reads, workers, recoveryNanos(), onDone).start();
+  }
+
+  List<MemoryLoss> memoryLosses() {
+    return cluster.memoryLosses;
+  }
+
+  /** Truncates the history. No operation may be in progress. */
+  void keepOperations(int count) {
+    operations.subList(count, operations.size()).clear();
   }
 
   /** Returns all decisions of the run as a plan. */

@@ -38,8 +38,6 @@ import java.util.stream.Stream;
  */
 final class Attempts {
 
-  static final int REAL_TIME_TRIES = 3;
-
   /**
    * An in-process simulation with at most this many events ends almost at once, so it may finish
    * even after the deadline.
@@ -159,7 +157,7 @@ final class Attempts {
     }
     Optional<SeedRun> failed = Optional.empty();
     for (int i = 0;
-        failed.isEmpty() && i < (isSimulated ? 1 : REAL_TIME_TRIES) && !isTimeUp();
+        failed.isEmpty() && i < (isSimulated ? 1 : Shrinker.REAL_TIME_TRIES) && !isTimeUp();
         i++) {
       failed = run(SeedTest.of(candidate, program), Integer.MAX_VALUE);
     }

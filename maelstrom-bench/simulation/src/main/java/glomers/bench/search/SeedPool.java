@@ -21,9 +21,8 @@ import java.util.stream.Stream;
  */
 public final class SeedPool<T> {
 
-  private final ExecutorService cores =
-      Executors.newFixedThreadPool(
-          cores(), Thread.ofPlatform().daemon().name("seed ", 0).factory());
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("seed ", 0).factory());
 
   /** The pending and completed results in seed order. An empty result marks the end. */
   private final BlockingQueue<Future<Optional<T>>> begun = new LinkedBlockingQueue<>();
@@ -45,11 +44,16 @@ public final class SeedPool<T> {
    * @return the results; close the stream if it is not fully consumed
    */
   public static <T> Stream<T> inOrder(Iterator<? extends Supplier<T>> seeds) {
+    return inOrder(seeds, cores());
+  }
+
+  /** Runs seeds on the given number of threads. */
+  public static <T> Stream<T> inOrder(Iterator<? extends Supplier<T>> seeds, int threads) {
     SeedPool<T> pool = new SeedPool<>(seeds);
-    for (int i = 0; i < cores(); i++) {
-      pool.cores.execute(pool::work);
+    for (int i = 0; i < threads; i++) {
+      pool.threads.execute(pool::work);
     }
-    pool.cores.shutdown(); // queued tasks still run
+    pool.threads.shutdown(); // queued tasks still run
     return Stream.generate(pool::next)
         .takeWhile(Optional::isPresent)
         .map(Optional::get)
@@ -97,6 +101,6 @@ public final class SeedPool<T> {
   /** Cancels the running simulations, and starts no more. */
   private synchronized void stop() {
     seeds = Collections.emptyIterator();
-    cores.shutdownNow();
+    threads.shutdownNow();
   }
 }

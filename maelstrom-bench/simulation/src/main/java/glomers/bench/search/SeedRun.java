@@ -9,7 +9,6 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.Plan;
 import glomers.bench.run.RunChecker;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunRecord;
@@ -22,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * A run's record with its verdict. A sweep keeps only the {@link SeedOutcome}.
+ * A run's record with its verdict.
  *
  * @param verdict the verdict that {@link RunChecker} computed from the record
  */
@@ -44,25 +43,19 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     return record.options();
   }
 
-  /** Runs and checks a test, and repeats it if the policy requires. */
+  /** How much of a run is recorded and computed. The verdict does not depend on it. */
+  public enum Detail {
+    /** Skips the expensive metrics, such as the strongest consistency model that held. */
+    BRIEF,
+    /** Computes all metrics. */
+    METRICS,
+    /** Also keeps the messages, and explains the verdict. */
+    FULL
+  }
+
+  /** Runs and checks a test with all metrics, and repeats it if the policy requires. */
   public static SeedRun of(SeedTest test, Repetition repetition) {
-    return of(test, repetition, RunObserver.NONE, false, false);
-  }
-
-  /** Runs and checks a test without the expensive metrics. */
-  public static SeedRun briefly(SeedTest test, Repetition repetition) {
-    return of(test, repetition, RunObserver.NONE, false, true);
-  }
-
-  /**
-   * Runs and checks a test without keeping its messages. The observer is not notified during the
-   * determinism check.
-   *
-   * @param isBrief whether to skip the expensive metrics
-   */
-  public static SeedRun withoutMessages(
-      SeedTest test, Repetition repetition, RunObserver observer, boolean isBrief) {
-    return of(test, repetition, observer, false, isBrief);
+    return of(test, repetition, Detail.METRICS, RunObserver.NONE);
   }
 
   /** Runs a test once, and keeps its messages and its plan, which reports and the shrinker need. */
@@ -70,36 +63,13 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     return check(test.record(RunObserver.NONE, new MessageJournal()), _ -> {});
   }
 
-  /**
-   * Returns this run with its messages and plan. Reruns the test only if they were not recorded.
-   */
-  public SeedRun completed(SeedTest test) {
-    if (record.messages().isEmpty() && test.isSimulated()) {
-      return recorded(test);
-    }
-    Optional<Plan> plan = record.plan().or(() -> Optional.of(test.toPlan()));
-    return new SeedRun(
-        record.withEvents(
-            record.history(), record.faults(), record.messages(), record.logs().lines(), plan),
-        verdict);
-  }
+  /** Runs and checks a test. The observer is not notified during the determinism check. */
+  public static SeedRun of(
+      SeedTest test, Repetition repetition, Detail detail, RunObserver observer) {
+    boolean isBrief = detail == Detail.BRIEF;
 
-  /**
-   * Runs and checks a test, and returns the run with its messages, all metrics and its hint. The
-   * observer is not notified during the determinism check.
-   */
-  public static SeedRun of(SeedTest test, Repetition repetition, RunObserver observer) {
-    return of(test, repetition, observer, true, false);
-  }
-
-  private static SeedRun of(
-      SeedTest test,
-      Repetition repetition,
-      RunObserver observer,
-      boolean hasMessages,
-      boolean isBrief) {
     MessageJournal messages =
-        hasMessages || test.program().isCostlyToSimulate()
+        detail == Detail.FULL || !test.isSimulated() || test.program().isCostlyToSimulate()
             ? new MessageJournal()
             : new MessageJournal(0);
     RunRecord record = test.run(observer, messages);
@@ -116,7 +86,7 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
       // Run the test again with its messages recorded, which are needed to explain a message storm.
       return recorded(test);
     }
-    boolean isExplained = hasMessages && !isBrief || record.isAbortedStorm();
+    boolean isExplained = detail == Detail.FULL || record.isAbortedStorm();
     return new SeedRun(record, isExplained ? Hints.explained(verdict, record) : verdict);
   }
 
@@ -179,10 +149,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     if (IntStream.range(0, REPEATED_EVENTS)
         .anyMatch(index -> !first.event(index).equals(second.event(index)))) {
       throw new Guest.Unsupported(
-          "Two runs of seed "
-              + test.options().seed()
-              + " differ. "
-              + test.program().uncontrolledInputs().orElse(""));
+          "Two runs of seed " + test.options().seed() + " differ",
+          test.program().uncontrolledInputs().orElse(""));
     }
   }
 

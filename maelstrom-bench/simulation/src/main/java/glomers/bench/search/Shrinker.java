@@ -8,7 +8,6 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.DecisionName;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
-import glomers.bench.run.SeedTest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +39,9 @@ public final class Shrinker {
     /** Receives the smallest failing plan so far, and the number of attempts. */
     void update(Plan smallest, int attempts);
   }
+
+  /** How often a plan is tried on real time, where it is not deterministic. */
+  public static final int REAL_TIME_TRIES = 3;
 
   /** Delta debugging is cheap for a run with this many operations. */
   private static final int FEW_OPERATIONS = 10;
@@ -86,33 +88,15 @@ public final class Shrinker {
   }
 
   /**
-   * Runs a test, and shrinks the run if it fails.
-   *
-   * @param maxSeconds the wall-clock time limit, which counts from the failure
-   * @return the smallest run found; empty if the test does not fail, if a correct node could also
-   *     fail a smaller run, or if the run was aborted because of a message storm, which every
-   *     smaller run would have as well
-   */
-  public static Optional<Shrunk> shrink(SeedTest test, int maxSeconds, Progress progress) {
-    SeedRun run = SeedRun.recorded(test);
-    for (int tries = 1;
-        !test.isSimulated() && tries < Attempts.REAL_TIME_TRIES && Symptom.of(run).isEmpty();
-        tries++) {
-      run = SeedRun.recorded(test);
-    }
-    return shrink(test.program(), run, System.nanoTime(), maxSeconds, progress);
-  }
-
-  /**
    * Shrinks a run that has failed, without first reproducing the failure.
    *
    * @param failed the failed run, recorded with its messages and its plan
    * @param startNanos the value of {@link System#nanoTime} from which the time limit counts
+   * @return the smallest run found; empty if a correct node could also fail a smaller run
    */
   public static Optional<Shrunk> shrink(
       ProgramSource program, SeedRun failed, long startNanos, int maxSeconds, Progress progress) {
     return Symptom.of(failed)
-        .filter(_ -> !failed.record().isAbortedStorm())
         .map(symptom ->
             new Shrinker(program, failed, symptom, startNanos, maxSeconds, progress).shrink());
   }

@@ -9,6 +9,7 @@ import glomers.bench.explain.Hint;
 import glomers.bench.explain.Hints;
 import glomers.bench.history.Operation;
 import glomers.bench.run.RunRecord;
+import glomers.bench.workload.WorkloadKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,11 +48,12 @@ record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean n
   /**
    * Returns whether an anomaly would still indicate a bug in a tiny run. {@code never-ok} does not
    * if a correct node may also refuse the few requests of such a run: during a fault, before an
-   * election, or because a key does not exist.
+   * election, or because a key does not exist. A recovery deadline rules out all three.
    */
   private static boolean survivesShrinking(Anomaly anomaly, RunRecord run) {
     return !anomaly.type().equals("never-ok")
-        || !run.isDisturbed() && !run.options().workload().equals("lin-kv");
+        || run.options().load().recoveryDeadlineSeconds().isPresent()
+        || !run.isDisturbed() && WorkloadKind.of(run.options()) != WorkloadKind.LIN_KV;
   }
 
   /**

@@ -1,6 +1,19 @@
 package glomers.bench.search;
 
+import static glomers.bench.options.Setting.CONCURRENCY;
+import static glomers.bench.options.Setting.DUPLICATE;
+import static glomers.bench.options.Setting.IDLE;
+import static glomers.bench.options.Setting.KEY_COUNT;
+import static glomers.bench.options.Setting.NEMESIS;
+import static glomers.bench.options.Setting.NEMESIS_DELAY;
+import static glomers.bench.options.Setting.NEMESIS_END;
+import static glomers.bench.options.Setting.NEMESIS_INTERVAL;
+import static glomers.bench.options.Setting.RATE;
+import static glomers.bench.options.Setting.RETRY;
+
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.AdaptiveNemesis;
@@ -49,12 +62,9 @@ final class TinyTests {
     kinds.removeIf(kind ->
         kind.scheduled() != NemesisKind.PARTITION
             && plan.faults().stream().noneMatch(fault -> fault.kind() == kind));
-    TestOptions options =
-        original
-            .withAdversity(original.adversity().withNemeses(kinds).withNemesisDelay(0))
-            .with("--idle 0");
-    this.base =
-        plan.named(Set.of(Kind.COPY)).isEmpty() ? options.with("--duplicate 0 --retry 0") : options;
+    Settings fewer = Settings.NONE.with(NEMESIS, kinds).with(NEMESIS_DELAY, 0).with(IDLE, 0);
+    boolean hasCopies = !plan.named(Set.of(Kind.COPY)).isEmpty();
+    this.base = (hasCopies ? fewer : fewer.with(DUPLICATE, 0).with(RETRY, 0)).applyTo(original);
   }
 
   /**
@@ -76,14 +86,11 @@ final class TinyTests {
     double usualRate = Math.max(base.load().rate(), 1);
     double rate = index / NODE_COUNTS.size() % 2 == 0 ? usualRate : Math.max(BURST_RATE, usualRate);
     double interval = Math.min(base.adversity().nemesisIntervalSeconds(), operations / rate);
-    return withAtMost(NODE_COUNTS.get(index % NODE_COUNTS.size()))
-        .with(
-            "--rate "
-                + rate
-                + " --nemesis-interval "
-                + interval
-                + " --nemesis-end "
-                + MAX_INTERVALS * interval);
+    return Settings.NONE
+        .with(RATE, rate)
+        .with(NEMESIS_INTERVAL, interval)
+        .with(NEMESIS_END, MAX_INTERVALS * interval)
+        .applyTo(withAtMost(NODE_COUNTS.get(index % NODE_COUNTS.size())));
   }
 
   /**
@@ -93,8 +100,11 @@ final class TinyTests {
   private TestOptions adaptive(int index, long firstSeed) {
     double slowRate = Math.min(base.load().rate(), 1 / base.adversity().nemesisIntervalSeconds());
     TestOptions options =
-        withAtMost(ADAPTIVE_NODE_COUNTS.get(index % ADAPTIVE_NODE_COUNTS.size()))
-            .with("--key-count 1 --rate " + (index % 2 == 0 ? slowRate : base.load().rate()));
+        Settings.NONE
+            .with(KEY_COUNT, 1)
+            .with(RATE, index % 2 == 0 ? slowRate : base.load().rate())
+            .applyTo(withAtMost(ADAPTIVE_NODE_COUNTS.get(index % ADAPTIVE_NODE_COUNTS.size())));
+
     for (int i = 0; i < SEEDS_PER_TEST; i++) {
       TestOptions seeded = options.withSeed(firstSeed + PREEMPTION_PERIOD * i);
       if (AdaptiveNemesis.haveSameStrategy(seeded, original)) {
@@ -112,6 +122,8 @@ final class TinyTests {
     long clients =
         Math.ceilDiv((long) nodes * base.load().concurrency(), (long) base.nodes().size() * unit)
             * unit;
-    return Plan.optionsAmong(base, base.nodes().subList(0, nodes)).with("--concurrency " + clients);
+    return Settings.NONE
+        .with(CONCURRENCY, Setting.Count.of(clients))
+        .applyTo(Plan.optionsAmong(base, base.nodes().subList(0, nodes)));
   }
 }

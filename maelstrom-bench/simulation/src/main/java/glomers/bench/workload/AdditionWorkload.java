@@ -69,7 +69,7 @@ final class AdditionWorkload implements Workload {
   AdditionWorkload(Dialect dialect, TestOptions options) {
     this.dialect = dialect;
     this.options = options;
-    this.hasDecrements = options.workload().equals("pn-counter");
+    this.hasDecrements = WorkloadKind.of(options) == WorkloadKind.PN_COUNTER;
     this.padding = new Padding(dialect == COUNTER ? 0 : options.data().valueBytes());
   }
 
@@ -135,6 +135,11 @@ final class AdditionWorkload implements Workload {
   @Override
   public Optional<FinalPhase> finalPhase(Decisions decisions) {
     return Optional.of(FinalPhase.ofReads(List.of(READ), Integer.MAX_VALUE, dialect == COUNTER));
+  }
+
+  @Override
+  public List<Invocation> recoveryProbes(long unused) {
+    return List.of(add(dialect == COUNTER ? 1 : unused), READ);
   }
 
   @Override

@@ -8,6 +8,7 @@ import glomers.bench.client.ValueShape;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -31,6 +32,11 @@ final class EchoWorkload implements Workload {
         Json.request("echo").set("echo", padding.padded(invocation.input())),
         Map.of("echo", ValueShape.ANY),
         reply -> attempt.ok(padding.plain(reply.get("echo"))));
+  }
+
+  @Override
+  public List<Invocation> recoveryProbes(long unused) {
+    return List.of(new Invocation("echo", Json.text("Please echo " + unused)));
   }
 
   @Override

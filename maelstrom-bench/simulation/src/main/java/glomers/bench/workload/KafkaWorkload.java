@@ -7,6 +7,7 @@ import static glomers.bench.client.ValueShape.mapTo;
 import static glomers.bench.client.ValueShape.tuple;
 
 import glomers.bench.checker.Checker;
+import glomers.bench.checker.kafka.CommitChecker;
 import glomers.bench.checker.kafka.KafkaChecker;
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.checker.stale.StaleLogChecker;
@@ -25,6 +26,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +56,9 @@ final class KafkaWorkload implements Workload {
   private static final long MAX_LAST_POLLS_OF_LARGE_VALUES_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
+  /** How long a commit may take to reach other nodes, unless the recovery time is longer. */
+  private static final double MIN_REPLICATION_SECONDS = 10;
+
   private static final ValueShape OFFSETS = mapTo(INTEGER);
   private static final ValueShape MESSAGES = mapTo(listOf(tuple(INTEGER, ANY)));
   private static final Invocation CRASH = new Invocation("crash", Json.nothing());
@@ -62,6 +67,8 @@ final class KafkaWorkload implements Workload {
   private final Padding padding;
   private final TransactionSource source;
   private final long maxCrashGapNanos;
+  private final boolean isStrict;
+  private final long commitDelayNanos;
   private final SortedMap<String, Long> highestOffsets = new TreeMap<>();
   private final Map<String, Long> unseenSent = new TreeMap<>();
   private final Map<String, Long> polled = new TreeMap<>();
@@ -69,12 +76,18 @@ final class KafkaWorkload implements Workload {
   /** The keys assigned to each client process, with the next offset to poll for each key. */
   private final Map<Integer, Map<String, Long>> assignments = new HashMap<>();
 
+  /** The keys that the strict generator last assigned to each worker. */
+  private final Map<Integer, List<String>> keysByWorker = new HashMap<>();
+
   private Optional<TransactionSource.Access> pending = Optional.empty();
   private long nextCrashNanos;
 
   KafkaWorkload(TestOptions options) {
     this.padding = new Padding(options.data().valueBytes());
     this.source = new TransactionSource(options.data(), 1);
+    this.isStrict = StrictValues.areWanted(options.data());
+    double replicationSeconds = Math.max(MIN_REPLICATION_SECONDS, options.load().recoverySeconds());
+    this.commitDelayNanos = options.nodes().size() == 1 ? 0 : (long) (1e9 * replicationSeconds);
     this.maxCrashGapNanos = Math.max(1, 2 * CRASH_INTERVAL_NANOS / options.load().concurrency());
   }
 
@@ -82,6 +95,7 @@ final class KafkaWorkload implements Workload {
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
     if (elapsedNanos >= nextCrashNanos) {
       nextCrashNanos = elapsedNanos + random.nextLong(maxCrashGapNanos);
+      keysByWorker.remove(worker);
       return CRASH;
     }
     TransactionSource.Access access = pending.orElseGet(() -> source.next(random).getFirst());
@@ -96,11 +110,18 @@ final class KafkaWorkload implements Workload {
       return assignment(keys, false);
     }
     pending = Optional.empty();
-    if (!access.isWrite()) {
-      return POLL;
+    if (access.isWrite()) {
+      return send(key, access.value());
     }
-    ObjectNode message = Json.object().put("key", key);
-    return new Invocation("send", message.set("msg", Json.number(access.value())));
+    // Maelstrom's clients are seldom assigned a key, so most polls of a short run would be empty.
+    List<String> keys = source.activeKeys().stream().map(String::valueOf).toList();
+    return isStrict && !keys.equals(keysByWorker.put(worker, keys))
+        ? assignment(keys, false)
+        : POLL;
+  }
+
+  private static Invocation send(String key, long value) {
+    return new Invocation("send", Json.object().put("key", key).set("msg", Json.number(value)));
   }
 
   private static Invocation assignment(Collection<String> keys, boolean seekToBeginning) {
@@ -291,8 +312,18 @@ final class KafkaWorkload implements Workload {
   }
 
   @Override
+  public List<Invocation> recoveryProbes(long unused) {
+    return List.of(send("0", unused), assignment(List.of("0"), false), POLL);
+  }
+
+  @Override
   public Checker checker(Deaths excuses) {
     return new KafkaChecker();
+  }
+
+  @Override
+  public Optional<Checker> faultFreeChecker() {
+    return Optional.of(new CommitChecker(commitDelayNanos));
   }
 
   /**

@@ -12,6 +12,7 @@ import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -183,6 +184,17 @@ final class LinKvWorkload implements Workload {
   @Override
   public boolean expectsRestBeforeFinalPhase() {
     return chains.isEmpty();
+  }
+
+  @Override
+  public List<Invocation> recoveryProbes(long unused) {
+    JsonNode key = Json.number(unused);
+    JsonNode value = Json.number(1);
+    // The cas leaves the value unchanged, so that a retry succeeds too.
+    return List.of(
+        invocation("write", key, value),
+        read(key),
+        invocation("cas", key, Json.array().add(value).add(value)));
   }
 
   @Override

@@ -37,6 +37,10 @@ final class TransactionSource {
     }
   }
 
+  List<Long> activeKeys() {
+    return List.copyOf(activeKeys);
+  }
+
   List<Access> next(RandomGenerator random) {
     int length = 1 + random.nextInt(maxLength);
     List<Access> accesses = new ArrayList<>(length);

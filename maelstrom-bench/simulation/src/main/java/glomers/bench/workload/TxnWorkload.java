@@ -167,6 +167,13 @@ final class TxnWorkload implements Workload {
   }
 
   @Override
+  public List<Invocation> recoveryProbes(long unused) {
+    ArrayNode txn = Json.array();
+    txn.addArray().add(change).add(Json.number(0)).add(Json.number(unused));
+    return List.of(new Invocation("txn", txn));
+  }
+
+  @Override
   public TxnChecker checker(Deaths excuses) {
     TxnChecker checker =
         TxnChecker.ofModels(options.demands().consistencyModels()).excusing(excuses);

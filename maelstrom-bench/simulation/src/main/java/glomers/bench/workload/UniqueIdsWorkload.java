@@ -7,6 +7,7 @@ import glomers.bench.client.Invocation;
 import glomers.bench.client.ValueShape;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -29,6 +30,11 @@ final class UniqueIdsWorkload implements Workload {
         Json.request("generate"),
         Map.of("id", ValueShape.ANY),
         reply -> attempt.ok(reply.get("id")));
+  }
+
+  @Override
+  public List<Invocation> recoveryProbes(long unused) {
+    return List.of(new Invocation("generate", Json.nothing()));
   }
 
   @Override

@@ -109,6 +109,21 @@ public interface Workload {
   }
 
   /**
+   * Returns one operation of each type. They must succeed in this order once the cluster has
+   * recovered, also if they are retried.
+   *
+   * @param unused a number that the generator does not use as a key or a value
+   */
+  default List<Invocation> recoveryProbes(long unused) {
+    return List.of();
+  }
+
+  /** Returns a checker for rules that hold only in a run without faults. */
+  default Optional<Checker> faultFreeChecker() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the checker for the history.
    *
    * @param excuses the crashes that may have lost data held only by the crashed node

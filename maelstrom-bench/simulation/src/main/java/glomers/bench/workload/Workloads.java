@@ -68,7 +68,7 @@ public final class Workloads {
    * needs a group of 2n clients per key, where n is the number of nodes.
    */
   public static int concurrencyUnit(String workload, int nodes) {
-    return workload.equals("lin-kv") ? LinKvWorkload.groupSize(nodes) : 1;
+    return WorkloadKind.named(workload) == WorkloadKind.LIN_KV ? LinKvWorkload.groupSize(nodes) : 1;
   }
 
   /**

@@ -3,14 +3,13 @@ package glomers.bench.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Subject;
+import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.Scenes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedOutcome;
 import glomers.bench.search.SeedRun;
 import java.util.List;
 import java.util.function.Consumer;
@@ -191,9 +190,7 @@ final class OnsetTest {
         new SeedTest(
             TestOptions.defaults("echo", 2).withSeed(1), SmallNode.program(bounce), List.of());
 
-    assertThat(SeedOutcome.of(test, Repetition.NEVER).reason())
-        .startsWith("Message storm:")
-        .contains("ball");
+    assertThat(Runs.outcome(test).reason()).startsWith("Message storm:").contains("ball");
   }
 
   @Test

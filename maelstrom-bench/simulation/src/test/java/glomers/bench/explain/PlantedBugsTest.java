@@ -61,6 +61,7 @@ final class PlantedBugsTest {
           SeedRun.of(
               new SeedTest(test, SmallNode.program(node), List.of()),
               Repetition.NEVER,
+              SeedRun.Detail.FULL,
               RunObserver.NONE);
       List<String> lines = Summary.lines(name, run.verdict(), run.record(), false);
       assertThat(lines).hasSizeLessThanOrEqualTo(1 + Summary.MAX_FINDING_LINES);

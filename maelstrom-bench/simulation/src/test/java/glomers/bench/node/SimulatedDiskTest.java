@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.fixture.Runs;
 import glomers.bench.json.Json;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
@@ -22,7 +23,6 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun;
-import glomers.bench.search.Shrinker;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.SetVerbs;
 import glomers.core.node.Context;
@@ -212,10 +212,7 @@ final class SimulatedDiskTest {
   })
   void a_durability_bug_is_found_and_the_trace_shows_the_lost_data(Flaw flaw, String loss) {
     SeedTest failed = failures(test(flaw, NemesisKind.KILL), 100).findFirst().orElseThrow();
-    List<String> trace =
-        Shrinker.shrink(failed, Integer.MAX_VALUE, Shrinker.Progress.NONE)
-            .orElseThrow()
-            .text(false);
+    List<String> trace = Runs.shrink(failed, Integer.MAX_VALUE).orElseThrow().text(false);
     assertThat(trace).hasSizeLessThan(20).anyMatch(line -> line.endsWith(loss));
     assertThat(trace).anyMatch(line -> line.contains("still lacks"));
   }

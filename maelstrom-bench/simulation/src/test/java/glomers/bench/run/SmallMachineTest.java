@@ -61,7 +61,8 @@ final class SmallMachineTest {
             Optional.empty(),
             NodeLogs.NONE,
             List.of(),
-            Map.of());
+            Map.of(),
+            Optional.empty());
     return SmallMachine.diagnostic(nodes, run).map(Diagnostic::sentence);
   }
 
@@ -86,29 +87,41 @@ final class SmallMachineTest {
     assertThat(diagnostic(25, 0.97, 2, 0, 0.01)).isEmpty();
   }
 
+  private static RunRecord timedOutSetup(List<LogLine> log) {
+    return new RunRecord(
+        TestOptions.defaults("echo", 2),
+        List.of(),
+        List.of(),
+        List.of(),
+        0,
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of(),
+        Traffic.NONE,
+        Optional.of(new RunRecord.Failure(true, "n0 did not reply to init")),
+        (long) 10.8e9,
+        (long) 10.9e9,
+        Map.of(),
+        OptionalDouble.of(0.98),
+        Optional.empty(),
+        new NodeLogs(log, log.size()),
+        List.of(),
+        Map.of(),
+        Optional.empty());
+  }
+
   private static Optional<String> diagnosticOfTimedOutSetup(List<LogLine> log) {
-    RunRecord run =
-        new RunRecord(
-            TestOptions.defaults("echo", 2),
-            List.of(),
-            List.of(),
-            List.of(),
-            0,
-            List.of(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            Traffic.NONE,
-            Optional.of(new RunRecord.Failure(true, "n0 did not reply to init")),
-            (long) 10.8e9,
-            (long) 10.9e9,
-            Map.of(),
-            OptionalDouble.of(0.98),
-            Optional.empty(),
-            new NodeLogs(log, log.size()),
-            List.of(),
-            Map.of());
-    return SmallMachine.diagnostic(2, run).map(Diagnostic::sentence);
+    return SmallMachine.diagnostic(2, timedOutSetup(log)).map(Diagnostic::sentence);
+  }
+
+  @Test
+  void nodes_that_an_overloaded_machine_never_ran_have_no_verdict() {
+    List<LogLine> started =
+        List.of(new LogLine(0, "n0", "started"), new LogLine(0, "n1", "started"));
+
+    assertThat(RunChecker.check(timedOutSetup(List.of())).validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(RunChecker.check(timedOutSetup(started)).validity()).isEqualTo(Validity.CRASHED);
   }
 
   @Test

@@ -57,7 +57,10 @@ final class TxnWorkloadTest {
               .withConsistencyModels(List.of("causal-cerone"))
               .withSeed(seed);
       SeedTest test = new SeedTest(options, ProgramSource.of(RegisterFixtures.LOCAL), List.of());
-      assertThat(SeedRun.briefly(test, Repetition.NEVER).verdict().anomalies())
+      assertThat(
+              SeedRun.of(test, Repetition.NEVER, SeedRun.Detail.BRIEF, RunObserver.NONE)
+                  .verdict()
+                  .anomalies())
           .isNotEmpty()
           .isEqualTo(SeedRun.of(test, Repetition.NEVER).verdict().anomalies());
     }

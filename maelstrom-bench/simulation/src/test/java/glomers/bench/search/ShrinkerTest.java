@@ -7,6 +7,7 @@ import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RegisterFixtures;
+import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SetFixtures;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
@@ -68,7 +69,7 @@ final class ShrinkerTest {
   }
 
   private static Shrunk shrunk(SeedTest test) {
-    return Shrinker.shrink(firstFailure(test), MAX_SECONDS, Shrinker.Progress.NONE).orElseThrow();
+    return Runs.shrink(firstFailure(test), MAX_SECONDS).orElseThrow();
   }
 
   static List<Arguments> broken() {
@@ -86,11 +87,11 @@ final class ShrinkerTest {
   @Test
   void a_message_storm_is_aborted_and_not_shrunk() {
     SeedTest storm = test("broadcast", BroadcastFixtures.PASSES_ON_FOR_EVER);
-    SeedRun run = SeedRun.of(storm, Repetition.NEVER, RunObserver.NONE);
+    SeedRun run = SeedRun.of(storm, Repetition.NEVER, SeedRun.Detail.FULL, RunObserver.NONE);
     assertThat(run.verdict().reasons().getFirst()).contains("Message storm", "in the cycle");
     assertThat(run.record().failure().orElseThrow().sentence())
         .startsWith("the simulation was aborted");
-    assertThat(Shrinker.shrink(storm, MAX_SECONDS, Shrinker.Progress.NONE)).isEmpty();
+    assertThat(Runs.shrink(storm, MAX_SECONDS)).isEmpty();
   }
 
   @ParameterizedTest
@@ -122,7 +123,7 @@ final class ShrinkerTest {
   @Test
   void a_partly_shrunk_run_is_not_reported_as_smallest_and_lists_no_delays() {
     SeedTest failure = firstFailure(test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY));
-    Shrunk unfinished = Shrinker.shrink(failure, 0, Shrinker.Progress.NONE).orElseThrow();
+    Shrunk unfinished = Runs.shrink(failure, 0).orElseThrow();
     assertThat(unfinished.attempts()).isZero();
     assertThat(unfinished.text().getFirst())
         .startsWith("Partly shrunk failing run: 4 nodes")
@@ -284,7 +285,7 @@ final class ShrinkerTest {
     TestOptions options = TestOptions.defaults("pn-counter", 2).with("--time-limit 5 --rate 20");
     for (long seed = 1; seed <= 4; seed++) {
       var test = new SeedTest(options.withSeed(seed), program, List.of());
-      Shrunk shrunk = Shrinker.shrink(test, MAX_SECONDS, Shrinker.Progress.NONE).orElseThrow();
+      Shrunk shrunk = Runs.shrink(test, MAX_SECONDS).orElseThrow();
       SeedRun whole = SeedRun.recorded(test);
       assertThat(direction(shrunk.anomaly(), shrunk.run()))
           .isEqualTo(direction(whole.verdict().anomalies().getFirst(), whole));
@@ -349,8 +350,7 @@ final class ShrinkerTest {
   @Test
   void a_valid_run_is_not_shrunk() {
     SeedTest valid = test("broadcast", BroadcastFixtures.GOOD).withSeed(1);
-    assertThat(Shrinker.shrink(valid, MAX_SECONDS, Shrinker.Progress.NONE))
-        .isEqualTo(Optional.empty());
+    assertThat(Runs.shrink(valid, MAX_SECONDS)).isEqualTo(Optional.empty());
   }
 
   @Test
@@ -372,7 +372,7 @@ final class ShrinkerTest {
             refuser,
             List.of());
     assertThat(SeedRun.recorded(test).verdict().anomalyCounts()).containsKey("never-ok");
-    assertThat(Shrinker.shrink(test, MAX_SECONDS, Shrinker.Progress.NONE)).isEmpty();
+    assertThat(Runs.shrink(test, MAX_SECONDS)).isEmpty();
   }
 
   @Test

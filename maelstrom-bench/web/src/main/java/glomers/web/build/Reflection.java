@@ -15,7 +15,7 @@ public final class Reflection extends SimpleReflectionPolicy {
           "glomers.bench.network.TracedMessage",
           "glomers.bench.run.DecisionName",
           "glomers.bench.client.Invocation",
-          "glomers.bench.suite.Figure",
+          "glomers.bench.runner.Limits",
           "glomers.counter.SeqKvNode$StampedSum");
 
   @Override

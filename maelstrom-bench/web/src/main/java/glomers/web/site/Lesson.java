@@ -2,6 +2,7 @@ package glomers.web.site;
 
 import glomers.bench.page.Html;
 import glomers.bench.page.Lessons;
+import glomers.bench.suite.Challenge;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,7 +62,7 @@ record Lesson(
    */
   String progressAttribute() {
     return parts.stream()
-        .map(Challenge::number)
+        .map(Challenge::id)
         .collect(Collectors.joining(" ", "data-challenges=\"", "\""));
   }
 
@@ -70,7 +71,7 @@ record Lesson(
     return parts.stream()
         .map(part ->
             "<a class=\"button part\" href=\"%swrite.html#%s\" data-challenges=\"%2$s\" title=\"%s\">%2$s</a>"
-                .formatted(root, part.number(), Html.escape(part.title())))
+                .formatted(root, part.id(), Html.escape(part.title())))
         .collect(Collectors.joining("\n"));
   }
 }

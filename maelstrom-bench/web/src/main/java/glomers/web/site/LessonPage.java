@@ -1,6 +1,7 @@
 package glomers.web.site;
 
 import glomers.bench.page.Html;
+import glomers.bench.suite.Challenge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +137,7 @@ final class LessonPage {
     Node last = foldSection(exerciseHeading, "Another exercise, on the command line");
     last.insertAfter(exerciseHeading);
     exerciseHeading.insertAfter(
-        exercise(lesson.parts().stream().map(Challenge::number).collect(Collectors.joining(" "))));
+        exercise(lesson.parts().stream().map(Challenge::id).collect(Collectors.joining(" "))));
   }
 
   /** Collapses the blocks under a heading, and returns the block that closes the fold. */
@@ -182,10 +183,10 @@ final class LessonPage {
     List<String> wanted = List.of(numbers.split(" "));
     String buttons =
         lesson.parts().stream()
-            .filter(part -> wanted.contains(part.number()))
+            .filter(part -> wanted.contains(part.id()))
             .map(part ->
                 "<a class=\"button main\" href=\"%swrite.html#%s\" data-challenges=\"%2$s\">Solve challenge %2$s</a>"
-                    .formatted(root, part.number()))
+                    .formatted(root, part.id()))
             .collect(Collectors.joining("\n"));
     return html(EXERCISE.formatted(root, buttons));
   }

@@ -4,6 +4,7 @@ import glomers.bench.json.Json;
 import glomers.bench.page.Html;
 import glomers.bench.page.Lessons;
 import glomers.bench.page.PageWriter;
+import glomers.bench.suite.Course;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ public final class Site {
     this.site = site;
     this.repository = repository;
     this.layout = layout;
-    this.course = Lesson.readAll(Challenge.readAll(resource(WRITE + "challenges.js")));
+    this.course = Lesson.readAll(Course.ALL);
     this.pages = new RepositoryPages(site, repository, layout, course);
   }
 
@@ -194,7 +195,7 @@ public final class Site {
             resource(BUNDLES + "editor.js"),
             resource(WRITE + "language.js"),
             resource(WRITE + "challenges.js"),
-            Challenge.scenarioScript(),
+            EditorChallenges.script(),
             resource(WRITE + "workspace.js"),
             resource(WRITE + "sandbox.js"),
             resource(WRITE + "check.js"),

@@ -1,6 +1,6 @@
 "use strict";
 
-/* The course's challenges. The site's build adds `flags` and `limits` from the course's list of scenarios. `task` is what a node has to do. In `talk`, `>` marks a body that the
+/* The course's challenges. The site's build adds `title`, `lesson`, `seeds`, `flags`, `limits` and `quickRuns` from the course's list of scenarios. `task` is what a node has to do. In `talk`, `>` marks a body that the
    node receives and `<` one that it sends; a challenge without any has that of the one before. `hints` lead to an approach that
    passes the challenge, and `step` is the lesson's solution that takes it. A reader without a solution of the one before begins
    with `program`, after the choices of `story`. */
@@ -136,9 +136,6 @@ const storeTalk = (store) => [
 
 const CHALLENGES = {
   1: {
-    seeds: 20,
-    title: "Echo",
-    lesson: "echo",
     task: "A client sends an `echo` request. Reply with an `echo_ok` message that contains the same value. The `reply` helper fills in `in_reply_to`.",
     talk: [
       '> {"type":"echo","msg_id":1,"echo":"hello"}',
@@ -150,9 +147,6 @@ const CHALLENGES = {
     ],
   },
   2: {
-    seeds: 4,
-    title: "Unique IDs",
-    lesson: "unique-ids",
     task: "Reply to each `generate` request with an ID that none of the three nodes has returned before. An ID may be any JSON value. Every request needs a reply, even during a network partition, which drops all messages between two groups of nodes.",
     talk: ['> {"type":"generate","msg_id":1}', '< {"type":"generate_ok","in_reply_to":1,"id":"…"}'],
     step: "counting",
@@ -162,9 +156,6 @@ const CHALLENGES = {
     ],
   },
   "3a": {
-    seeds: 20,
-    title: "Single-node broadcast",
-    lesson: "broadcast",
     task: "Store the integer of each `broadcast` request. Reply to `read` with all stored integers, in any order. The node first receives a `topology` message that suggests its neighbors; just acknowledge it.",
     talk: ['> {"type":"topology","msg_id":1,"topology":{"n0":[]}}', ...BROADCAST_TALK],
     step: "list",
@@ -174,9 +165,6 @@ const CHALLENGES = {
     ],
   },
   "3b": {
-    seeds: 20,
-    title: "Multi-node broadcast",
-    lesson: "broadcast",
     task: "A client broadcasts an integer to one of five nodes. Soon afterwards, a `read` at any node must return it. Nodes may send each other messages of any type that you define, and those messages need no reply.",
     talk: ['> {"type":"topology","msg_id":1,"topology":{"n0":["n3","n1"],"n1":["n4","n2","n0"],…}}', ...BROADCAST_TALK, '< to n1: {"type":"forward","value":7}'],
     step: "flood",
@@ -186,9 +174,6 @@ const CHALLENGES = {
     ],
   },
   "3c": {
-    seeds: 20,
-    title: "Fault-tolerant broadcast",
-    lesson: "broadcast",
     task: "The task is the same as in 3b, but the network is now partitioned from time to time, and silently drops messages. After the network heals, every node must end up with every value. This guarantee is called eventual consistency.",
     step: "retry",
     hints: [
@@ -200,9 +185,6 @@ const CHALLENGES = {
     story: "ask~n0~broadcast~1/lose~n0:n1.0",
   },
   "3d": {
-    seeds: 2,
-    title: "Efficient broadcast, part 1",
-    lesson: "broadcast",
     task: "There are now 25 nodes, and each message takes 100 ms. Use fewer than 30 messages per client operation. A value must reach all nodes within 400 ms in the median, and within 600 ms at most. You may ignore the suggested topology. As in 3c, no value may be lost in a partition.",
     step: "star",
     hints: [
@@ -211,9 +193,6 @@ const CHALLENGES = {
     ],
   },
   "3e": {
-    seeds: 2,
-    title: "Efficient broadcast, part 2",
-    lesson: "broadcast",
     task: "Use fewer than 20 messages per client operation. The latency limits are looser than in 3d: 1 s in the median, and 2 s at most. As in 3c, no value may be lost in a partition.",
     step: "star",
     hints: [
@@ -222,9 +201,6 @@ const CHALLENGES = {
     ],
   },
   4: {
-    seeds: 20,
-    title: "Grow-only counter",
-    lesson: "g-counter",
     task: "Clients `add` to a counter at any of three nodes, while the network is partitioned from time to time. In the end, a `read` at every node must return the total. The nodes may exchange messages, or use `seq-kv`, a key-value service whose reads can be stale.",
     talk: [
       '> {"type":"add","msg_id":1,"delta":3}',
@@ -240,9 +216,6 @@ const CHALLENGES = {
     ],
   },
   "5a": {
-    seeds: 1,
-    title: "Single-node log",
-    lesson: "kafka",
     task: "Keep an append-only log for each key. `send` appends a message and returns its offset, an increasing integer. `poll` returns the messages from the given offsets on. `commit_offsets` records how far a client has read, and `list_committed_offsets` returns those offsets, omitting keys that have none. Like Maelstrom's checker, ours does not notice a lost commit, so test that part yourself.",
     talk: LOG_TALK,
     step: "list",
@@ -252,9 +225,6 @@ const CHALLENGES = {
     ],
   },
   "5b": {
-    seeds: 1,
-    title: "Multi-node log",
-    lesson: "kafka",
     task: "Two nodes now serve the same logs. No offset may be assigned twice, and a poll must never skip a message. You may use `lin-kv`, a linearizable key-value service. Its `cas` (compare-and-set) request writes a value only if the current value is the expected one.",
     talk: [...LOG_TALK, ...storeTalk("lin-kv")],
     step: "lin-kv",
@@ -264,9 +234,6 @@ const CHALLENGES = {
     ],
   },
   "5c": {
-    seeds: 1,
-    title: "Efficient log",
-    lesson: "kafka",
     task: "Solve 5b with fewer messages per client operation. The challenge sets no limit, and the result shows your count. Look at how often a `cas` fails, and how many reads a poll needs.",
     step: "clocks",
     hints: [
@@ -275,9 +242,6 @@ const CHALLENGES = {
     ],
   },
   "6a": {
-    seeds: 2,
-    title: "Single-node transactions",
-    lesson: "txn-rw-register",
     task: "A transaction is a list of reads (`r`) and writes (`w`) of registers. Apply them in order, and reply with the same list, with each read's value filled in. A register that was never written has the value `null`.",
     talk: [
       '> {"type":"txn","msg_id":1,"txn":[["w",1,5],["r",1,null],["r",2,null]]}',
@@ -290,9 +254,6 @@ const CHALLENGES = {
     ],
   },
   "6b": {
-    seeds: 2,
-    title: "Read uncommitted",
-    lesson: "txn-rw-register",
     task: "Two nodes now accept transactions, even during a partition, and replicate their writes. If two transactions write the same registers, all of those registers must order them the same way. This isolation level is called read uncommitted. In the end, both nodes must have the same values.",
     step: "read-uncommitted",
     hints: [
@@ -301,9 +262,6 @@ const CHALLENGES = {
     ],
   },
   "6c": {
-    seeds: 2,
-    title: "Read committed",
-    lesson: "txn-rw-register",
     task: "The task is the same as in 6b, with the isolation level read committed. A transaction must not read a value from an aborted transaction, or a value that its writer overwrote within the same transaction.",
     step: "read-committed",
     hints: [

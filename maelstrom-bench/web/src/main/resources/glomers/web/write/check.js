@@ -13,7 +13,6 @@
  */
 class Check {
   static #MAX_WORKERS = 4;
-  static #LIGHT_SEEDS = 4;
   /** The approximate share of a seed's time that is spent simulating rather than checking the history. */
   static #SIMULATION_SHARE = 0.8;
 
@@ -36,13 +35,8 @@ class Check {
    * @returns {Promise<Outcome | undefined>} the first failure
    */
   async runQuick(onProgress) {
-    const isLargeCluster = Number(parseFlags(this.#test.flags)["--node-count"]) > 5;
-    const light = this.#test.flags.replace(/--rate \d+/, "--rate 10");
-    const flags = isLargeCluster ? light.replace(/--time-limit \d+/, "--time-limit 5") : light;
-    /** @param {Outcome} outcome */
-    const fails = ({ verdict }) => verdict !== "VALID" && verdict !== "UNKNOWN";
-    const quickRuns = this.#test.quickRuns.map((changes, seed) => ({ flags: `${this.#test.flags} ${changes}`, seed }));
-    return (await this.#sweep([...quickRuns, ...Check.#seeded({ flags }, Check.#LIGHT_SEEDS)], fails, onProgress)).find(fails);
+    const runs = this.#test.quickRuns.map((run) => ({ ...run, isExploratory: true }));
+    return (await this.#sweep(runs, onProgress)).find(Check.#fails);
   }
 
   /**
@@ -51,10 +45,9 @@ class Check {
    * @returns {Promise<{ failure?: Outcome, messagesPerOperation: number }>}
    */
   async runFull(onProgress) {
-    /** @param {Outcome} outcome */
-    const fails = ({ verdict, reason }) => verdict !== "VALID" || Boolean(reason);
-    const outcomes = await this.#sweep(Check.#seeded(this.#test, this.#test.seeds), fails, onProgress);
-    return { failure: outcomes.find(fails), messagesPerOperation: Math.max(...outcomes.map((outcome) => outcome.messagesPerOperation ?? 0)) };
+    const { flags, limits, seeds } = this.#test;
+    const outcomes = await this.#sweep(Array.from({ length: seeds }, (_, index) => ({ flags, limits, seed: index + 1 })), onProgress);
+    return { failure: outcomes.find(Check.#fails), messagesPerOperation: Math.max(...outcomes.map((outcome) => outcome.messagesPerOperation ?? 0)) };
   }
 
   /**
@@ -74,18 +67,17 @@ class Check {
     this.#benches = this.#benches.filter((bench) => bench !== released);
   }
 
-  /** @type {(test: Test, count: number) => Run[]} */
-  static #seeded = ({ flags, limits }, count) => Array.from({ length: count }, (_, index) => ({ flags, limits, seed: index + 1 }));
+  /** @type {(outcome: Outcome) => boolean} */
+  static #fails = ({ isFailure, problem }) => Boolean(isFailure || problem);
 
   /**
    * Simulates runs in parallel until the first failing one in the list is known, so that the result does not depend on timing.
    * A worker whose run has failed takes no other, so it can shrink that run afterwards.
    * @param {Run[]} runs
-   * @param {(outcome: Outcome) => boolean} fails
    * @param {(share: number) => void} onProgress
    * @returns {Promise<Outcome[]>} the outcomes up to that run
    */
-  #sweep(runs, fails, onProgress) {
+  #sweep(runs, onProgress) {
     /** @type {Outcome[]} */
     const outcomes = Array(runs.length).fill(undefined);
     const shares = Array(runs.length).fill(0);
@@ -97,7 +89,7 @@ class Check {
     let nextIndex = 0;
     return new Promise((resolve) =>
       this.#benches.forEach(async (bench) => {
-        while (nextIndex < runs.length && !outcomes.some((outcome) => outcome && fails(outcome))) {
+        while (nextIndex < runs.length && !outcomes.some((outcome) => outcome && Check.#fails(outcome))) {
           const index = nextIndex++;
           const { flags, seed } = runs[index];
           const seconds = Number(parseFlags(flags)["--time-limit"]);
@@ -106,7 +98,7 @@ class Check {
           outcomes[index] = { ...(await bench.ask("check", seed)), seed, bench };
           bench.onProgress = () => {};
           advance(index, 1);
-          const first = outcomes.findIndex((outcome) => outcome === undefined || fails(outcome));
+          const first = outcomes.findIndex((outcome) => outcome === undefined || Check.#fails(outcome));
           if (first < 0 || outcomes[first]) {
             resolve(first < 0 ? outcomes : outcomes.slice(0, first + 1));
           }

@@ -70,8 +70,8 @@ class Bench {
    * @param {Test} test
    * @param {string[]} [nodes] the nodes of the live cluster
    */
-  begin({ flags, limits }, nodes) {
-    this.ask("begin", JSON.stringify({ flags: parseFlags(flags), limits: parseFlags(limits), nodes })).then((reply) => reply.problem && this.#fail(reply));
+  begin({ flags, limits, isExploratory }, nodes) {
+    this.ask("begin", JSON.stringify({ flags: parseFlags(flags), limits: parseFlags(limits), isExploratory, nodes })).then((reply) => reply.problem && this.#fail(reply));
   }
 
   /**

@@ -13,6 +13,10 @@ public final class SeedPool {
     return 1;
   }
 
+  public static <T> Stream<T> inOrder(Iterator<? extends Supplier<T>> seeds, int threads) {
+    return inOrder(seeds);
+  }
+
   /** Returns the results in order. Seeds are simulated lazily. */
   public static <T> Stream<T> inOrder(Iterator<? extends Supplier<T>> seeds) {
     return Stream.generate(

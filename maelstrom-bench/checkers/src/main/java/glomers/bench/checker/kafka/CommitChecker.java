@@ -1,0 +1,91 @@
+package glomers.bench.checker.kafka;
+
+import glomers.bench.checker.AnomalyList;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.checker.Checker;
+import glomers.bench.checker.Verdict;
+import glomers.bench.history.Operation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Checks that {@code list_committed_offsets} returns the offsets that clients have committed, in a
+ * run without faults. A client may commit a lower offset than an earlier one, and a node may keep
+ * either, so the listed offset must only reach the lowest commit that could be the latest.
+ *
+ * @param delayNanos how long a commit may take to become visible at every node
+ */
+public record CommitChecker(long delayNanos) implements Checker {
+
+  private static final AnomalyType LOST_COMMIT = AnomalyType.ours("lost-commit");
+
+  /** An offset that a client committed at the end of a poll; 0 if the poll did not succeed. */
+  private record Commit(Operation poll, long offset) {}
+
+  @Override
+  public Verdict check(List<Operation> history) {
+    Map<String, List<Commit>> commitsByKey = new HashMap<>();
+    for (Operation poll : history.stream().filter(one -> one.function().equals("poll")).toList()) {
+      JsonNode keys = poll.isOk() ? poll.output().path("msgs") : poll.input().path("offsets");
+      for (Map.Entry<String, JsonNode> key : keys.properties()) {
+        OptionalLong highest =
+            key.getValue().valueStream().mapToLong(pair -> pair.path(0).asLong(0)).max();
+        if (highest.isPresent() || !poll.isOk()) {
+          commitsByKey
+              .computeIfAbsent(key.getKey(), _ -> new ArrayList<>())
+              .add(new Commit(poll, highest.orElse(0)));
+        }
+      }
+    }
+    AnomalyList anomalies = new AnomalyList();
+    for (Operation listing : history) {
+      if (listing.isOk() && listing.output().has("committed")) {
+        for (String key : listing.output().path("offsets").propertyNames()) {
+          JsonNode listed = listing.output().get("committed").path(key);
+          lowestCurrent(commitsByKey.getOrDefault(key, List.of()), listing)
+              .filter(commit -> listed.asLong(0) < commit.offset)
+              .ifPresent(commit -> report(key, commit, listing, listed, anomalies));
+        }
+      }
+    }
+    return anomalies.toVerdict(Map.of());
+  }
+
+  /** Returns the lowest commit that a listing may return; empty if none has to be visible yet. */
+  private Optional<Commit> lowestCurrent(List<Commit> commits, Operation listing) {
+    return commits.reversed().stream()
+        .filter(commit -> precedes(commit, listing))
+        .findFirst()
+        .flatMap(visible ->
+            commits.stream()
+                .filter(commit -> commit.poll.invokedNanos() <= listing.completedNanos())
+                .filter(commit -> !precedes(commit, visible.poll))
+                .min(Comparator.comparingLong(Commit::offset)));
+  }
+
+  private boolean precedes(Commit commit, Operation later) {
+    return commit.poll.isOk() && later.invokedNanos() - commit.poll.completedNanos() > delayNanos;
+  }
+
+  private static void report(
+      String key, Commit commit, Operation listing, JsonNode listed, AnomalyList anomalies) {
+    anomalies
+        .add(
+            LOST_COMMIT,
+            "key %s: %s acknowledged a commit of offset %d at %s, but %s listed %s at %s",
+            key,
+            commit.poll.node(),
+            commit.offset,
+            commit.poll.ended(),
+            listing.node(),
+            listed.isNumber() ? "offset " + listed : "no committed offset",
+            listing.ended())
+        .shownBy(commit.poll, listing);
+  }
+}

@@ -1,0 +1,78 @@
+package glomers.bench.cli;
+
+import glomers.bench.cli.course.CourseCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ResourceBundle;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/**
+ * Lists a command's options in its help. The short help has the command's most useful options, and
+ * the full help groups all of them by subject. {@code help.properties} defines both selections.
+ */
+final class OptionHelp {
+
+  static final String FULL = "--help-all";
+
+  private OptionHelp() {}
+
+  static void install(CommandLine command, boolean isFull) {
+    command
+        .getCommandSpec()
+        .usageMessage()
+        .abbreviateSynopsis(true)
+        .sortOptions(false)
+        .autoWidth(false);
+    command
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> render(help, isFull));
+  }
+
+  private static String render(Help help, boolean isFull) {
+    CommandSpec command = help.commandSpec();
+    ResourceBundle texts = command.resourceBundle();
+    List<OptionSpec> rest = new ArrayList<>(command.options());
+    rest.removeIf(option ->
+        option.hidden()
+            || command.name().equals(CourseCommand.NAME)
+                && CourseCommand.REFUSED.contains(option.longestName()));
+    String shortKey = "short-help." + command.name();
+    if (!texts.containsKey(shortKey)) {
+      return list(help, rest);
+    }
+    if (!isFull) {
+      return list(help, take(rest, texts.getString(shortKey) + " help-all"));
+    }
+    StringBuilder groups = new StringBuilder();
+    for (int number = 1; texts.containsKey("group." + number); number++) {
+      String[] group = texts.getString("group." + number).split(": ");
+      List<OptionSpec> options = take(rest, group[1]);
+      groups.append(options.isEmpty() ? "" : "%n%s:%n%s".formatted(group[0], list(help, options)));
+    }
+    return list(help, rest) + groups;
+  }
+
+  /** Removes the options with the given names from a list, and returns them in that order. */
+  private static List<OptionSpec> take(List<OptionSpec> options, String names) {
+    List<OptionSpec> taken =
+        Stream.of(names.split(" "))
+            .flatMap(
+                name -> options.stream().filter(option -> option.longestName().equals("--" + name)))
+            .toList();
+    options.removeAll(taken);
+    return taken;
+  }
+
+  private static String list(Help help, List<OptionSpec> options) {
+    return help.optionListExcludingGroups(
+        options,
+        help.createDefaultLayout(options, List.of(), help.colorScheme()),
+        null,
+        help.parameterLabelRenderer());
+  }
+}

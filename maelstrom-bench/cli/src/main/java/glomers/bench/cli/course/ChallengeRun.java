@@ -1,0 +1,252 @@
+package glomers.bench.cli.course;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.output.LogPrinter;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.run.SeedTest;
+import glomers.bench.runner.Finished;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Metric;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
+import glomers.bench.runner.Tally;
+import glomers.bench.runner.Trial;
+import glomers.bench.search.SeedRun;
+import glomers.bench.suite.Challenge;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.StageProgress;
+import glomers.bench.terminal.Terminal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** Checks one program against one challenge, and prints the progress of each stage. */
+final class ChallengeRun implements Runner.Listener {
+
+  /** How many seeds of the scenario measure how often a failure occurs. */
+  private static final int FREQUENCY_SEEDS = 6;
+
+  /** The time after which no further seed is awaited for that measurement. */
+  private static final Duration FREQUENCY_TIME = Duration.ofSeconds(3);
+
+  private final Challenge challenge;
+  private final Terminal terminal;
+  private final TestFlags flags;
+  private final boolean printsStages;
+
+  private Finished last;
+  private RunMetrics metrics = RunMetrics.NONE;
+  private Optional<String> stricterFinding = Optional.empty();
+  private List<Series> stages;
+  private StageProgress progress;
+  private int validInStage;
+  private Result result;
+
+  /**
+   * Creates the check.
+   *
+   * @param printsStages whether to print a line for each finished stage
+   */
+  ChallengeRun(Challenge challenge, Terminal terminal, TestFlags flags, boolean printsStages) {
+    this.challenge = challenge;
+    this.terminal = terminal;
+    this.flags = flags;
+    this.printsStages = printsStages;
+  }
+
+  /** Performs the stages in order, and stops at the first run that does not pass. */
+  Result perform(List<Series> all, Policy policy) {
+    stages = all;
+    begin(all.getFirst());
+    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      result = Runner.run(all, policy, this);
+      return result;
+    } finally {
+      progress.close();
+    }
+  }
+
+  private void begin(Series stage) {
+    progress = new StageProgress(terminal, stage.name(), format("0 of %d done", stage.size()));
+    validInStage = 0;
+  }
+
+  @Override
+  public RunObserver observe(Trial trial) {
+    return new LogPrinter(terminal, flags, "seed " + trial.test().options().seed() + ": ");
+  }
+
+  @Override
+  public void note(String sentence) {
+    terminal.println("  " + sentence);
+  }
+
+  @Override
+  public void finished(Finished run) {
+    last = run;
+    Series stage = run.trial().series();
+    if (!stage.isExploratory() && (run.trial().index() == 0 || !run.isWithinLimits())) {
+      metrics = run.outcome().metrics();
+    }
+    if (run.outcome().isValid()) {
+      validInStage++;
+      stricterFinding =
+          stricterFinding.or(
+              () -> run.run().map(SeedRun::verdict).flatMap(ChallengeRun::stricterFinding));
+    }
+    int done = run.trial().index() + 1;
+    progress.update(format("%d of %d done", done, stage.size()));
+    if (done == stage.size() || run.preventsPass()) {
+      progress.close();
+      printStage(stage, done);
+      if (!run.preventsPass() && stage != stages.getLast()) {
+        begin(stages.get(stages.indexOf(stage) + 1));
+      }
+    }
+  }
+
+  private static Optional<String> stricterFinding(RunVerdict verdict) {
+    return verdict.anomalies().stream()
+        .filter(_ -> verdict.validity(RuleSet.ALL).isFailure())
+        .flatMap(anomaly -> anomaly.reason().lines())
+        .findFirst();
+  }
+
+  private void printStage(Series stage, int done) {
+    if (printsStages) {
+      terminal.println(
+          format(
+              "  %-13s %s, %s in %.1f s",
+              stage.name(),
+              !last.preventsPass() || validInStage == done
+                  ? format("%d of %d valid", validInStage, stage.size())
+                  : format("stopped at run %d of %d", done, stage.size()),
+              isSimulated() ? "simulated" : "as processes",
+              // A stage begins as soon as a core is free, which may be before the previous one
+              // ends.
+              Math.max(progress.seconds(), last.seconds())));
+    }
+  }
+
+  boolean isSimulated() {
+    return last.trial().test().isSimulated();
+  }
+
+  /** Returns whether all runs were valid, but one exceeded the challenge's limits. */
+  boolean isOverLimit() {
+    return last.outcome().isValid() && !last.isWithinLimits();
+  }
+
+  /** Returns the metrics of the last scenario that ran; none if a quick run failed. */
+  RunMetrics metrics() {
+    return metrics;
+  }
+
+  /** Returns the first violation that only the bench's stricter rules report. */
+  Optional<String> stricterFinding() {
+    return stricterFinding;
+  }
+
+  /** Returns a headline that states whether the solution passes or at which stage it fails. */
+  String headline() {
+    if (isOverLimit()) {
+      return challenge.id() + " is correct, but exceeds the course's limits";
+    }
+    String where = last.trial().series().isExploratory() ? "a quick run" : "the course's scenario";
+    int valid = result.tally().valid();
+    return switch (result.validity()) {
+      case VALID ->
+          challenge.id() + (valid == 1 ? " passes its run" : format(" passes all %d runs", valid));
+      case UNKNOWN -> challenge.id() + " has no verdict in " + where;
+      case INVALID, CRASHED -> challenge.id() + " fails in " + where;
+    };
+  }
+
+  /**
+   * Simulates a few more seeds of the scenario after a failure, and says so if some of them pass. A
+   * bug that the first quick run shows needs no particular timing, so that case is not measured.
+   */
+  Optional<String> intermittence() {
+    Trial failed = last.trial();
+    boolean isPlain = failed.series().isExploratory() && failed.index() == 0;
+    if (isPlain
+        || !isSimulated()
+        || !result.validity().isFailure()
+        || last.run().filter(run -> run.record().isAbortedStorm()).isPresent()) {
+      return Optional.empty();
+    }
+    SeedTest scenario =
+        (failed.series().isExploratory() ? stages.getLast() : failed.series()).tests().apply(0);
+    Series seeds =
+        Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
+    Tally tally = Runner.sample(seeds, FREQUENCY_TIME);
+    String sentence =
+        tally.failed() == 0
+            ? format(
+                "the course's own test passed %s, so Maelstrom may show this bug only rarely",
+                tally.valid() == 1 ? "once" : tally.valid() + " times")
+            : format(
+                "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only now and then",
+                tally.failed(), tally.failed() + tally.valid());
+    return Optional.of(sentence).filter(_ -> tally.valid() > 0);
+  }
+
+  /** Shows the solution's metrics beside the course's limits and our solution's metrics. */
+  List<String> comparison() {
+    Limits limits = challenge.limits();
+    List<Double> ours = challenge.ours();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "  messages      "
+            + Metric.MESSAGES.text(metrics.messagesPerOperation())
+            + " per operation"
+            + beside(
+                metrics.messagesPerOperation(),
+                limits.messagesPerOperation(),
+                format("%.2f", ours.get(0))));
+    if (limits.medianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s",
+              latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
+              latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
+    } else if (metrics.medianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s until a value is in every read (no limit)",
+              Metric.STABLE_MEDIAN.text(metrics.medianMillis()),
+              Metric.STABLE_MAXIMUM.text(metrics.maxMillis())));
+    } else if (metrics.operationMedianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s per operation (no limit)",
+              Metric.MEDIAN.text(metrics.operationMedianMillis()),
+              Metric.MAXIMUM.text(metrics.operationMaxMillis())));
+    }
+    return lines;
+  }
+
+  private static String latency(OptionalDouble millis, OptionalDouble limit, double ours) {
+    String value = millis.isPresent() ? Metric.STABLE_MEDIAN.text(millis) : "not measured";
+    return value + beside(millis, limit, format("%,.0f", ours));
+  }
+
+  private static String beside(OptionalDouble value, OptionalDouble limit, String ours) {
+    if (limit.isEmpty()) {
+      return " (no limit; ours " + ours + ")";
+    }
+    boolean isKept = value.isPresent() && value.getAsDouble() < limit.getAsDouble();
+    return format(
+        " (%s %s; ours %s)",
+        isKept ? "limit" : "OVER the limit of", Limits.grouped(limit.getAsDouble()), ours);
+  }
+}

@@ -1,0 +1,422 @@
+package glomers.bench.cli.course;
+
+import static glomers.bench.options.Setting.RULES;
+import static glomers.bench.terminal.UsageException.require;
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.options.ParseErrors;
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.ShardFlags;
+import glomers.bench.cli.options.Subcommand;
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.output.FailureOutput;
+import glomers.bench.cli.output.RunFiles;
+import glomers.bench.cli.output.SearchRun;
+import glomers.bench.engine.Clock;
+import glomers.bench.explain.Summary;
+import glomers.bench.launch.Programs;
+import glomers.bench.linux.PreemptionPolicy;
+import glomers.bench.linux.TracedProgram;
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Settings;
+import glomers.bench.project.Builder;
+import glomers.bench.project.Choice;
+import glomers.bench.project.Program;
+import glomers.bench.project.Project;
+import glomers.bench.project.ProjectException;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Series;
+import glomers.bench.search.SeedRun;
+import glomers.bench.suite.Challenge;
+import glomers.bench.suite.SuiteTable;
+import glomers.bench.swarm.SwarmSchedule;
+import glomers.bench.terminal.StageProgress;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.terminal.UsageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import picocli.CommandLine.ParameterException;
+
+/** Checks the solutions of one or several challenges, and prints the results. */
+final class SolutionCheck {
+
+  /**
+   * The seed of the first run. It is fixed, so that the same source code always gets the same
+   * verdict. With 0 as the first seed, the second quick run gets seed 1. That seed preempts
+   * threads, which is most useful in that run because its operations overlap the most.
+   */
+  private static final long FIRST_SEED = 0;
+
+  private final CourseCommand command;
+  private final Session session;
+  private final Terminal terminal;
+  private final Project project;
+  private final Builder builder;
+  private final Set<String> printedOnce = new HashSet<>();
+
+  /**
+   * A program that is ready to run.
+   *
+   * @param flags the options from the choice file and the command line, with the program's
+   *     arguments
+   * @param given those of the options that describe a run
+   * @param executable the file that starts the program as a process
+   * @param needsSimulation whether the user has ruled out processes
+   */
+  private record Solution(
+      Program program, TestFlags flags, Settings given, Path executable, boolean needsSimulation) {}
+
+  SolutionCheck(CourseCommand command, Session session, Project project, Builder builder) {
+    this.command = command;
+    this.session = session;
+    this.terminal = session.terminal();
+    this.project = project;
+    this.builder = builder;
+  }
+
+  /** Checks one challenge, and explains a failure or suggests the next step. */
+  int one(Challenge challenge) {
+    long startNanos = System.nanoTime();
+    Choice choice =
+        command
+            .path()
+            .map(path -> project.choose(challenge.id(), path))
+            .orElseGet(() -> project.choose(challenge.id()));
+    announce(challenge, choice);
+    Solution solution = prepare(challenge, choice);
+    var run = new ChallengeRun(challenge, terminal, solution.flags, true);
+    Result result = check(challenge, solution, run);
+    String rules =
+        solution.given.get(RULES).equals(Optional.of(RuleSet.ALL))
+            ? "all rules"
+            : "the course's rules";
+    terminal.println(
+        format(
+            "%s  %s (%s, %.1f s)",
+            result.validity().word(terminal.hasColor()),
+            run.headline(),
+            rules,
+            secondsSince(startNanos)));
+    if (!result.failures().isEmpty()) {
+      explain(result.failures().getFirst(), solution, run);
+      return result.validity().exitStatus();
+    }
+    run.stricterFinding()
+        .ifPresent(finding -> {
+          terminal.println("  stricter      " + finding);
+          terminal.println(
+              "                Maelstrom does not report this. For a trace, run: "
+                  + command.commandWith(challenge.id(), "--rules", "all"));
+        });
+    result.tally().notes().forEach(terminal::println);
+    run.comparison().forEach(terminal::println);
+    if (result.validity() != Validity.VALID) {
+      return result.validity().exitStatus();
+    }
+    if (command.deep) {
+      return search(challenge, solution);
+    }
+    terminal.println("  next          " + nextSteps(challenge, run.isSimulated()));
+    return Validity.VALID.exitStatus();
+  }
+
+  private void explain(Result.Failure failure, Solution solution, ChallengeRun run) {
+    terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
+    output(solution).explain(failure, Summary.MAX_FINDING_LINES);
+    run.intermittence().ifPresent(sentence -> terminal.println("  intermittent  " + sentence));
+    boolean hasNotStarted =
+        failure
+            .run()
+            .map(SeedRun::record)
+            .filter(record ->
+                record.beganNanos() == record.elapsedNanos()
+                    && record.failure().filter(RunRecord.Failure::isCrash).isPresent())
+            .isPresent();
+    if (hasNotStarted && solution.flags.arguments.isEmpty()) {
+      terminal.println(
+          "If the program needs arguments, add them after --, and record them with --save.");
+    }
+  }
+
+  private FailureOutput output(Solution solution) {
+    return new FailureOutput(terminal, solution.flags.program(), solution.flags.store());
+  }
+
+  private String nextSteps(Challenge challenge, boolean isSimulated) {
+    String next =
+        challenge
+            .next()
+            .map(following -> format("challenge %s (%s)", following.id(), following.title()))
+            .orElse("you have finished the course");
+    return isSimulated
+        ? next
+            + ". To search for rarer bugs first, run: "
+            + command.commandWith(challenge.id(), "--deep")
+        : next
+            + ". To try more runs first, run: "
+            + command.commandWith(challenge.id(), "--runs", "10");
+  }
+
+  /** Searches with the challenge's faults and consistency model. */
+  private int search(Challenge challenge, Solution solution) {
+    terminal.println("");
+    terminal.println("Searching with " + challenge.searchSummary() + ", by our stricter rules");
+    var search =
+        new SearchRun(
+            SwarmSchedule.Mode.BOTH,
+            Optional.ofNullable(command.searchSeconds),
+            Optional.empty(),
+            SearchRun.DEFAULT_SECONDS,
+            false,
+            false,
+            new ShardFlags());
+    Validity validity =
+        search.perform(
+            terminal, solution.flags, challenge.searchSettings().overriddenBy(solution.given));
+    return Subcommand.exitStatusOfMany(validity);
+  }
+
+  /** Checks the solutions of the given challenges, and prints the results as one table. */
+  int several(List<Challenge> challenges) {
+    long startNanos = System.nanoTime();
+    Map<Challenge, List<Choice>> solved = new LinkedHashMap<>();
+    List<String> unsolved = new ArrayList<>();
+    for (Challenge challenge : challenges) {
+      List<Choice> choices =
+          command
+              .path()
+              .map(path -> project.find(challenge.id(), path))
+              .orElseGet(() -> project.find(challenge.id()));
+      if (choices.isEmpty()) {
+        unsolved.add(challenge.id());
+      } else {
+        solved.put(challenge, choices);
+      }
+    }
+    project.problems().forEach(problem -> session.errors().println(problem.getMessage()));
+    require(
+        !solved.isEmpty(),
+        "Found no solution here. Run the command in the repository of your solutions, or name a challenge and its program: maelstrom-bench %s PATH",
+        challenges.getFirst().id());
+    List<SuiteTable.Row> rows = new ArrayList<>();
+    solved.forEach((challenge, choices) ->
+        choices.forEach(choice -> rows.add(row(challenge, choice, choices.size() > 1))));
+    terminal.println("");
+    SuiteTable.lines(rows, terminal.hasColor()).forEach(terminal::println);
+    long valid = rows.stream().filter(row -> row.validity() == Validity.VALID).count();
+    terminal.println(
+        format(
+            "%d of %d valid and within the course's limits, in %.1f s",
+            valid, rows.size(), secondsSince(startNanos)));
+    if (!unsolved.isEmpty()) {
+      terminal.println("Found no solution of " + String.join(", ", unsolved) + ".");
+    }
+    return valid == rows.size() && project.problems().isEmpty() ? 0 : 1;
+  }
+
+  private SuiteTable.Row row(Challenge challenge, Choice choice, boolean isAmbiguous) {
+    long startNanos = System.nanoTime();
+    String path = project.display(choice.program().path());
+    String name = format("%-2s %s", challenge.id(), path);
+    announce(challenge, choice);
+    Solution solution;
+    ChallengeRun run;
+    Result result;
+    try {
+      solution = prepare(challenge, choice);
+      run = new ChallengeRun(challenge, terminal, solution.flags, false);
+      result = check(challenge, solution, run);
+    } catch (ProjectException | UsageException | Guest.Unsupported e) {
+      if (printedOnce.add(e.getMessage())) {
+        session.errors().println(e.getMessage());
+      }
+      return new SuiteTable.Row(
+          name,
+          e instanceof ProjectException ? "BUILD FAILED" : "CANNOT RUN",
+          Validity.CRASHED,
+          RunMetrics.NONE,
+          Limits.NONE,
+          secondsSince(startNanos));
+    }
+    String verdict = run.isOverLimit() ? "OVER LIMIT" : result.validity().word();
+    terminal.println("  " + verdict + "  " + run.headline());
+    for (Result.Failure failure : result.failures()) {
+      String reason =
+          failure
+              .run()
+              .flatMap(failed -> failed.verdict().reasons().stream().findFirst())
+              .orElse(failure.outcome().reason());
+      terminal.println("  - " + reason.lines().findFirst().orElse(""));
+      output(solution)
+          .save(failure)
+          .ifPresent(folder -> terminal.println("  files         " + folder));
+      terminal.println(
+          "  trace         "
+              + (isAmbiguous
+                  ? command.commandFor(challenge.id(), path)
+                  : command.commandWith(challenge.id())));
+    }
+    if (result.failures().isEmpty() && run.stricterFinding().isPresent()) {
+      terminal.println("  stricter      " + run.stricterFinding().get());
+      verdict += run.isOverLimit() ? "" : ", but not by our rules";
+    }
+    Limits limits = result.failures().isEmpty() ? challenge.limits() : Limits.NONE;
+    return new SuiteTable.Row(
+        name, verdict, result.validity(), run.metrics(), limits, secondsSince(startNanos));
+  }
+
+  private void announce(Challenge challenge, Choice choice) {
+    terminal.println(
+        format(
+            "%s %s: %s (%s%s)",
+            challenge.id(),
+            challenge.title(),
+            project.display(choice.program().path()),
+            choice.program().kind(),
+            choice.reason().isEmpty() ? "" : ", " + choice.reason()));
+  }
+
+  /** Combines the recorded options with those of the command line, and builds the program. */
+  private Solution prepare(Challenge challenge, Choice choice) {
+    TestFlags flags;
+    try {
+      flags = TestFlags.parse(choice.testOptions(), false);
+    } catch (ParameterException e) {
+      throw new UsageException(
+          "In the recorded choice: " + ParseErrors.explain(e, "maelstrom-bench test"));
+    }
+    require(
+        flags.arguments.isEmpty(),
+        "In the recorded choice: put the node's own arguments after --.");
+    require(
+        flags.bin == null && flags.seed == null && flags.runs == null,
+        "In the recorded choice: leave out --bin, --seed and --runs.");
+    Settings given = flags.given().overriddenBy(command.flags.given());
+    if (!challenge.limits().equals(Limits.NONE) && !command.deep && !flags.isGiven("--preempt")) {
+      flags.nodeOptions.preemption = PreemptionPolicy.NEVER; // it would distort the latencies
+    }
+    flags.overrideWith(command.flags);
+    flags.arguments =
+        command.nodeArguments().isEmpty() ? choice.arguments() : command.nodeArguments();
+    boolean needsSimulation = command.deep || flags.simulate && !command.processes;
+    Program program = choice.program();
+    Path executable;
+    try (var _ = new StageProgress(terminal, "build", "running")) {
+      executable =
+          needsSimulation && !TracedProgram.isSupported() && program.compilesToWebAssembly()
+              ? program.buildWebAssembly(builder)
+              : program.build(builder);
+    }
+    flags.bin = program.simulatedDirectly().orElse(executable);
+    flags.simulate = true;
+    flags.validate();
+    return new Solution(program, flags, given, executable, needsSimulation);
+  }
+
+  private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
+    TestFlags flags = solution.flags;
+    ProgramSource program = command.processes ? processes(solution) : load(solution);
+    Settings given = solution.given.withDefault(RULES, RuleSet.MAELSTROM);
+    long seed = flags.seed == null ? FIRST_SEED : flags.seed;
+    Function<Settings, SeedTest> test =
+        settings ->
+            new SeedTest(
+                TestFlags.resolve(settings, program.clock() == Clock.VIRTUAL).withSeed(seed),
+                program,
+                flags.arguments);
+    List<Series> stages = new ArrayList<>();
+    challenge
+        .scenarios()
+        .forEach((name, scenario) ->
+            stages.add(
+                Series.ofSeeds(
+                    "scenario " + name,
+                    test.apply(scenario.overriddenBy(given)),
+                    flags.runs == null ? challenge.runs() : flags.runs,
+                    challenge.limits())));
+    if (!command.noQuick) {
+      List<SeedTest> quick = challenge.quickRuns(given).stream().map(test).toList();
+      stages.addFirst(
+          new Series(
+              "quick runs",
+              quick.size(),
+              index -> quick.get(index).withSeed(seed + index),
+              Limits.NONE,
+              true));
+    }
+    Policy policy = Policy.CHECK.shrinkingFor(flags.shrinkSeconds());
+    return run.perform(
+        stages,
+        solution.needsSimulation
+            ? policy
+            : policy.fallingBackTo(reason -> fallBack(solution, reason)));
+  }
+
+  /** Loads the program for simulation if possible, and otherwise as processes. */
+  private ProgramSource load(Solution solution) {
+    try {
+      Optional<String> obstacle = solution.program.simulationObstacle();
+      require(obstacle.isEmpty(), obstacle.orElse(""));
+      return Programs.load(
+          solution.flags.bin, solution.flags.arguments, solution.flags.nodeOptions);
+    } catch (Guest.Unsupported | UsageException e) {
+      if (solution.needsSimulation) {
+        throw e;
+      }
+      return fallBack(
+          solution, e instanceof Guest.Unsupported refusal ? refusal.reason() : e.getMessage());
+    }
+  }
+
+  /** Switches to processes, and prints, once, why and how to enable simulation. */
+  private ProgramSource fallBack(Solution solution, String reason) {
+    ProgramSource processes = processes(solution);
+    String line =
+        format("  %s, so the nodes run as processes; %s.", reason, howToSimulate(solution.program));
+    if (printedOnce.add(line)) {
+      terminal.println(line);
+    }
+    return processes;
+  }
+
+  private static ProgramSource processes(Solution solution) {
+    solution.flags.bin = solution.executable;
+    try {
+      return Programs.processes(solution.executable);
+    } catch (IOException e) {
+      throw new UsageException("Cannot run %s: %s.", solution.executable, e.getMessage());
+    }
+  }
+
+  private static String howToSimulate(Program program) {
+    if (program.simulationObstacle().isPresent()) {
+      return "on Linux, you can also simulate it as a jar";
+    }
+    if (TracedProgram.isSupported()) {
+      return "add --simulate to insist on simulation";
+    }
+    return program.compilesToWebAssembly()
+        ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
+        : "use Linux or the bench's dev container to simulate it";
+  }
+
+  private static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
+  }
+}

@@ -1,0 +1,43 @@
+package glomers.bench.cli.options;
+
+import java.util.List;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Explains an invalid command line. */
+public final class ParseErrors {
+
+  /** The character that Java substitutes for bytes that are invalid in the current locale. */
+  private static final char UNREADABLE = '\uFFFD';
+
+  private ParseErrors() {}
+
+  /** Returns a usage error, with suggestions for a misspelled option and a pointer to the help. */
+  public static String explain(ParameterException e, String command) {
+    List<String> similar =
+        e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
+            ? unmatched.getSuggestions()
+            : List.of();
+    String guess = similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
+    return "%s.%s All options: %s --help-all".formatted(sentence(e), guess, command);
+  }
+
+  /** Rewrites picocli's error message for end users. */
+  private static String sentence(ParameterException e) {
+
+    if (e.getMessage().indexOf(UNREADABLE) >= 0) {
+      return "The current locale cannot represent the command line. Run the command with LC_ALL=C.UTF-8";
+    }
+    if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
+      String word = unmatched.getUnmatched().getFirst();
+      String commands = String.join(", ", e.getCommandLine().getSubcommands().keySet());
+      return commands.isEmpty()
+          ? "'" + word + "' is not expected here"
+          : "Unknown command '" + word + "'. Known: " + commands;
+    }
+    return e.getMessage()
+        .replaceFirst("\\.\\z", "")
+        .replaceAll("is not an? (int|long)$", "is not an integer")
+        .replaceAll("is not a double$", "is not a number");
+  }
+}

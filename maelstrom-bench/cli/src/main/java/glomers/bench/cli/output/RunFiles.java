@@ -1,0 +1,77 @@
+package glomers.bench.cli.output;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.engine.Clock;
+import glomers.bench.junit.RunArchive;
+import glomers.bench.options.TestOptions;
+import glomers.bench.page.PageWriter;
+import glomers.bench.run.Plan;
+import glomers.bench.search.SeedRun;
+import glomers.bench.store.FinishedRun;
+import glomers.bench.store.RunFolder;
+import glomers.bench.store.RunReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** Saves a run's history, faults, messages, results and report. */
+public final class RunFiles implements RunArchive {
+
+  /**
+   * The prefix of the error message if the files cannot be written, for example because the disk is
+   * full. Such an error does not affect the verdict.
+   */
+  public static final String NOT_WRITTEN = "Cannot write some of the run's files: ";
+
+  /** Creates the archive. JUnit tests of nodes load it as a service, so it must be public. */
+  public RunFiles() {}
+
+  @Override
+  public Path keep(Path folder, String command, SeedRun run, Plan plan, List<String> takenAway)
+      throws IOException {
+    TestOptions options = run.options();
+    boolean isWhole = takenAway.isEmpty();
+    // The title of a shrunk run omits the time limit and the rate, which no longer apply.
+    String title =
+        isWhole
+            ? title(options)
+            : "%s, %s, seed %d (shrunk)"
+                .formatted(options.workload(), RunReport.nodes(options.nodes()), options.seed());
+    boolean isSimulated = plan.clock() == Clock.VIRTUAL;
+    var report = new RunReport(title, command, isSimulated, run, Optional.of(plan), takenAway);
+    write(report, RunFolder.at(folder));
+    if (!isWhole) {
+      PageWriter.linkToShrunk(folder.resolve(".."));
+    }
+    return folder.resolve(PageWriter.NAME);
+  }
+
+  /**
+   * Writes all files of a checked run. A bug in the report writer becomes an {@link IOException},
+   * so that the caller can still print the verdict.
+   */
+  public static FinishedRun write(RunReport report, RunFolder folder) throws IOException {
+    FinishedRun run = report.write(folder);
+    try {
+      PageWriter.write(run, OptionalDouble.empty());
+      return run;
+    } catch (IOException | RuntimeException e) {
+      throw new IOException("cannot write the run's report: " + e, e);
+    }
+  }
+
+  /** Returns a one-line description of the test. */
+  public static String title(TestOptions options) {
+    double rate = options.load().rate();
+    return format(
+        "%s, %s, %d s at %s ops/s, seed %d",
+        options.workload(),
+        RunReport.nodes(options.nodes()),
+        options.load().timeLimitSeconds(),
+        rate == Math.rint(rate) ? Long.toString((long) rate) : Double.toString(rate),
+        options.seed());
+  }
+}

@@ -1,0 +1,132 @@
+package glomers.bench.cli.output;
+
+import static glomers.bench.options.Setting.CONCURRENCY;
+import static glomers.bench.options.Setting.MAX_DOWN;
+import static glomers.bench.options.Setting.NEMESIS;
+import static glomers.bench.options.Setting.NODES;
+import static glomers.bench.options.Setting.NODE_COUNT;
+
+import glomers.bench.cli.options.ShardFlags;
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.launch.Programs;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Settings;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Search;
+import glomers.bench.swarm.Probe;
+import glomers.bench.swarm.SearchSpace;
+import glomers.bench.swarm.SwarmSchedule;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.text.PlainText;
+import java.util.Optional;
+
+/**
+ * A search as the user has specified it, for {@code swarm} and for a challenge's {@code --deep}.
+ *
+ * @param seconds the time limit, if one was given
+ * @param runs the number of seeds, if one was given
+ * @param seedSeconds the limit on one seed's processor time
+ * @param keepsGoing whether to continue after the first failure
+ * @param printsCoverage whether to print the options that the seeds covered
+ */
+public record SearchRun(
+    SwarmSchedule.Mode mode,
+    Optional<Integer> seconds,
+    Optional<Integer> runs,
+    int seedSeconds,
+    boolean keepsGoing,
+    boolean printsCoverage,
+    ShardFlags sharding) {
+
+  public static final int DEFAULT_SECONDS = 60;
+
+  /**
+   * The default number of seeds for a search that is sharded or writes a results file. Such a
+   * search cannot be limited by time, because all shards must agree on the seeds.
+   */
+  private static final int DEFAULT_RUNS = 1_000;
+
+  /**
+   * Performs the search, and prints its verdict and its failures.
+   *
+   * @param given the options that all runs share
+   */
+  public Validity perform(Terminal terminal, TestFlags flags, Settings given) {
+    boolean isCounted = runs.isPresent() || seconds.isEmpty() && sharding.areGiven();
+    int maxSeeds = runs.orElse(isCounted ? DEFAULT_RUNS : Integer.MAX_VALUE);
+    int maxSeconds = seconds.orElse(isCounted ? Integer.MAX_VALUE : DEFAULT_SECONDS);
+    boolean isComplete = seconds.isEmpty() && isCounted;
+    long firstSeed = flags.seedOrNew();
+    SearchSpace space = space(flags, given);
+    Probe probe = mode == SwarmSchedule.Mode.BROAD ? Probe.NONE : space.probe();
+    Policy policy =
+        Policy.SWEEP
+            .shrinkingFor(flags.shrinkSeconds())
+            .limitedTo(sharding.shard(flags.seed != null));
+
+    var output =
+        new SweepOutput(terminal, name(space, firstSeed, isComplete ? " --runs " + maxSeeds : ""));
+    output.expect(space.workload(), isComplete ? maxSeeds : 0, Limits.NONE, flags.program());
+    output.announce(
+        "random configurations of %s from seed %d on%s"
+            .formatted(
+                space.workload(), firstSeed, isCounted ? "" : " for up to " + maxSeconds + " s"),
+        policy.shard());
+    space.program().diagnostic().ifPresent(terminal::println);
+    if (space.assumesDurability(probe) && !given.has(NEMESIS)) {
+      terminal.println(
+          "The nodes sync files, so they are also killed and restarted. To prevent that, pass --nemesis partition.");
+    }
+
+    boolean stopsAtFailure = !keepsGoing && !isCounted && !sharding.areGiven();
+    var schedule = new SwarmSchedule(mode, isCounted, stopsAtFailure, maxSeconds, output::seconds);
+    var search = new Search(space, probe, schedule, firstSeed, maxSeeds, seedSeconds);
+    Result result = output.record(sharding.results(), () -> Runner.search(search, policy, output));
+    output.printFailures(result.validity());
+    if (printsCoverage) {
+      output.results.coverage().forEach(terminal::println);
+    }
+    output.printVerdict(result, Optional.empty(), " (" + schedule.tally() + ")");
+    output.explain(result, flags.store());
+    return result.validity();
+  }
+
+  /** Returns a name that all shards of this search share. */
+  private String name(SearchSpace space, long firstSeed, String count) {
+    return "swarm %s --seed %d%s --mode %s -- %s"
+        .formatted(
+            String.join(" ", space.given().words()),
+            firstSeed,
+            count,
+            PlainText.label(mode),
+            String.join(" ", space.givenArguments()));
+  }
+
+  /** Validates the given options, and loads the program. */
+  private static SearchSpace space(TestFlags flags, Settings given) {
+    // Each seed generates the node names.
+    Settings fixed =
+        given.get(NODES).map(names -> given.withDefault(NODE_COUNT, names.size())).orElse(given);
+    // The client and node counts are sampled later, so validate with values that cannot conflict.
+    long nodesDown = given.get(MAX_DOWN).map(count -> count.value().longValue()).orElse(0L);
+    Settings example = given.withDefault(CONCURRENCY, Setting.Count.perNode(2));
+    TestFlags.resolve(
+        given.has(NODES) ? example : example.withDefault(NODE_COUNT, Math.clamp(nodesDown, 5, 999)),
+        true);
+    // Keep the nodes' files, because fsync is simulated only then. The search kills nodes only if
+    // it sees them call fsync.
+    boolean wasGiven = flags.nodeOptions.keepFiles;
+    flags.nodeOptions.keepFiles |= !given.has(NEMESIS);
+    ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.nodeOptions);
+    if (program.program().isPresent()) {
+      flags.nodeOptions.keepFiles =
+          wasGiven; // the option does not apply to an in-process Java node
+    }
+    return new SearchSpace(program, fixed, flags.arguments);
+  }
+}

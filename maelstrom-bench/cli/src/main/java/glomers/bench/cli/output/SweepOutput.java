@@ -1,0 +1,192 @@
+package glomers.bench.cli.output;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.options.TestedProgram;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.Finished;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Shard;
+import glomers.bench.search.SeedPool;
+import glomers.bench.store.RunReport;
+import glomers.bench.suite.SeedLine;
+import glomers.bench.suite.SweepResults;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.terminal.UsageException;
+import glomers.bench.text.PlainText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Prints the progress and the results of many simulated seeds, and writes each seed to the results
+ * file. If the process is interrupted, it prints the failures so far.
+ */
+public final class SweepOutput implements Runner.Listener {
+
+  /** The maximum number of failures to shrink, which keeps the output short enough to read. */
+  private static final int MAX_SHRUNK = 3;
+
+  /** Fewer lines than for a single run, because the sweep's verdict is printed as well. */
+  private static final int MAX_FINDING_LINES = 12;
+
+  /** One test of the sweep: how the results file identifies it, and its program. */
+  private record Subject(SeedLine.Test line, TestedProgram program) {}
+
+  public final SweepResults results = new SweepResults();
+
+  private final Terminal terminal;
+  private final String name;
+  private final Map<String, Subject> subjects = new HashMap<>();
+  private final long startNanos = System.nanoTime();
+  private Writer file = Writer.nullWriter();
+  private boolean hasFile;
+  private int seeds;
+  private int failures;
+
+  /**
+   * Creates the output.
+   *
+   * @param name identifies the sweep, so that only the files of its own shards are merged
+   */
+  public SweepOutput(Terminal terminal, String name) {
+    this.terminal = terminal;
+    this.name = name;
+  }
+
+  /**
+   * Adds a series, and returns its key in the results.
+   *
+   * @param size its number of seeds in all shards together; 0 if it has a time limit instead
+   */
+  public SeedLine.Test expect(String series, int size, Limits limits, TestedProgram program) {
+    var line = new SeedLine.Test(name, series, subjects.size(), size, limits);
+    subjects.put(series, new Subject(line, program));
+    return line;
+  }
+
+  public void announce(String what, Shard shard) {
+    terminal.println(
+        "Simulating %s, on %d cores%s".formatted(what, SeedPool.cores(), shard.diagnostic()));
+  }
+
+  public void announce(String what, long firstSeed, int count, Shard shard) {
+    announce(
+        "%s with %d seeds, %d to %d".formatted(what, count, firstSeed, firstSeed + count - 1),
+        shard);
+  }
+
+  /**
+   * Calls the runner, which must report to this listener, and keeps the results file open
+   * meanwhile.
+   */
+  public Result record(Optional<Path> path, Supplier<Result> runner) {
+    try (Writer _ = open(path);
+        var _ = ShutdownHook.of(() -> printFailures(Validity.INVALID))) {
+      return runner.get();
+    } catch (IOException | UncheckedIOException e) {
+      throw new UsageException(
+          "Cannot write " + path.orElseThrow(() -> new IllegalStateException(e)) + " (" + e + ").");
+    }
+  }
+
+  private Writer open(Optional<Path> path) throws IOException {
+    hasFile = path.isPresent();
+    if (hasFile) {
+      Files.createDirectories(path.get().toAbsolutePath().getParent());
+      file = Files.newBufferedWriter(path.get());
+    }
+    return file;
+  }
+
+  @Override
+  public void finished(Finished run) {
+    Subject subject = subjects.get(run.trial().series().name());
+    SeedTest test = run.trial().test();
+    // Only a sweep simulates a valid run twice, so reproducing nondeterminism needs --runs.
+    String command =
+        run.outcome().isOnlyNotRepeatable()
+            ? subject.program.testCommand(test, "--runs", "1")
+            : subject.program.testCommand(test);
+    var line =
+        new SeedLine(
+            subject.line,
+            run.trial().index(),
+            run.outcome(),
+            run.seconds(),
+            run.features(),
+            command,
+            run.coverage());
+    results.add(line);
+    seeds++;
+    failures += run.preventsPass() ? 1 : 0;
+    if (terminal.isInteractive()) {
+      terminal.progress("  " + seeds + " seeds, " + failures + " failures");
+    }
+    if (hasFile) {
+      try {
+        file.write(line.write() + "\n");
+        file.flush(); // keep the written results even if the sweep fails
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  public void printFailures(Validity validity) {
+    results.failures(validity == Validity.UNKNOWN, terminal.hasColor()).forEach(terminal::println);
+  }
+
+  /**
+   * Prints the verdict.
+   *
+   * @param otherRules a second rule set, whose count is shown but does not affect the verdict
+   * @param diagnostic text to print after the counts
+   */
+  public void printVerdict(Result result, Optional<RuleSet> otherRules, String diagnostic) {
+    String suffix = "%s, in %.1f s".formatted(diagnostic, seconds());
+    results
+        .verdict(result.validity(), result.tally(), otherRules, suffix, terminal.hasColor())
+        .forEach(terminal::println);
+  }
+
+  /**
+   * Explains and shrinks the first seed with each kind of failure, until the time limit expires.
+   */
+  public void explain(Result result, Optional<Path> store) {
+    List<Result.Failure> shrinkable =
+        result.failures().stream().filter(Result.Failure::canShrink).limit(MAX_SHRUNK).toList();
+    for (Result.Failure failure : shrinkable) {
+      long seed = failure.outcome().seed();
+      if (result.isShrinkTimeUp()) {
+        terminal.println(
+            "No time was left to shrink seed %d. To shrink it, run its command above."
+                .formatted(seed));
+        continue;
+      }
+      RunRecord run = failure.run().orElseThrow().record();
+      terminal.println("");
+      terminal.println(
+          PlainText.format(
+              "Seed %d before shrinking: %s, %,d operations",
+              seed, RunReport.nodes(run.options().nodes()), run.history().size()));
+      TestedProgram program = subjects.get(failure.trial().series().name()).program;
+      new FailureOutput(terminal, program, store).explain(failure, MAX_FINDING_LINES);
+    }
+  }
+
+  public double seconds() {
+    return (System.nanoTime() - startNanos) / 1e9;
+  }
+}

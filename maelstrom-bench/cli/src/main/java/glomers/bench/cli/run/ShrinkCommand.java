@@ -1,0 +1,78 @@
+package glomers.bench.cli.run;
+
+import static glomers.bench.terminal.UsageException.requirePositive;
+
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.Subcommand;
+import glomers.bench.cli.options.TestedProgram;
+import glomers.bench.cli.output.FailureOutput;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.launch.Programs;
+import glomers.bench.run.SeedTest;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
+import glomers.bench.search.Shrinker;
+import glomers.bench.store.RunFolder;
+import glomers.bench.terminal.ShutdownHook;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code shrink}: shrinks a stored run that failed. */
+@Command(name = "shrink")
+public final class ShrinkCommand extends Subcommand {
+
+  @Parameters(paramLabel = "FOLDER")
+  Path folder;
+
+  @Option(names = "--bin", paramLabel = "FILE", required = true)
+  Path bin;
+
+  /** The default shrinking time for nodes that run as processes, where one run can take 30 s. */
+  private static final int PROCESS_SECONDS = 300;
+
+  @Option(names = "--shrink-seconds", paramLabel = "SECONDS")
+  Integer shrinkSeconds;
+
+  @Mixin NodeOptions node = new NodeOptions();
+
+  public ShrinkCommand(Session session) {
+    super(session);
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    requirePositive("--shrink-seconds", shrinkSeconds);
+    SeedTest test = Programs.replay(Programs.plan(folder.resolve(RunFolder.PLAN)), bin, node);
+    int usual = test.isSimulated() ? Policy.DEFAULT_SHRINK_SECONDS : PROCESS_SECONDS;
+    Policy policy =
+        Policy.CHECK.shrinkingFor(OptionalInt.of(shrinkSeconds == null ? usual : shrinkSeconds));
+    int tries = test.isSimulated() ? 1 : Shrinker.REAL_TIME_TRIES;
+    Result result;
+    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      result =
+          Runner.run(
+              Stream.generate(() -> Series.of(test)).limit(tries).toList(),
+              policy,
+              Runner.Listener.NONE);
+    }
+    var output = new FailureOutput(terminal, new TestedProgram(bin, node), Optional.empty());
+    boolean isShrunk =
+        result.failures().stream()
+            .anyMatch(failure -> output.shrink(failure, Optional.of(folder), true));
+
+    if (!isShrunk) {
+      print(
+          "There is nothing to shrink: this run does not fail with this program, or its failure (a message storm or never-ok) cannot be shrunk.");
+    }
+    return isShrunk ? 0 : 1;
+  }
+}

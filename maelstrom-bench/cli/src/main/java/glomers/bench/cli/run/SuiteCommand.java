@@ -1,0 +1,278 @@
+package glomers.bench.cli.run;
+
+import static glomers.bench.terminal.UsageException.require;
+import static glomers.bench.terminal.UsageException.requirePositive;
+
+import glomers.bench.cli.options.ParseErrors;
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.ShardFlags;
+import glomers.bench.cli.options.Subcommand;
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.output.SweepOutput;
+import glomers.bench.cli.stored.LimitsCommand;
+import glomers.bench.exchange.UserText;
+import glomers.bench.flag.Flags;
+import glomers.bench.launch.Programs;
+import glomers.bench.node.LoadedProgram;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
+import glomers.bench.store.FinishedRun;
+import glomers.bench.suite.Scenario;
+import glomers.bench.suite.SuiteTable;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** {@code suite}: runs or simulates a list of tests, and prints the results as one table. */
+@Command(name = "suite")
+public final class SuiteCommand extends Subcommand {
+
+  @Parameters(paramLabel = "LIST")
+  Path list;
+
+  @Option(names = "--harness", paramLabel = "PROGRAM")
+  Path harness;
+
+  @Option(names = "--simulate")
+  boolean simulate;
+
+  @Option(names = "--runs", paramLabel = "NUM")
+  Integer runs;
+
+  @Option(names = "--seed", paramLabel = "NUM")
+  Long seed;
+
+  @Option(names = "--no-shrink")
+  boolean noShrink;
+
+  @Mixin ShardFlags sweeping = new ShardFlags();
+
+  private static final int DEFAULT_RUNS = 20;
+
+  public SuiteCommand(Session session) {
+    super(session);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    List<Scenario> scenarios = read();
+    require(simulate || !sweeping.areGiven(), "--shard and --results need --simulate.");
+    require(simulate || runs == null && seed == null, "--runs and --seed need --simulate.");
+    require(!simulate || harness == null, "--simulate does not work with --harness.");
+    requirePositive("--runs", runs);
+    return exitStatusOfMany(simulate ? simulated(scenarios) : real(scenarios));
+  }
+
+  private void printTable(List<SuiteTable.Row> rows) {
+    print("");
+    print(SuiteTable.lines(rows, terminal.hasColor()));
+  }
+
+  private void printTotal(List<SuiteTable.Row> rows, double seconds) {
+    long good = rows.stream().filter(row -> row.validity() == Validity.VALID).count();
+    print("%d of %d valid and within their limits, in %.1f s", good, rows.size(), seconds);
+  }
+
+  private List<Scenario> read() {
+    try {
+      return Scenario.list(UserText.lines(list));
+    } catch (IOException e) {
+      throw new UsageException(
+          "Cannot read " + list + ". For the file format, see maelstrom-bench suite --help");
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
+    }
+  }
+
+  private Validity simulated(List<Scenario> scenarios) {
+    long firstSeed = seed == null ? 1 : seed;
+    int seeds = runs == null ? DEFAULT_RUNS : runs;
+    var output =
+        new SweepOutput(
+            terminal,
+            "suite %08x --seed %d --runs %d".formatted(scenarios.hashCode(), firstSeed, seeds));
+    Map<Path, LoadedProgram> loaded = new HashMap<>();
+    List<Series> all = new ArrayList<>();
+    for (Scenario scenario : scenarios) {
+      TestFlags flags = flags(scenario, false);
+      all.add(
+          Series.ofSeeds(
+              scenario.name(), load(scenario, flags, firstSeed, loaded), seeds, limits(scenario)));
+      output.expect(scenario.name(), seeds, all.getLast().limits(), flags.program());
+    }
+    Policy policy = Policy.SWEEP.limitedTo(sweeping.shard(true)); // all shards default to seed 1
+    output.announce(all.size() + " scenarios", firstSeed, seeds, policy.shard());
+    for (Series series : all) {
+      SeedTest test = series.tests().apply(0);
+      test.program()
+          .diagnostic()
+          .ifPresent(text -> print("In scenario %s: %s", series.name(), text));
+      all.stream()
+          .takeWhile(earlier -> earlier != series)
+          .filter(earlier -> earlier.tests().apply(0).runsLike(test))
+          .findFirst()
+          .ifPresent(first ->
+              print(
+                  "%s has the same options as %s, so each seed is simulated once for both",
+                  series.name(), first.name()));
+    }
+    Result result = output.record(sweeping.results(), () -> Runner.run(all, policy, output));
+    double seconds = output.seconds();
+    output.printFailures(result.validity());
+    printTable(output.results.rows());
+    print(output.results.notesByTest());
+    if (!noShrink) {
+      output.explain(result, Optional.empty()); // the suite saves no files
+    }
+    printTotal(output.results.rows(), seconds);
+    return result.validity();
+  }
+
+  private static SeedTest load(
+      Scenario scenario, TestFlags flags, long seed, Map<Path, LoadedProgram> loaded) {
+    flags.simulate = true;
+    try {
+      TestOptions options = flags.read(seed);
+      return new SeedTest(
+          options,
+          Programs.load(flags.bin, flags.arguments, flags.nodeOptions, loaded),
+          flags.arguments);
+    } catch (UsageException e) {
+      throw wrong(scenario, e.getMessage());
+    }
+  }
+
+  // ------------------------------------------------------------------------------------ real time
+
+  /**
+   * Runs the scenarios in order, and prints a table row for each. Every scenario runs in its own
+   * process, so a crash does not affect the others. The metrics are read from the harness's store.
+   *
+   * @throws UsageException if any scenario is invalid, in which case none is run
+   */
+  private Validity real(List<Scenario> scenarios) throws InterruptedException {
+    List<String> command = harnessCommand();
+    for (Scenario scenario : scenarios) {
+      store(scenario);
+      limits(scenario);
+    }
+    List<SuiteTable.Row> rows = new ArrayList<>();
+    for (Scenario scenario : scenarios) {
+      if (!rows.isEmpty()) {
+        print("");
+      }
+      print(scenario.name());
+      Limits limits = limits(scenario);
+      Path latest = store(scenario).resolve("latest");
+      Optional<Path> before = target(latest);
+      long startNanos = System.nanoTime();
+      Validity validity = test(command, scenario);
+      double seconds = (System.nanoTime() - startNanos) / 1e9;
+      RunMetrics metrics = RunMetrics.NONE;
+      Optional<Path> folder = target(latest).filter(after -> !before.equals(Optional.of(after)));
+      if (folder.isPresent()) {
+        try {
+          metrics = FinishedRun.metrics(folder.get());
+          if (!limits.equals(Limits.NONE)) {
+            LimitsCommand.noteOnPage(folder.get(), limits);
+          }
+        } catch (IOException e) {
+          // The run was aborted, and its verdict already reports that.
+        }
+      }
+      rows.add(SuiteTable.Row.ofRun(scenario.name(), validity, metrics, limits, seconds));
+    }
+    printTable(rows);
+    printTotal(rows, rows.stream().mapToDouble(SuiteTable.Row::seconds).sum());
+    return rows.stream().map(SuiteTable.Row::validity).max(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  private Validity test(List<String> program, Scenario scenario) throws InterruptedException {
+    List<String> command = new ArrayList<>(program);
+    command.add("test");
+    command.addAll(scenario.arguments());
+    try {
+      int status = terminal.run(new ProcessBuilder(command));
+      return Stream.of(Validity.values())
+          .filter(validity -> validity.exitStatus() == status)
+          .findFirst()
+          .orElse(Validity.CRASHED);
+    } catch (IOException e) {
+      throw new UsageException(
+          "Cannot run %s: %s. Correct --harness, or leave it out.",
+          program.getFirst(), e.getMessage());
+    }
+  }
+
+  /** Returns the target of the symbolic link, or empty if it does not exist. */
+  private static Optional<Path> target(Path latest) {
+    try {
+      return Optional.of(latest.toRealPath());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private List<String> harnessCommand() {
+    if (harness == null) {
+      return CommandText.ownCommand();
+    }
+    if (harness.getNameCount() == 1 && !harness.isAbsolute() && !Files.exists(harness)) {
+      return List.of(harness.toString()); // may be on the PATH
+    }
+    boolean isProgram = Files.isExecutable(harness) && !Files.isDirectory(harness);
+    require(isProgram, "There is no program %s. Correct --harness, or leave it out.", harness);
+    return List.of(harness.toAbsolutePath().toString());
+  }
+
+  // --------------------------------------------------------------------------- scenario arguments
+
+  /** Returns the store in which the scenario's run is saved. */
+  private static Path store(Scenario scenario) {
+    TestFlags flags = flags(scenario, true);
+    String sentence = "The table needs the runs' files. Leave out --no-store in %s.";
+    require(!flags.noStore, sentence, scenario.name());
+    return flags.store;
+  }
+
+  private static TestFlags flags(Scenario scenario, boolean isTolerant) {
+    try {
+      return TestFlags.parse(scenario.arguments(), isTolerant);
+    } catch (ParameterException e) {
+      throw wrong(scenario, ParseErrors.explain(e, "maelstrom-bench test"));
+    }
+  }
+
+  private static Limits limits(Scenario scenario) {
+    try {
+      return Limits.parse(Flags.split(String.join(" ", scenario.limits())));
+    } catch (IllegalArgumentException e) {
+      throw wrong(scenario, e.getMessage() + ".");
+    }
+  }
+
+  private static UsageException wrong(Scenario scenario, String sentence) {
+    return new UsageException("In scenario %s: %s", scenario.name(), sentence);
+  }
+}

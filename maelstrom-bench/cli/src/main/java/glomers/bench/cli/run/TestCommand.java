@@ -1,0 +1,249 @@
+package glomers.bench.cli.run;
+
+import static glomers.bench.options.Setting.MODELS;
+import static glomers.bench.options.Setting.WORKLOAD;
+import static glomers.bench.terminal.UsageException.require;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.ShardFlags;
+import glomers.bench.cli.options.Subcommand;
+import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.output.FailureOutput;
+import glomers.bench.cli.output.LogPrinter;
+import glomers.bench.cli.output.RunFiles;
+import glomers.bench.cli.output.RunWatch;
+import glomers.bench.cli.output.SweepOutput;
+import glomers.bench.explain.Summary;
+import glomers.bench.launch.Programs;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Settings;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.page.PageWriter;
+import glomers.bench.run.HistoryWriter;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Result;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
+import glomers.bench.search.SeedRun;
+import glomers.bench.store.RunFolder;
+import glomers.bench.store.RunReport;
+import glomers.bench.suite.Course;
+import glomers.bench.terminal.CommandText;
+import glomers.bench.terminal.ShutdownHook;
+import glomers.bench.terminal.UsageException;
+import glomers.bench.workload.WorkloadKind;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code test}: Maelstrom's command of the same name. */
+@Command(name = "test")
+public final class TestCommand extends Subcommand {
+
+  @Mixin TestFlags flags = new TestFlags();
+  @Mixin ShardFlags sweeping = new ShardFlags();
+
+  @Mixin Replay.Options replaying = new Replay.Options();
+
+  public TestCommand(Session session) {
+    super(session);
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (flags.plan != null) {
+      require(
+          flags.runs == null && flags.seed == null && !flags.given().has(Setting.WORKLOAD),
+          "--plan already sets --workload, --seed and --runs. Leave them out.");
+      require(flags.bin != null, "--plan needs --bin, the node's program.");
+      Plan stored = Programs.plan(flags.plan);
+      Plan plan = flags.arguments.isEmpty() ? stored : stored.withArguments(flags.arguments);
+      SeedTest test = Programs.replay(plan, flags.bin, flags.nodeOptions);
+      return replaying.areGiven()
+          ? Replay.run(test, replaying, terminal, session.arguments())
+          : run(test, CommandText.of(session.arguments())).exitStatus();
+    }
+    long seed = flags.seedOrNew();
+    TestOptions options = flags.read(seed);
+    if (options.adversity().nemeses().stream().anyMatch(NemesisKind::takesNodesDown)
+        && options.adversity().maxDown().isEmpty()
+        && options.maxDownOrMinority() < options.nodes().size()) {
+      print(
+          "Only a minority of the nodes can be down at once. To allow all of them, as Maelstrom does, add --max-down all.");
+    }
+    require(
+        !sweeping.areGiven() || flags.runs != null && flags.testCount == 1,
+        "--shard and --results need --simulate and --runs.");
+    if (replaying.areGiven()) {
+      require(
+          flags.seed != null && flags.runs == null && flags.testCount == 1,
+          "--until and --debug replay a single run. Select it with --seed or --plan, and leave out --runs.");
+      return Replay.run(test(options), replaying, terminal, session.arguments());
+    }
+    // Treat --runs 1 as a sweep too, because only a sweep checks that a valid run is reproducible.
+    if (flags.runs != null && flags.simulate && flags.testCount == 1) {
+      return sweep(test(options));
+    }
+    Validity validity = Validity.VALID;
+    for (int i = 0; i < flags.testCount && validity == Validity.VALID; i++) {
+      SeedTest test = test(options.withSeed(seed + i));
+      validity = run(test, flags.program().testCommand(test));
+    }
+    return validity.exitStatus();
+  }
+
+  private SeedTest test(TestOptions options) throws IOException {
+    ProgramSource program =
+        flags.simulate
+            ? Programs.load(flags.bin, flags.arguments, flags.nodeOptions)
+            : Programs.processes(flags.bin);
+    return new SeedTest(options, program, flags.arguments);
+  }
+
+  private int sweep(SeedTest test) {
+    TestOptions options = test.options();
+    // A shard must report all of its seeds.
+    Policy policy =
+        Policy.SWEEP
+            .stopping(sweeping.areGiven() ? Policy.Stop.NEVER : Policy.Stop.IF_HOPELESS)
+            .shrinkingFor(flags.shrinkSeconds())
+            .limitedTo(sweeping.shard(flags.seed != null));
+    var output =
+        new SweepOutput(terminal, flags.program().testCommand(test, "--runs", "" + flags.runs));
+    output.expect(options.workload(), flags.runs, Limits.NONE, flags.program());
+    test.program().diagnostic().ifPresent(this::print);
+    output.announce(options.workload(), options.seed(), flags.runs, policy.shard());
+    Series series = Series.ofSeeds(options.workload(), test, flags.runs, Limits.NONE);
+    Result result =
+        output.record(sweeping.results(), () -> Runner.run(List.of(series), policy, output));
+    output.printFailures(result.validity());
+    if (!sweeping.areGiven() && output.results.missing() > 0) {
+      print(
+          "Every run so far was aborted, so the remaining %,d seeds are skipped.",
+          output.results.missing());
+    }
+    RuleSet others = options.demands().rules() == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
+    output.printVerdict(result, Optional.of(others), "");
+    output.explain(result, flags.store());
+    if (result.validity() == Validity.VALID) {
+      recommendSearch(options);
+    }
+    return result.validity().exitStatus();
+  }
+
+  /** Recommends a search, because random faults rarely expose consistency bugs. */
+  private void recommendSearch(TestOptions options) {
+    WorkloadKind kind = WorkloadKind.of(options);
+    if (!kind.isTransactional() && kind != WorkloadKind.LIN_KV
+        || options.nodes().size() == 1
+        || options.adversity().isAdaptive()
+        || flags.plan != null) {
+      return;
+    }
+    Settings settings = Settings.NONE.with(WORKLOAD, options.workload());
+    if (kind.isTransactional()) {
+      settings = settings.with(MODELS, options.demands().consistencyModels());
+    }
+    print("A test like this misses most consistency bugs. To search for them, run:");
+    print("  " + flags.program().command("swarm", settings, List.of(), flags.arguments));
+  }
+
+  /** Performs a single run, prints its verdict, saves its files, and shrinks it if it failed. */
+  private Validity run(SeedTest test, String command) throws IOException {
+    TestOptions options = test.options();
+    boolean isSimulated = test.isSimulated();
+    test.program().diagnostic().ifPresent(this::print);
+    String title = RunFiles.title(options);
+    print((isSimulated ? "Simulating " : "Testing ") + flags.bin + ": " + title);
+    Optional<RunFolder> folder = flags.store().map(_ -> createFolder(options));
+    var watch = new RunWatch(new LogPrinter(terminal, flags, ""), isSimulated, folder);
+    if (!isSimulated && folder.isPresent()) {
+      try {
+        watch.beginFiles(folder.get(), title, command, options);
+      } catch (IOException e) {
+        print("Cannot write the run's files while it is running: " + e);
+      }
+    }
+    Result result;
+    // If the bench is interrupted, kill the nodes. Paused nodes would otherwise never exit.
+    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      result =
+          Runner.run(
+              List.of(Series.of(test)), Policy.INSPECT.shrinkingFor(flags.shrinkSeconds()), watch);
+    }
+    watch.close();
+    Optional<Result.Failure> failure = result.failures().stream().findFirst();
+    SeedRun run =
+        failure
+            .filter(_ -> folder.isPresent())
+            .flatMap(Result.Failure::run)
+            .orElseGet(watch::lastRun);
+    RunVerdict verdict = run.verdict();
+    Optional<Plan> plan = failure.flatMap(_ -> run.record().plan());
+    String historyHash =
+        write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
+    print(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
+    if (!verdict.validity().isFailure()) {
+      print(Course.compareWithLimits(options, RunMetrics.of(failure.isEmpty(), verdict.results())));
+    }
+    folder.map(RunFolder::path).ifPresent(path -> printFiles(path, verdict, isSimulated));
+    if (isSimulated) {
+      print("  reproduce     " + command);
+      print("  history hash  " + historyHash);
+      var output = new FailureOutput(terminal, flags.program(), flags.store());
+      failure.ifPresent(failed -> output.shrink(failed, folder.map(RunFolder::path), false));
+    }
+    if (failure.isEmpty()) {
+      recommendSearch(options);
+    }
+    return result.validity();
+  }
+
+  private RunFolder createFolder(TestOptions options) {
+    try {
+      return RunFolder.create(flags.store, options.workload());
+    } catch (IOException e) {
+      throw new UsageException(
+          "Cannot write results to %s: %s. Choose another folder with --store, or none with --no-store.",
+          flags.store, e);
+    }
+  }
+
+  /** Writes the run's files, if it has a folder, and returns its history's hash. */
+  private String write(Optional<RunFolder> folder, RunReport report) throws IOException {
+    if (folder.isPresent()) {
+      terminal.progress("  writing the run's files");
+      try {
+        return RunFiles.write(report, folder.get()).results().path("history-sha256").asString();
+      } catch (IOException e) {
+        print(RunFiles.NOT_WRITTEN + e);
+      }
+    }
+    return HistoryWriter.write(report.run().record().history(), OutputStream.nullOutputStream());
+  }
+
+  private void printFiles(Path folder, RunVerdict verdict, boolean isSimulated) {
+    print("  files         " + folder);
+    if (!isSimulated && verdict.validity() == Validity.INVALID) {
+      String later = CommandText.of("shrink", folder.toString(), "--bin", flags.bin.toString());
+      print("  shrink        " + later);
+    }
+    if (Files.exists(folder.resolve(PageWriter.NAME))) {
+      print("  report        " + folder.resolve(PageWriter.NAME));
+    }
+  }
+}

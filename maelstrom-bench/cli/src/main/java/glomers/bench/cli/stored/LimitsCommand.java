@@ -1,0 +1,90 @@
+package glomers.bench.cli.stored;
+
+import static glomers.bench.terminal.UsageException.require;
+
+import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.Subcommand;
+import glomers.bench.page.PageWriter;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.runner.Limits;
+import glomers.bench.store.FinishedRun;
+import glomers.bench.store.RunFolder;
+import glomers.bench.terminal.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code limits}: checks a finished run of this bench or Maelstrom against performance limits. */
+@Command(name = "limits")
+public final class LimitsCommand extends Subcommand {
+
+  @Parameters(paramLabel = "FOLDER")
+  Path folder;
+
+  @Option(names = "--messages-per-operation", paramLabel = "N")
+  Double messagesPerOperation;
+
+  @Option(names = "--median-millis", paramLabel = "MS")
+  Double medianMillis;
+
+  @Option(names = "--max-millis", paramLabel = "MS")
+  Double maxMillis;
+
+  public LimitsCommand(Session session) {
+    super(session);
+  }
+
+  @Override
+  public Integer call() {
+    Limits limits = limits();
+    require(
+        !limits.equals(Limits.NONE),
+        "Specify at least one limit: --messages-per-operation, --median-millis or --max-millis.");
+    require(Files.isDirectory(folder), "There is no folder " + folder + ". Run a test first.");
+    try {
+      RunMetrics metrics = FinishedRun.metrics(folder);
+      limits.compare(metrics).forEach(line -> print(line.toString()));
+      if (!metrics.isValid()) {
+        print("The run is not valid.");
+      }
+      noteOnPage(folder, limits).ifPresent(this::print);
+      return metrics.isValid() && limits.areKept(metrics) ? 0 : 1;
+    } catch (IOException e) {
+      throw new UsageException(e.getMessage());
+    }
+  }
+
+  /**
+   * Adds the limits to the run's report. An error while writing the report does not affect the
+   * verdict.
+   *
+   * @return an error message if the report could not be written
+   */
+  public static Optional<String> noteOnPage(Path folder, Limits limits) {
+    String sentence = "Cannot add the limits to the run's report: ";
+    try {
+      new RunFolder(folder).writeLimits(limits);
+      PageWriter.write(FinishedRun.read(folder), OptionalDouble.empty());
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(sentence + e.getMessage());
+    } catch (RuntimeException e) {
+      // A corrupt file can make the parsers throw any runtime exception.
+      String cause = " is corrupt or was written by another version (" + e.getMessage() + ").";
+      return Optional.of(sentence + folder + cause);
+    }
+  }
+
+  private Limits limits() {
+    return new Limits(optional(messagesPerOperation), optional(medianMillis), optional(maxMillis));
+  }
+
+  private static OptionalDouble optional(Double value) {
+    return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+  }
+}

@@ -1,0 +1,176 @@
+package glomers.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.junit.Seeds;
+import glomers.bench.options.Settings;
+import glomers.core.message.CounterVerbs;
+import glomers.core.runtime.Nodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongBinaryOperator;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Gives the same nodes to every caller of the runner, and requires the same verdict and the same
+ * smallest run. The site's {@code LearnerProgramTest} does so for the editor.
+ */
+public final class CallersTest {
+
+  /** The scenario of challenge 4, on one node and shortened. */
+  private static final String CHANGES = " --node-count 1 --time-limit 1 --rules maelstrom --seed 1";
+
+  private static final String OPTIONS = " -w g-counter --rate 100 --nemesis partition" + CHANGES;
+
+  @TempDir Path directory;
+
+  /** Runs a counter that calls a function with the sum and the delta of each addition. */
+  private static void count(String[] options, LongBinaryOperator addition) {
+    Nodes.run(
+        options,
+        CounterVerbs.Request.class,
+        context -> {
+          long[] sum = new long[1];
+          return request -> {
+            if (request.body() instanceof CounterVerbs.Add add) {
+              sum[0] = addition.applyAsLong(sum[0], add.delta());
+              context.reply(request, new CounterVerbs.AddOk());
+            } else {
+              context.reply(request, new CounterVerbs.ReadOk(sum[0]));
+            }
+          };
+        });
+  }
+
+  public static final class Correct {
+    public static void main(String[] options) {
+      count(options, Long::sum);
+    }
+  }
+
+  public static final class Overwriting {
+    public static void main(String[] options) {
+      count(options, (_, delta) -> delta);
+    }
+  }
+
+  public static final class Crashing {
+    public static void main(String[] options) {
+      count(
+          options,
+          (sum, delta) -> {
+            if (sum > 5) {
+              throw new AssertionError("the sum is too large");
+            }
+            return sum + delta;
+          });
+    }
+  }
+
+  @Test
+  void every_caller_passes_a_correct_node() throws IOException {
+    assertThat(outputs(Correct.class, Correct::main))
+        .hasSize(5)
+        .allSatisfy((_, output) -> assertThat(verdict(output)).isEqualTo("VALID"));
+  }
+
+  @Test
+  void every_caller_shrinks_a_wrong_result_to_the_same_run() throws IOException {
+    assertSameFailure("INVALID", outputs(Overwriting.class, Overwriting::main));
+  }
+
+  @Test
+  void every_caller_shrinks_a_crash_to_the_same_run() throws IOException {
+    assertSameFailure("ABORTED", outputs(Crashing.class, Crashing::main));
+  }
+
+  @Test
+  void a_search_reaches_the_same_result_as_the_command_that_it_prints() throws IOException {
+    String search =
+        BenchCli.run(
+                "swarm -w g-counter --mode deep --runs 1 --rate 100 --no-store"
+                    + CHANGES
+                    + " --bin "
+                    + write(Overwriting.class))
+            .out();
+    String command =
+        search.lines().filter(line -> line.startsWith("  reproduce ")).findFirst().orElseThrow();
+
+    assertSameFailure(
+        "INVALID",
+        Map.of(
+            "swarm",
+            search,
+            "test",
+            BenchCli.run(command.replaceFirst(".*? test ", "test --no-store ")).out()));
+  }
+
+  private static void assertSameFailure(String verdict, Map<String, String> outputs) {
+    List<String> expected = smallestRun(outputs.get("test"));
+    assertThat(expected).hasSizeGreaterThan(1);
+    assertThat(outputs)
+        .allSatisfy((caller, output) -> {
+          assertThat(smallestRun(output)).as(output).isEqualTo(expected);
+          if (!caller.equals("shrink")) {
+            assertThat(verdict(output)).as(output).isEqualTo(verdict);
+          }
+        });
+  }
+
+  private Path write(Class<?> node) throws IOException {
+    return Files.writeString(
+        directory.resolve("Counter.java"),
+        "void main(String[] options) { %s.main(options); }".formatted(node.getCanonicalName()));
+  }
+
+  /** Returns what each caller prints about a node. */
+  private Map<String, String> outputs(Class<?> node, Nodes.Main<RuntimeException> main)
+      throws IOException {
+    Path bin = write(node);
+    Path store = directory.resolve("store");
+    String test = "test --simulate --bin " + bin + OPTIONS;
+    Map<String, String> outputs = new LinkedHashMap<>();
+    outputs.put("test", BenchCli.run(test + " --store " + store).out());
+    outputs.put("sweep", BenchCli.run(test + " --runs 1 --no-store").out());
+    outputs.put(
+        "course", BenchCli.run("4 " + bin + " --no-quick --runs 1 --no-store" + CHANGES).out());
+    try {
+      Seeds.of(Settings.parse(OPTIONS).toOptions(), 1).areValid(main);
+      outputs.put("JUnit", "VALID  ");
+    } catch (AssertionError failure) {
+      outputs.put("JUnit", failure.getMessage());
+    }
+    Path list = Files.writeString(directory.resolve("list.txt"), "one | --bin " + bin + OPTIONS);
+    BenchCli suite = BenchCli.run("suite --simulate --runs 1 " + list);
+    outputs.put("suite", suite.status() == 0 ? "VALID  " : suite.out());
+    if (suite.status() != 0) {
+      outputs.put(
+          "shrink", BenchCli.run("shrink " + store.resolve("latest") + " --bin " + bin).out());
+    }
+    return outputs;
+  }
+
+  private static String verdict(String output) {
+    return Pattern.compile("(?m)^(VALID|INVALID|UNKNOWN|ABORTED)  ")
+        .matcher(output)
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  /** Returns the size and the trace of the smallest run. */
+  private static List<String> smallestRun(String output) {
+    return output
+        .lines()
+        .dropWhile(line -> !line.startsWith("Smallest failing run"))
+        .filter(line -> line.matches("Smallest.*| +[\\d.]+ s  .*"))
+        .toList();
+  }
+}

@@ -1,0 +1,268 @@
+package glomers.bench.run;
+
+import glomers.bench.client.Invocation;
+import glomers.bench.history.Deaths;
+import glomers.bench.history.Operation;
+import glomers.bench.network.Network;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.workload.FinalPhase;
+import glomers.bench.workload.WorkloadKind;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Ends a run that has a recovery deadline. Clients repeat the final reads until the nodes have
+ * converged, and then retry each type of operation until it succeeds. The reads come first, because
+ * a new write could repair a replica that would otherwise stay stale.
+ *
+ * <p>The history keeps only the last attempt at the final reads, so the checkers see a run with a
+ * longer recovery time.
+ */
+final class RecoveryPhase {
+
+  /** The anomalies of nodes that do not serve their final reads yet. */
+  private static final Set<String> UNANSWERED =
+      Set.of("no-final-read", "unanswered-final-read", "unseen");
+
+  /** The anomalies of replicas that have not caught up yet. */
+  private static final Set<String> LAGGING =
+      Set.of("lost", "incomplete-node", "wrong-sum", "nodes-disagree", "divergence", "lost-write");
+
+  /** The round of retried operations, which follows the two rounds of final reads. */
+  private static final int RETRY_ROUND = 3;
+
+  /** The first number beyond the keys and values that the generators use. */
+  private static final long UNUSED_VALUE = 1_000_000;
+
+  /**
+   * Delays the final reads, which would otherwise begin at a round time, together with the nodes'
+   * periodic messages. See {@link RemoteReads}.
+   */
+  static final long READ_OFFSET_NANOS = TimeUnit.MILLISECONDS.toNanos(37);
+
+  private static final long FIRST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final TestRun run;
+  private final WorkloadKind kind;
+  private final List<Worker> workers;
+  private final long spanNanos;
+  private final long startNanos;
+  private final RemoteReads remoteReads = new RemoteReads();
+
+  private Optional<Operation> unresolved = Optional.empty();
+
+  /**
+   * Creates the phase when all faults have ended.
+   *
+   * @param workers the workers, starting with one per node
+   */
+  RecoveryPhase(TestRun run, List<Worker> workers) {
+    this.run = run;
+    this.kind = WorkloadKind.of(run.options);
+    this.workers = workers;
+    this.spanNanos = (long) (1e9 * run.options.load().recoveryDeadlineSeconds().orElseThrow());
+    this.startNanos = run.elapsedNanos() + READ_OFFSET_NANOS;
+    run.network.observe(remoteReads);
+  }
+
+  /** Performs the final reads, and repeats them with growing pauses while the nodes may be late. */
+  void read(FinalPhase reads) {
+    int first = run.history().size();
+    remoteReads.reset();
+    run.readFinally(
+        reads,
+        workers,
+        () -> {
+          long spentNanos = run.elapsedNanos() - startNanos;
+          if (spentNanos < spanNanos && mayBeLate()) {
+            // Polls stay in the history, because they commit offsets, and later polls add to them.
+            boolean areKept = kind == WorkloadKind.KAFKA;
+            long pauseNanos =
+                Math.min(Math.max(spentNanos, MAX_BACKOFF_NANOS), spanNanos - spentNanos);
+            run.observer.awaitsRecovery();
+            run.loop.after(
+                pauseNanos,
+                () -> {
+                  run.keepOperations(areKept ? run.history().size() : first);
+                  read(reads);
+                });
+          } else {
+            List<Operation> attempt = run.history().subList(first, run.history().size());
+            probe(kind == WorkloadKind.LIN_KV ? unanswered(attempt) : List.of());
+          }
+        });
+  }
+
+  private List<Invocation> unanswered(List<Operation> reads) {
+    return reads.stream()
+        .filter(read -> !isServed(read))
+        .map(read -> new Invocation(read.function(), read.input()))
+        .toList();
+  }
+
+  /** Returns whether an operation has a result. A missing key is a result that the checker sees. */
+  private boolean isServed(Operation operation) {
+    return operation.isOk()
+        || kind == WorkloadKind.LIN_KV
+            && operation.function().equals("read")
+            && operation.errorKind() == Operation.ErrorKind.NO_SUCH_KEY;
+  }
+
+  /** Returns whether the run has anomalies, but only those that more time could resolve. */
+  private boolean mayBeLate() {
+    if (!kind.converges()) {
+      return false;
+    }
+    Deaths excuses = RunChecker.excuses(run.options, run.memoryLosses());
+    Set<String> types;
+    try {
+      types =
+          new HashSet<>(
+              run.workload.briefChecker(excuses).check(run.history()).anomalyCounts().keySet());
+    } catch (IllegalArgumentException e) {
+      return false; // the check of the whole run reports this error
+    }
+    boolean isSettled = types.isEmpty() && run.waiting.isEmpty();
+    types.removeAll(UNANSWERED);
+    if (kind == WorkloadKind.KAFKA || !remoteReads.arePrevalent()) {
+      types.removeAll(LAGGING);
+    }
+    return !isSettled && types.isEmpty();
+  }
+
+  /**
+   * Retries each type of operation at every node. A linearizable store needs only one node that
+   * serves requests, such as its leader.
+   *
+   * @param finalReads final reads to retry first
+   */
+  void probe(List<Invocation> finalReads) {
+    run.network.statistics().endCounting();
+    int first = run.history().size();
+    int nodes = kind == WorkloadKind.LIN_KV ? 1 : run.options.nodes().size();
+    var running = new AtomicInteger(nodes);
+    for (int node = 0; node < nodes; node++) {
+      Queue<Invocation> pending = new ArrayDeque<>(finalReads);
+      pending.addAll(run.workload.recoveryProbes(UNUSED_VALUE + node));
+      Runnable onEnd =
+          () -> {
+            if (running.decrementAndGet() == 0) {
+              finish(first);
+            }
+          };
+      new Prober(pending, node, onEnd).next();
+    }
+  }
+
+  private void finish(int firstProbe) {
+    List<Operation> history = run.history();
+    // The final reads cannot reflect later writes, so a checker would report those writes as lost.
+    if (kind.converges() || kind == WorkloadKind.CUSTOM) {
+      run.keepOperations(firstProbe);
+      unresolved = unresolved.map(operation -> operation.withIndex(run.beginOperation()));
+      unresolved.ifPresent(run::endOperation);
+    }
+    run.unresolved =
+        unresolved.map(last ->
+            new RunRecord.Unresolved(
+                last.index(),
+                history.stream()
+                    .anyMatch(one -> one.isOk() && one.function().equals(last.function()))));
+    run.loop.stop();
+  }
+
+  /** A client that retries each of its operations until it succeeds, or the deadline passes. */
+  private final class Prober {
+    private final Queue<Invocation> pending;
+    private final Runnable onEnd;
+    private int node;
+    private long beganNanos = run.elapsedNanos();
+    private int failures;
+
+    Prober(Queue<Invocation> pending, int node, Runnable onEnd) {
+      this.pending = pending;
+      this.node = node;
+      this.onEnd = onEnd;
+    }
+
+    void next() {
+      if (pending.isEmpty()) {
+        onEnd.run();
+      } else {
+        workers.get(node).invoke(pending.peek(), RETRY_ROUND, this::completed);
+      }
+    }
+
+    private void completed(Operation operation) {
+      int nodes = run.options.nodes().size();
+      if (isServed(operation)) {
+        pending.remove();
+        beganNanos = run.elapsedNanos();
+        failures = 0;
+        next();
+      } else if (++failures >= nodes && run.elapsedNanos() - beganNanos >= spanNanos) {
+        unresolved = unresolved.or(() -> Optional.of(operation));
+        onEnd.run();
+      } else {
+        // A node may refuse a request that another node serves, but it must not stay silent.
+        if (kind == WorkloadKind.LIN_KV || operation.errorKind() != Operation.ErrorKind.NO_ANSWER) {
+          node = (node + 1) % nodes;
+        }
+        run.observer.awaitsRecovery();
+        long backoffNanos = FIRST_BACKOFF_NANOS << Math.min(failures / nodes, Byte.SIZE);
+        run.loop.after(Math.min(backoffNanos, MAX_BACKOFF_NANOS), this::next);
+      }
+    }
+  }
+
+  /**
+   * Notices a node that completes a round trip to a peer or a service before it replies to a
+   * client. Such a node does not wait for replication, so time does not excuse its wrong reply.
+   * Reading again would hide, for example, a stale read from {@code seq-kv}.
+   */
+  private static final class RemoteReads implements Network.Observer {
+    /** The servers that each node has sent to since it received a request that is still open. */
+    private final Map<String, Set<String>> contactsByNode = new HashMap<>();
+
+    private final Set<String> nodesWithRoundTrip = new HashSet<>();
+    private int replies;
+    private int repliesAfterRoundTrips;
+
+    void reset() {
+      replies = 0;
+      repliesAfterRoundTrips = 0;
+    }
+
+    /** Returns whether round trips are the rule. A few may be periodic messages, by coincidence. */
+    boolean arePrevalent() {
+      return repliesAfterRoundTrips > 0 && 2 * repliesAfterRoundTrips >= replies;
+    }
+
+    @Override
+    public void saw(Packet packet, Fate fate, long nowNanos) {
+      if (fate == Fate.DELIVERED && Packet.isClient(packet.src())) {
+        contactsByNode.put(packet.dest(), new HashSet<>());
+        nodesWithRoundTrip.remove(packet.dest());
+      } else if (fate == Fate.PENDING && Packet.isClient(packet.dest())) {
+        contactsByNode.remove(packet.src());
+        replies++;
+        repliesAfterRoundTrips += nodesWithRoundTrip.remove(packet.src()) ? 1 : 0;
+      } else if (fate == Fate.PENDING && contactsByNode.containsKey(packet.src())) {
+        contactsByNode.get(packet.src()).add(packet.dest());
+      } else if (fate == Fate.DELIVERED
+          && contactsByNode.getOrDefault(packet.dest(), Set.of()).contains(packet.src())) {
+        nodesWithRoundTrip.add(packet.dest());
+      }
+    }
+  }
+}

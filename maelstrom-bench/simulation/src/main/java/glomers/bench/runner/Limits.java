@@ -1,0 +1,66 @@
+package glomers.bench.runner;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import glomers.bench.flag.Flag;
+import glomers.bench.flag.Flags;
+import glomers.bench.run.RunMetrics;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+
+/**
+ * The performance limits of a scenario. A metric that has a limit must be measured, and must be
+ * below the limit.
+ */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+public record Limits(
+    @JsonProperty("messages-per-operation") @Flag(value = "--messages-per-operation", label = "N")
+        OptionalDouble messagesPerOperation,
+    @JsonProperty("median-millis") @Flag(value = "--median-millis", label = "MS")
+        OptionalDouble medianMillis,
+    @JsonProperty("max-millis") @Flag(value = "--max-millis", label = "MS")
+        OptionalDouble maxMillis) {
+
+  /** No limits. */
+  public static final Limits NONE =
+      new Limits(OptionalDouble.empty(), OptionalDouble.empty(), OptionalDouble.empty());
+
+  /**
+   * Parses options of the {@code limits} command, by name.
+   *
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  public static Limits parse(Map<String, String> words) {
+    return Flags.build(Limits.class, Flags.parse(words, Limits.class));
+  }
+
+  OptionalDouble to(Metric metric) {
+    return switch (metric) {
+      case MESSAGES -> messagesPerOperation;
+      case STABLE_MEDIAN -> medianMillis;
+      case STABLE_MAXIMUM -> maxMillis;
+      default -> OptionalDouble.empty();
+    };
+  }
+
+  /** Returns the metrics that have a limit. */
+  public List<Metric.Row> compare(RunMetrics metrics) {
+    return Metric.rows(metrics, this).stream().filter(row -> !row.limit().isEmpty()).toList();
+  }
+
+  public boolean areKept(RunMetrics metrics) {
+    return compare(metrics).stream().allMatch(Metric.Row::isKept);
+  }
+
+  /**
+   * Formats a limit without rounding, such as {@code 1,000} or {@code 1.5}. If 1.5 were shown as 2,
+   * a value of 1.6 would appear to meet it.
+   */
+  public static String grouped(double limit) {
+    int decimals =
+        Double.isFinite(limit) ? BigDecimal.valueOf(limit).stripTrailingZeros().scale() : 0;
+    return ("%,." + Math.max(0, decimals) + "f").formatted(limit);
+  }
+}

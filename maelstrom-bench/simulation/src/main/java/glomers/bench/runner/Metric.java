@@ -1,0 +1,127 @@
+package glomers.bench.runner;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.run.RunMetrics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
+
+/** A metric of a run, with the name, unit and precision that all tables use. */
+public enum Metric {
+  MESSAGES(
+      "Messages per operation",
+      "%,.2f",
+      RunMetrics::messagesPerOperation,
+      "Messages between nodes and services, divided by the number of client operations."),
+  BYTES(
+      "Bytes per operation",
+      "%,.0f",
+      RunMetrics::bytesPerOperation,
+      "Total size of those messages, divided by the number of client operations."),
+  MEDIAN(
+      "Latency, median",
+      "%,.1f ms",
+      RunMetrics::operationMedianMillis,
+      "Median latency of successful operations."),
+  MAXIMUM(
+      "Latency, maximum",
+      "%,.1f ms",
+      RunMetrics::operationMaxMillis,
+      "Latency of the slowest successful operation."),
+  STABLE_MEDIAN(
+      "Stable latency, median",
+      "%,.0f ms",
+      RunMetrics::medianMillis,
+      "Time from a value's acknowledgement to the last read without it. Counts only values that the run's last read contains."),
+  STABLE_MAXIMUM(
+      "Stable latency, maximum",
+      "%,.0f ms",
+      RunMetrics::maxMillis,
+      "Stable latency of the slowest value."),
+  OK(
+      "Operations that succeeded",
+      "%.2f %%",
+      metrics -> metrics.okFraction().stream().map(part -> 100 * part).findFirst(),
+      "The other operations failed or have an unknown outcome.");
+
+  private final String title;
+  private final String format;
+  private final Function<RunMetrics, OptionalDouble> value;
+  private final String meaning;
+
+  Metric(String title, String format, Function<RunMetrics, OptionalDouble> value, String meaning) {
+    this.title = title;
+    this.format = format;
+    this.value = value;
+    this.meaning = meaning;
+  }
+
+  /**
+   * One metric of one run.
+   *
+   * @param value the value with its unit; {@code none} if it was not measured
+   * @param limit the limit; empty if none was set
+   * @param isKept whether the value is within the limit; true if there is no limit
+   * @param meaning how the metric is measured
+   */
+  public record Row(String name, String value, String limit, boolean isKept, String meaning) {
+
+    /** Formats the metric with its limit. */
+    public String words() {
+      return "%s %s, %s%s"
+          .formatted(name.toLowerCase(Locale.ROOT), value, isKept ? "" : "NOT ", limit);
+    }
+
+    @Override
+    public String toString() {
+      return "%-24s %10s  %-15s %s".formatted(name, value, limit, isKept ? "kept" : "MISSED");
+    }
+  }
+
+  /** Returns the metrics that were measured or have a limit. */
+  public static List<Row> rows(RunMetrics metrics, Limits limits) {
+    List<Row> rows = new ArrayList<>();
+    for (Metric metric : values()) {
+      OptionalDouble value = metric.of(metrics);
+      OptionalDouble limit = limits.to(metric);
+      if (value.isPresent() || limit.isPresent()) {
+        String unit = metric.format.replaceFirst("[^ ]*", "");
+        rows.add(
+            new Row(
+                metric.title,
+                value.isPresent() ? metric.text(value) : "none",
+                limit.isPresent() ? "below " + Limits.grouped(limit.getAsDouble()) + unit : "",
+                limit.isEmpty() || value.isPresent() && value.getAsDouble() < limit.getAsDouble(),
+                metric.meaning));
+      }
+    }
+    return rows;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  public OptionalDouble of(RunMetrics metrics) {
+    return value.apply(metrics);
+  }
+
+  /** Returns this metric's value in each seed that measured it. */
+  public DoubleStream of(List<RunMetrics> seeds) {
+    return seeds.stream().map(value).flatMapToDouble(OptionalDouble::stream);
+  }
+
+  /** Returns the median over seeds; for an even count, the higher of the two middle values. */
+  public OptionalDouble median(List<RunMetrics> seeds) {
+    return of(seeds).sorted().skip(of(seeds).count() / 2).findFirst();
+  }
+
+  /** Formats a value with its unit; empty if it was not measured. */
+  public String text(OptionalDouble measured) {
+    return measured.isPresent() ? format(format, measured.getAsDouble()) : "";
+  }
+}

@@ -1,0 +1,91 @@
+package glomers.bench.runner;
+
+import glomers.bench.node.ProgramSource;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun.Detail;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntFunction;
+
+/**
+ * How a {@link Runner} performs its runs.
+ *
+ * @param repetition which runs are simulated twice to check that they are reproducible, by index
+ * @param shrinkSeconds the time limit for shrinking all failures; empty to shrink none
+ * @param shard the part of the runs to perform
+ * @param fallback starts the program as processes if it cannot be simulated
+ */
+public record Policy(
+    Stop stop,
+    Detail detail,
+    IntFunction<Repetition> repetition,
+    OptionalInt shrinkSeconds,
+    Shard shard,
+    Optional<Fallback> fallback) {
+
+  public static final int DEFAULT_SHRINK_SECONDS = 20;
+
+  /** Stops at the first run that does not pass. */
+  public static final Policy CHECK =
+      of(Stop.AT_FIRST_FAILURE, Detail.METRICS, _ -> Repetition.NEVER);
+
+  /** Like {@link #CHECK}, but skips the expensive metrics. */
+  public static final Policy BRIEF_CHECK =
+      of(Stop.AT_FIRST_FAILURE, Detail.BRIEF, _ -> Repetition.NEVER);
+
+  /** Keeps everything about a run, for its files and its report. */
+  public static final Policy INSPECT =
+      of(Stop.AT_FIRST_FAILURE, Detail.FULL, _ -> Repetition.OF_FAILURES);
+
+  /** Performs all of many runs, and checks that a sample of them is reproducible. */
+  public static final Policy SWEEP = of(Stop.NEVER, Detail.BRIEF, Repetition::inSweep);
+
+  /** Decides after each run whether to skip the remaining runs. */
+  @FunctionalInterface
+  public interface Stop {
+    Stop NEVER = (_, _) -> false;
+    Stop AT_FIRST_FAILURE = (last, _) -> last.preventsPass();
+
+    /** Stops if the first five runs were all aborted. */
+    Stop IF_HOPELESS = (_, tally) -> tally.seeds() == 5 && tally.aborted() == 5;
+
+    boolean isDue(Finished last, Tally tally);
+  }
+
+  /** Replaces a simulation that cannot reach a verdict. */
+  @FunctionalInterface
+  public interface Fallback {
+    /**
+     * Returns the program as processes.
+     *
+     * @param reason why it cannot be simulated, as a sentence without its full stop
+     */
+    ProgramSource processes(String reason);
+  }
+
+  private static Policy of(Stop stop, Detail detail, IntFunction<Repetition> repetition) {
+    return new Policy(
+        stop,
+        detail,
+        repetition,
+        OptionalInt.of(DEFAULT_SHRINK_SECONDS),
+        Shard.WHOLE,
+        Optional.empty());
+  }
+
+  public Policy stopping(Stop other) {
+    return new Policy(other, detail, repetition, shrinkSeconds, shard, fallback);
+  }
+
+  public Policy shrinkingFor(OptionalInt seconds) {
+    return new Policy(stop, detail, repetition, seconds, shard, fallback);
+  }
+
+  public Policy limitedTo(Shard part) {
+    return new Policy(stop, detail, repetition, shrinkSeconds, part, fallback);
+  }
+
+  public Policy fallingBackTo(Fallback processes) {
+    return new Policy(stop, detail, repetition, shrinkSeconds, shard, Optional.of(processes));
+  }
+}

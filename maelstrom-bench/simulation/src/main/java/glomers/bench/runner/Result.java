@@ -1,0 +1,126 @@
+package glomers.bench.runner;
+
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.SeedRun.Detail;
+import glomers.bench.search.Shrinker;
+import glomers.bench.search.Shrunk;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The verdict of a {@link Runner}'s runs, and the runs that explain it. */
+public final class Result {
+
+  private final Tally tally;
+  private final List<Failure> failures;
+  private final Policy policy;
+
+  /** When the first failure began to be shrunk. All failures share one time limit. */
+  private OptionalLong shrinkStartNanos = OptionalLong.empty();
+
+  Result(Tally tally, List<Finished> failures, Policy policy) {
+    this.tally = tally;
+    this.failures = failures.stream().map(Failure::new).toList();
+    this.policy = policy;
+  }
+
+  public Tally tally() {
+    return tally;
+  }
+
+  public Validity validity() {
+    return tally.validity();
+  }
+
+  /**
+   * Returns the first run with each kind of finding that prevents a pass, starting with the runs
+   * that had the mildest conditions. A valid run that exceeds a limit is not among them.
+   */
+  public List<Failure> failures() {
+    return failures;
+  }
+
+  /** Returns whether the time for shrinking has been used up. */
+  public boolean isShrinkTimeUp() {
+    return shrinkStartNanos.isPresent()
+        && System.nanoTime() - shrinkStartNanos.getAsLong()
+            >= 1e9 * policy.shrinkSeconds().orElse(0);
+  }
+
+  /** A run that is not valid. It is explained and shrunk on demand, after the verdict is known. */
+  public final class Failure {
+    private final Finished finished;
+    private Optional<SeedRun> explained = Optional.empty();
+
+    private Failure(Finished finished) {
+      this.finished = finished;
+    }
+
+    public Trial trial() {
+      return finished.trial();
+    }
+
+    public SeedOutcome outcome() {
+      return finished.outcome();
+    }
+
+    /**
+     * Returns the run with its messages, its plan and its explanation; empty if the bench could not
+     * finish the run. The test is simulated again if its messages were not kept.
+     */
+    public Optional<SeedRun> run() {
+      explained = explained.or(() -> finished.run().map(this::explain));
+      return explained;
+    }
+
+    private SeedRun explain(SeedRun run) {
+      SeedTest test = trial().test();
+      RunRecord record = run.record();
+      if (record.messages().isEmpty() && test.isSimulated()) {
+        return SeedRun.recorded(test);
+      }
+      Optional<Plan> plan = record.plan().or(() -> Optional.of(test.toPlan()));
+      RunRecord planned =
+          record.withEvents(
+              record.history(), record.faults(), record.messages(), record.logs().lines(), plan);
+      return policy.detail() == Detail.FULL
+          ? new SeedRun(planned, run.verdict())
+          : SeedRun.check(planned, _ -> {});
+    }
+
+    /**
+     * Returns whether the policy allows shrinking, and a smaller run could explain the failure. The
+     * failure must be reproducible, and must follow an operation. Every smaller run would have a
+     * message storm too.
+     */
+    public boolean canShrink() {
+      return policy.shrinkSeconds().isPresent()
+          && outcome().validity().isFailure()
+          && finished
+              .run()
+              .map(SeedRun::record)
+              .filter(
+                  run -> run.isRepeatable() && !run.isAbortedStorm() && !run.history().isEmpty())
+              .isPresent();
+    }
+
+    /** Returns the smallest run that fails in the same way, if the failure can be shrunk. */
+    public Optional<Shrunk> shrink(Shrinker.Progress progress) {
+      if (!canShrink()) {
+        return Optional.empty();
+      }
+      SeedRun failed = run().orElseThrow();
+      shrinkStartNanos = OptionalLong.of(shrinkStartNanos.orElse(System.nanoTime()));
+      return Shrinker.shrink(
+          trial().test().program(),
+          failed,
+          shrinkStartNanos.getAsLong(),
+          policy.shrinkSeconds().getAsInt(),
+          progress);
+    }
+  }
+}

@@ -1,0 +1,256 @@
+package glomers.bench.runner;
+
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedPool;
+import glomers.bench.search.SeedRun.Detail;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Performs runs in parallel, and combines their verdicts in the order of the runs, so the result
+ * does not depend on timing. An instance serves one call.
+ */
+public final class Runner {
+
+  /** Beyond this processor time, running the longest scenario in real time would be faster. */
+  private static final int MAX_SIMULATION_SECONDS = 40;
+
+  /** More node processes than this would compete for the processor, and distort the latencies. */
+  private static final int MAX_PROCESSES = 25;
+
+  private static final Comparator<Finished> MILDEST_FIRST =
+      Comparator.comparingInt(run -> run.outcome().harshConditions().size());
+
+  /** Receives the progress of the runs. */
+  @FunctionalInterface
+  public interface Listener {
+    Listener NONE = _ -> {};
+
+    /** Receives each run that has ended, in order, on the caller's thread. */
+    void finished(Finished run);
+
+    /** Returns the observer of a run that is about to start. Any thread may call this method. */
+    default RunObserver observe(Trial trial) {
+      return RunObserver.NONE;
+    }
+
+    /** Receives a sentence about a change in how the runs are performed. */
+    default void note(String sentence) {}
+  }
+
+  private final Policy policy;
+  private final Listener listener;
+  private final Tally tally = new Tally();
+  private final Map<String, Finished> failuresByFinding = new LinkedHashMap<>();
+
+  /** The outcomes of runs that several series share; see {@link #performShared}. */
+  private final Map<SeedTest, SeedOutcome> shared = new ConcurrentHashMap<>();
+
+  private List<Series> all = List.of();
+  private Optional<ProgramSource> processes = Optional.empty();
+  private int maxProcesses = MAX_PROCESSES;
+  private boolean isStopped;
+
+  private Runner(Policy policy, Listener listener) {
+    this.policy = policy;
+    this.listener = listener;
+  }
+
+  /** Performs the runs of each series in turn, until the policy stops them. */
+  public static Result run(List<Series> series, Policy policy, Listener listener) {
+    Runner runner = new Runner(policy, listener);
+    runner.all = series;
+    runner.performAll();
+    return runner.result();
+  }
+
+  /** Performs the runs that a search samples, until the search is over. */
+  public static Result search(Search search, Policy policy, Listener listener) {
+    return new Runner(policy, listener).addAll(search.tasks(policy.shard()));
+  }
+
+  /**
+   * Simulates as many runs of a series as end within the given time, to estimate a failure rate.
+   */
+  public static Tally sample(Series series, Duration time) {
+    long startNanos = System.nanoTime();
+    BooleanSupplier isTimeUp = () -> System.nanoTime() - startNanos >= time.toNanos();
+    Stream<Supplier<Optional<Finished>>> tasks =
+        IntStream.range(0, series.size())
+            .takeWhile(_ -> !isTimeUp.getAsBoolean())
+            .mapToObj(index -> new Trial(series, index, series.tests().apply(index)))
+            .map(trial ->
+                () ->
+                    ProcessorBudget.perform(
+                        trial,
+                        () ->
+                            trial.performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE),
+                        () -> MAX_SIMULATION_SECONDS,
+                        isTimeUp));
+    return new Runner(Policy.SWEEP, Listener.NONE).addAll(tasks.iterator()).tally();
+  }
+
+  private Result addAll(Iterator<Supplier<Optional<Finished>>> tasks) {
+    try (Stream<Optional<Finished>> runs = SeedPool.inOrder(tasks)) {
+      runs.flatMap(Optional::stream).forEach(this::add);
+    }
+    return result();
+  }
+
+  private Result result() {
+    return new Result(
+        tally, failuresByFinding.values().stream().sorted(MILDEST_FIRST).toList(), policy);
+  }
+
+  private void add(Finished run) {
+    tally.add(run.outcome(), run.isWithinLimits(), run.trial().series().isExploratory());
+    if (run.preventsPass() && !run.outcome().isValid()) {
+      failuresByFinding.merge(
+          run.outcome().findings().stream().findFirst().orElse(""),
+          run,
+          BinaryOperator.minBy(MILDEST_FIRST));
+    }
+    listener.finished(run);
+    isStopped = policy.stop().isDue(run, tally);
+  }
+
+  private void performAll() {
+    while (!isStopped && remaining().findFirst().isPresent()) {
+      try (Stream<Finished> runs = start()) {
+        for (Iterator<Finished> next = runs.iterator(); !isStopped && next.hasNext(); ) {
+          Finished run = next.next();
+          if (fallsBackAfter(run)) {
+            break;
+          }
+          add(run);
+        }
+      } catch (Guest.Unsupported e) {
+        processes = Optional.of(policy.fallback().orElseThrow(() -> e).processes(e.reason()));
+      }
+    }
+  }
+
+  /** Returns the runs of this shard that have not ended. */
+  private Stream<Trial> remaining() {
+    int total = Math.clamp(all.stream().mapToLong(Series::size).sum(), 0, Integer.MAX_VALUE);
+    return policy.shard().places(total).skip(tally.seeds()).mapToObj(this::trial);
+  }
+
+  private Trial trial(int position) {
+    int order = 0;
+    int index = position;
+    while (index >= all.get(order).size()) {
+      index -= all.get(order++).size();
+    }
+    SeedTest test = all.get(order).tests().apply(index);
+    return new Trial(all.get(order), index, processes.map(test::withProgram).orElse(test));
+  }
+
+  /** Starts all remaining simulations, or the next few clusters of processes. */
+  private Stream<Finished> start() {
+    Trial first = remaining().findFirst().orElseThrow();
+    if (first.test().isSimulated()) {
+      return SeedPool.inOrder(remaining().map(this::task).iterator());
+    }
+    List<Supplier<Finished>> batch =
+        remaining()
+            .limit(Math.max(1, maxProcesses / first.test().options().nodes().size()))
+            .filter(trial -> trial.series() == first.series())
+            .map(this::task)
+            .toList();
+    // Wait for the whole batch, because a run in real time cannot be cancelled.
+    List<Finished> runs = SeedPool.inOrder(batch.iterator(), batch.size()).toList();
+    if (runs.size() > 1 && runs.stream().anyMatch(Runner::failedOnBusyMachine)) {
+      listener.note("A run failed on a busy machine. Repeating the runs one at a time.");
+      maxProcesses = 1;
+      return start();
+    }
+    return runs.stream();
+  }
+
+  private static boolean failedOnBusyMachine(Finished run) {
+    return !run.outcome().isValid()
+        && run.run().filter(it -> it.record().wasMachineBusy()).isPresent();
+  }
+
+  private Supplier<Finished> task(Trial trial) {
+    Repetition repetition =
+        trial.test().isSimulated() ? policy.repetition().apply(trial.index()) : Repetition.NEVER;
+    if (policy.detail() == Detail.BRIEF) {
+      return () -> performShared(trial, repetition);
+    }
+    if (policy.fallback().isEmpty() || !trial.test().isSimulated()) {
+      return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
+    }
+    Supplier<Finished> run =
+        () -> trial.performGuarded(repetition, policy.detail(), listener.observe(trial));
+    return () ->
+        ProcessorBudget.perform(trial, run, () -> MAX_SIMULATION_SECONDS, () -> false)
+            .orElseThrow();
+  }
+
+  /**
+   * Simulates a run once for all series that differ only in their checks. If the run passes their
+   * combined checks, it is valid for each. Otherwise it is simulated again with its own checks.
+   */
+  private Finished performShared(Trial trial, Repetition repetition) {
+    List<Demands> alike =
+        all.stream()
+            .filter(series -> trial.index() < series.size())
+            .map(series -> series.tests().apply(trial.index()))
+            .filter(trial.test()::runsLike)
+            .map(test -> test.options().demands())
+            .toList();
+    if (alike.size() > 1) {
+      SeedTest joint = trial.test().demanding(alike.stream().reduce(Demands::and).orElseThrow());
+      long startNanos = System.nanoTime();
+      if (!shared.containsKey(joint)) {
+        shared.put(
+            joint,
+            trial.with(joint).performGuarded(repetition, Detail.BRIEF, RunObserver.NONE).outcome());
+      }
+      if (shared.get(joint).isValid()) {
+        return new Finished(
+            trial, shared.get(joint), Optional.empty(), (System.nanoTime() - startNanos) / 1e9);
+      }
+    }
+    return trial.performGuarded(repetition, Detail.BRIEF, RunObserver.NONE);
+  }
+
+  /** Switches to processes if the nodes need too much processor time to be simulated. */
+  private boolean fallsBackAfter(Finished run) {
+    boolean isStorm = run.run().filter(it -> it.record().isAbortedStorm()).isPresent();
+    if (policy.fallback().isEmpty()
+        || run.outcome().validity() != Validity.UNKNOWN
+        || !isStorm && !run.outcome().isOutOfTime()) {
+      return false;
+    }
+    if (isStorm) {
+      listener.note(run.outcome().reason().lines().findFirst().orElse(""));
+    }
+    String reason =
+        isStorm
+            ? "The course tolerates a message storm, but a simulation cannot finish one"
+            : "Simulating this program is slower than running it";
+    processes = Optional.of(policy.fallback().get().processes(reason));
+    maxProcesses = 1; // one cluster of these nodes already uses all cores
+    return true;
+  }
+}

@@ -1,0 +1,183 @@
+package glomers.bench.runner;
+
+import glomers.bench.engine.Decisions;
+import glomers.bench.run.HarshCondition;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun.Detail;
+import glomers.bench.swarm.Configuration;
+import glomers.bench.swarm.FaultCoverage;
+import glomers.bench.swarm.Probe;
+import glomers.bench.swarm.SearchSpace;
+import glomers.bench.swarm.SwarmSchedule;
+import glomers.bench.swarm.SwarmSchedule.Turn;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The runs of a swarm search, each with its own configuration. If a seed fails, each harsh
+ * condition is removed in turn, and the mildest configuration that still fails is its result.
+ */
+public final class Search {
+
+  private final SearchSpace space;
+  private final Probe probe;
+  private final SwarmSchedule schedule;
+  private final long firstSeed;
+  private final int seedSeconds;
+  private final Series series;
+
+  /**
+   * Creates a search.
+   *
+   * @param maxSeeds how many seeds to try, unless the schedule ends the search earlier
+   * @param seedSeconds the processor time after which a seed has no verdict
+   */
+  public Search(
+      SearchSpace space,
+      Probe probe,
+      SwarmSchedule schedule,
+      long firstSeed,
+      int maxSeeds,
+      int seedSeconds) {
+    this.space = space;
+    this.probe = probe;
+    this.schedule = schedule;
+    this.firstSeed = firstSeed;
+    this.seedSeconds = seedSeconds;
+    this.series =
+        new Series(
+            space.workload(),
+            maxSeeds,
+            index -> sample(index).toTest(space.program()),
+            Limits.NONE,
+            true);
+  }
+
+  private Configuration sample(int index) {
+    long seed = firstSeed + index;
+    return schedule.isDeep(seed) ? space.sampleDeep(seed, probe) : space.sampleBroad(seed);
+  }
+
+  /** Returns a task for each seed. A task has no result if its seed is skipped or abandoned. */
+  Iterator<Supplier<Optional<Finished>>> tasks(Shard shard) {
+    return shard
+        .places(series.size())
+        .takeWhile(_ -> !schedule.isOver())
+        .<Supplier<Optional<Finished>>>mapToObj(
+            index -> () -> schedule.skips(firstSeed + index) ? Optional.empty() : simulate(index))
+        .iterator();
+  }
+
+  private Optional<Finished> simulate(int index) {
+    Configuration mildest = sample(index);
+    List<HarshCondition> conditions =
+        HarshCondition.allowedBy(mildest.settings().toOptions()).stream()
+            .filter(condition -> !space.given().has(condition.option()))
+            .toList();
+    if (!(schedule.begin(mildest.seed(), !conditions.isEmpty()).orElse(null)
+        instanceof Turn turn)) {
+      return Optional.empty();
+    }
+    Optional<Finished> result = simulate(index, mildest, turn);
+    for (HarshCondition condition : conditions) {
+      if (failedWith(result, condition)) {
+        Optional<Finished> milder = simulate(index, mildest.without(condition), turn);
+        if (hasFailed(milder)) {
+          mildest = mildest.without(condition);
+          result = milder;
+        }
+      }
+    }
+    if (conditions.contains(HarshCondition.DUPLICATION)
+        && failedWith(result, HarshCondition.DUPLICATION)) {
+      result = result.map(failed -> withoutNeedlessDuplicates(failed, turn));
+    }
+    schedule.end(turn, result.isPresent());
+    if (hasFailed(result)) {
+      Optional<Finished> failure = result;
+      schedule.failed(conditions.stream().anyMatch(condition -> failedWith(failure, condition)));
+    }
+    return result;
+  }
+
+  /**
+   * Simulates a configuration. A run whose cluster has not recovered yet may be about to fail, so
+   * it gets the full time limit, and is never abandoned or counted as merely slow.
+   */
+  private Optional<Finished> simulate(int index, Configuration configuration, Turn turn) {
+    Trial trial = new Trial(series, index, configuration.toTest(space.program()));
+    var recorder = new FaultCoverage.Recorder(trial.test().options().nodes());
+    Detail detail =
+        space.assumesModel() ? Detail.METRICS : Detail.BRIEF; // to find the strongest model
+    return ProcessorBudget.perform(
+            trial,
+            () -> trial.performGuarded(turn.repetition(), detail, recorder),
+            () ->
+                recorder.isAwaitingRecovery()
+                    ? seedSeconds
+                    : schedule.limitSeconds(turn, seedSeconds),
+            () -> schedule.isAbandoningSeeds() && !recorder.isAwaitingRecovery())
+        .map(done -> {
+          SeedOutcome outcome = done.outcome();
+          if (done.run().isEmpty() && recorder.isAwaitingRecovery()) {
+            outcome =
+                SeedOutcome.unfinished(
+                    outcome.seed(),
+                    SeedOutcome.UNRECOVERED,
+                    "the cluster had not recovered from its faults, and " + outcome.reason());
+          }
+          // An unfinished run may still be writing to its recorder.
+          return new Finished(
+              trial,
+              outcome,
+              done.run(),
+              done.seconds(),
+              configuration.features(),
+              done.run().map(_ -> recorder.coverage()));
+        });
+  }
+
+  /**
+   * Replays a failure without its duplicate messages, to find out whether it depends on them.
+   * Running the seed with duplication disabled would not show that, because under adaptive timing
+   * it would also change all later faults.
+   */
+  private Finished withoutNeedlessDuplicates(Finished failed, Turn turn) {
+    SeedTest test = failed.trial().test();
+    if (!test.options().adversity().isAdaptive()) {
+      return failed;
+    }
+    Supplier<Finished> replay =
+        () -> {
+          Plan plan = failed.run().flatMap(run -> run.record().plan()).orElseGet(test::toPlan);
+          Plan milder = plan.without(plan.named(Set.of(Decisions.Kind.COPY)));
+          return failed
+              .trial()
+              .with(SeedTest.of(milder, test.program()))
+              .performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE);
+        };
+    return ProcessorBudget.perform(
+            failed.trial(), replay, () -> schedule.limitSeconds(turn, seedSeconds), () -> false)
+        .map(Finished::outcome)
+        .filter(milder ->
+            milder.validity().isFailure()
+                && !Collections.disjoint(milder.findings(), failed.outcome().findings()))
+        .map(_ -> failed.with(failed.outcome().without(HarshCondition.DUPLICATION)))
+        .orElse(failed);
+  }
+
+  private static boolean hasFailed(Optional<Finished> run) {
+    return run.filter(one -> one.outcome().validity().isFailure()).isPresent();
+  }
+
+  private static boolean failedWith(Optional<Finished> run, HarshCondition condition) {
+    return hasFailed(run) && run.get().outcome().harshConditions().contains(condition.name());
+  }
+}

@@ -1,0 +1,211 @@
+package glomers.bench.runner;
+
+import static glomers.bench.run.RunRecord.Violation.NOT_REPEATABLE;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.history.Operation;
+import glomers.bench.history.Operation.ErrorKind;
+import glomers.bench.run.CheckedModels;
+import glomers.bench.run.Diagnostic;
+import glomers.bench.run.HarshCondition;
+import glomers.bench.run.RunMetrics;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedRun;
+import glomers.bench.text.PlainText;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The compact result of a {@link SeedRun}, small enough to keep for thousands of seeds. It contains
+ * everything that a {@link Tally} needs.
+ *
+ * @param validity the verdict under the deciding rule set
+ * @param isValidByOtherRules whether the run is valid under the other rule set
+ * @param findings the violations of the deciding rule set, by type
+ * @param reason the first reason for the failure, with a note if the run is not reproducible; empty
+ *     if the run passed
+ * @param details empty if the seed did not finish, or if an earlier release wrote the outcome
+ */
+public record SeedOutcome(
+    long seed,
+    @JsonProperty("verdict") Validity validity,
+    @JsonProperty("validByOtherRules") boolean isValidByOtherRules,
+    Set<String> findings,
+    String reason,
+    @JsonProperty("figures") RunMetrics metrics,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Details> details) {
+
+  /** The finding of a seed that was stopped while its clients were waiting for recovery. */
+  static final String UNRECOVERED = "unrecovered";
+
+  /** The finding of a seed that took too much processor time. */
+  public static final String OUT_OF_TIME = "out-of-time";
+
+  /** The finding of a seed that took too much memory. */
+  public static final String OUT_OF_MEMORY = "out-of-memory";
+
+  /** The finding of a seed in which the bench itself failed. */
+  public static final String BENCH_FAILED = "broke-down";
+
+  /**
+   * The data that a finished seed contributes to a sweep's verdict.
+   *
+   * @param conditions the names of the {@link HarshCondition}s that occurred, unless a replay has
+   *     shown that the failure does not need them
+   * @param warnings the sentence of each warning, by type
+   * @param models the consistency models, if the workload has transactions
+   */
+  public record Details(
+      List<String> conditions,
+      Map<String, String> warnings,
+      Requests requests,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<CheckedModels> models) {
+
+    private static Details of(SeedRun run) {
+      List<Operation> history = run.record().history();
+      return new Details(
+          HarshCondition.in(run.record()).stream().map(HarshCondition::name).toList(),
+          run.verdict().warnings(),
+          new Requests(
+              history.size(),
+              count(history, ErrorKind.NO_ANSWER),
+              count(history, ErrorKind.REFUSED) + count(history, ErrorKind.CRASHED)),
+          CheckedModels.of(run.verdict(), history));
+    }
+
+    private static long count(List<Operation> history, ErrorKind kind) {
+      return history.stream().filter(operation -> operation.errorKind() == kind).count();
+    }
+  }
+
+  /** The number of operations, and of those that got no reply or an error instead of a result. */
+  public record Requests(long operations, long timeouts, long refusals) {
+
+    public static final Requests NONE = new Requests(0, 0, 0);
+
+    Requests plus(Requests other) {
+      return new Requests(
+          operations + other.operations, timeouts + other.timeouts, refusals + other.refusals);
+    }
+  }
+
+  /** Summarizes a checked run. */
+  public static SeedOutcome of(SeedRun run) {
+    RunVerdict verdict = run.verdict();
+    RuleSet others = verdict.rules() == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
+    Set<String> findings = new LinkedHashSet<>();
+    if (run.record().failure().isPresent()) {
+      findings.add(run.record().failure().get().type());
+    } else if (verdict.validity() == Validity.INVALID) {
+      verdict.anomalies().stream()
+          .map(Anomaly::type)
+          .filter(type -> !type.equals(NOT_REPEATABLE))
+          .forEach(findings::add);
+    } else if (verdict.has(Diagnostic.Kind.CHECKER_CRASHED)) {
+      findings.add(BENCH_FAILED);
+    }
+    Optional<String> divergence =
+        verdict.anomalies().stream()
+            .filter(one -> one.type().equals(NOT_REPEATABLE))
+            .map(Anomaly::reason)
+            .findFirst();
+    divergence.ifPresent(_ -> findings.add(NOT_REPEATABLE));
+    Stream<String> firstReason =
+        verdict.reasons().stream()
+            .filter(reason ->
+                verdict.validity() != Validity.VALID && !divergence.equals(Optional.of(reason)))
+            .limit(findings.equals(Set.of(NOT_REPEATABLE)) ? 0 : 1);
+    return new SeedOutcome(
+        run.options().seed(),
+        verdict.validity(),
+        verdict.validity(others) == Validity.VALID,
+        findings,
+        Stream.concat(firstReason, divergence.stream()).collect(Collectors.joining("; ")),
+        RunMetrics.of(verdict.validity() == Validity.VALID, verdict.results()),
+        Optional.of(Details.of(run)));
+  }
+
+  /**
+   * Creates the outcome of a seed that has no verdict.
+   *
+   * @param finding the type of the problem, such as a timeout
+   * @param reason a sentence that describes the problem
+   */
+  public static SeedOutcome unfinished(long seed, String finding, String reason) {
+    return new SeedOutcome(
+        seed,
+        Validity.UNKNOWN,
+        false,
+        Set.of(finding),
+        PlainText.line(reason),
+        RunMetrics.NONE,
+        Optional.empty());
+  }
+
+  /** Returns whether the run is valid under the deciding rule set. */
+  @JsonIgnore
+  public boolean isValid() {
+    return validity == Validity.VALID;
+  }
+
+  /** Returns false if a second run of the seed diverged from the first. */
+  public boolean isRepeatable() {
+    return !findings.contains(NOT_REPEATABLE);
+  }
+
+  /** Returns whether the run's only problem is that it is not reproducible. */
+  @JsonIgnore
+  public boolean isOnlyNotRepeatable() {
+    return findings.equals(Set.of(NOT_REPEATABLE));
+  }
+
+  /** Returns whether the run has no verdict because it gave the checkers too little to check. */
+  public boolean isUndecided() {
+    return validity == Validity.UNKNOWN && (findings.isEmpty() || isOnlyNotRepeatable());
+  }
+
+  @JsonIgnore
+  public boolean isOutOfTime() {
+    return findings.contains(OUT_OF_TIME);
+  }
+
+  /**
+   * Returns whether the run has no verdict for a reason that says nothing about the program: the
+   * bench chose options that were too small for the checkers, or too large for this machine.
+   */
+  boolean isTolerated(boolean isExploratory) {
+    return isExploratory && (isUndecided() || isOutOfTime() || findings.contains(OUT_OF_MEMORY));
+  }
+
+  /** Returns the conditions of the run that Maelstrom never produces. */
+  public List<String> harshConditions() {
+    return details.map(Details::conditions).orElse(List.of());
+  }
+
+  /**
+   * Returns a copy without the given condition. Call it when a replay has shown that the failure
+   * also occurs without the condition.
+   */
+  public SeedOutcome without(HarshCondition condition) {
+    List<String> others =
+        harshConditions().stream().filter(name -> !name.equals(condition.name())).toList();
+    return new SeedOutcome(
+        seed,
+        validity,
+        isValidByOtherRules,
+        findings,
+        reason,
+        metrics,
+        details.map(old -> new Details(others, old.warnings, old.requests, old.models)));
+  }
+}

@@ -1,0 +1,196 @@
+package glomers.bench.runner;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.run.CheckedModels;
+import glomers.bench.run.HarshCondition;
+import glomers.bench.run.Validity;
+import glomers.bench.runner.SeedOutcome.Requests;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Combines the outcomes of many runs into one verdict, which is the worst of their verdicts. The
+ * order of the outcomes does not matter. Not thread-safe.
+ */
+public final class Tally {
+
+  /** A search with fewer valid seeds than this misses even frequent bugs. */
+  private static final int FEW_SEEDS = 20;
+
+  /** A sentence that one or more seeds reported, with the lowest of those seeds and their count. */
+  private record Example(long seed, String sentence, int seeds) {
+
+    Example and(Example other) {
+      Example first = seed <= other.seed ? this : other;
+      return new Example(first.seed, first.sentence, seeds + other.seeds);
+    }
+  }
+
+  private int seeds;
+  private int valid;
+  private int invalid;
+  private int aborted;
+  private int undecided;
+  private int unfinished;
+  private int failedByOtherRules;
+  private int notRepeatable;
+  private boolean isInconclusive;
+  private boolean isSearch = true;
+  private Requests requests = Requests.NONE;
+  private final Set<List<String>> conditionsOfFailures = new HashSet<>();
+  private final Map<String, Example> warnings = new TreeMap<>();
+  private Optional<CheckedModels> models = Optional.empty();
+
+  /**
+   * Adds a run.
+   *
+   * @param isWithinLimits whether its metrics are within the test's limits
+   * @param isExploratory see {@link Series#isExploratory}
+   */
+  public void add(SeedOutcome outcome, boolean isWithinLimits, boolean isExploratory) {
+    seeds++;
+    isSearch &= isExploratory;
+    if (outcome.validity().isFailure()) {
+      aborted += outcome.validity() == Validity.CRASHED ? 1 : 0;
+      invalid += outcome.validity() == Validity.INVALID ? 1 : 0;
+      conditionsOfFailures.add(outcome.harshConditions());
+    } else if (outcome.isValid() && !isWithinLimits) {
+      invalid++;
+      conditionsOfFailures.add(List.of());
+    } else if (outcome.isValid()) {
+      valid++;
+    } else {
+      undecided += outcome.isUndecided() ? 1 : 0;
+      unfinished += outcome.isUndecided() ? 0 : 1;
+      isInconclusive |= !outcome.isTolerated(isExploratory);
+    }
+    failedByOtherRules += outcome.isValidByOtherRules() ? 0 : 1;
+    notRepeatable += outcome.isRepeatable() ? 0 : 1;
+    outcome.details().ifPresent(details -> add(outcome.seed(), details));
+  }
+
+  private void add(long seed, SeedOutcome.Details details) {
+    requests = requests.plus(details.requests());
+    details
+        .warnings()
+        .forEach(
+            (type, sentence) -> warnings.merge(type, new Example(seed, sentence, 1), Example::and));
+    details.models().ifPresent(more -> models = Optional.of(models.map(more::and).orElse(more)));
+  }
+
+  public int seeds() {
+    return seeds;
+  }
+
+  public int valid() {
+    return valid;
+  }
+
+  int aborted() {
+    return aborted;
+  }
+
+  /** Counts the seeds that showed a bug or exceeded a limit. */
+  public int failed() {
+    return invalid + aborted;
+  }
+
+  /** Returns the verdict. Warnings never affect it. */
+  public Validity validity() {
+    if (failed() > 0) {
+      return invalid > 0 ? Validity.INVALID : Validity.CRASHED;
+    }
+    return isInconclusive || valid <= unfinished ? Validity.UNKNOWN : Validity.VALID;
+  }
+
+  /**
+   * Formats the seed counts for the verdict line, as in {@code 2 of 50 seeds failed}.
+   *
+   * @param otherRules the rule set that does not decide the verdict. If it is present, its count is
+   *     also shown where it differs
+   */
+  public String counts(Optional<RuleSet> otherRules) {
+    StringBuilder text =
+        new StringBuilder(
+            validity() == Validity.VALID
+                ? format("%,d of %,d seeds valid", valid, seeds)
+                : format("%,d of %,d seeds failed", failed(), seeds));
+
+    text.append(undecided == 0 ? "" : format(", %,d undecided", undecided));
+    text.append(unfinished == 0 ? "" : format(", %,d unfinished", unfinished));
+    if (otherRules.isPresent() && failedByOtherRules != seeds - valid) {
+      text.append(
+          format(
+              " (%d by %s rules)",
+              failedByOtherRules, otherRules.get() == RuleSet.MAELSTROM ? "Maelstrom's" : "our"));
+    }
+    text.append(notRepeatable == 0 ? "" : format(", %,d not repeatable", notRepeatable));
+    return text.toString();
+  }
+
+  /**
+   * Describes the {@link HarshCondition}s under which seeds failed; empty if any seed failed
+   * without such a condition.
+   */
+  public Optional<String> harshConditions() {
+    if (conditionsOfFailures.isEmpty() || conditionsOfFailures.contains(List.of())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        conditionsOfFailures.stream()
+            .filter(some ->
+                conditionsOfFailures.stream()
+                    .noneMatch(fewer -> fewer.size() < some.size() && some.containsAll(fewer)))
+            .map(some -> String.join(" and ", some))
+            .sorted()
+            .collect(Collectors.joining(", or with ")));
+  }
+
+  /**
+   * Returns the lines to print below the verdict: the limits of its evidence, the consistency model
+   * and the warnings.
+   */
+  public List<String> notes() {
+    List<String> lines = new ArrayList<>();
+    if (isSearch
+        && failed() == 0
+        && !isInconclusive
+        && (valid < FEW_SEEDS || valid <= unfinished)) {
+      lines.add(
+          format(
+              "  evidence      %,d valid seed%s little evidence. %s",
+              valid,
+              valid == 1 ? " is" : "s are",
+              unfinished > 0
+                  ? "Allow more time with --time and --seed-time, or lower --rate"
+                  : "Search longer with --time or --runs"));
+    }
+    if (failed() == 0 && requests.timeouts() + requests.refusals() > 0) {
+      lines.add(
+          format(
+              "  operations    %,d in total, %,d timed out, %,d refused",
+              requests.operations(), requests.timeouts(), requests.refusals()));
+    }
+    models.ifPresent(known -> lines.add("  model         " + known.describe()));
+
+    if (!warnings.isEmpty()) {
+      List<String> types = List.copyOf(warnings.keySet());
+      Example first = warnings.get(types.getFirst());
+      String others =
+          types.size() == 1 ? "" : "; also " + String.join(", ", types.subList(1, types.size()));
+      lines.add(
+          format(
+              "  - %s (%,d seed%s, first %d)%s",
+              first.sentence, first.seeds, first.seeds == 1 ? "" : "s", first.seed, others));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,48 @@
+package glomers.bench.runner;
+
+import glomers.bench.node.Guest;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.search.Repetition;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.SeedRun.Detail;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/**
+ * One run of a series.
+ *
+ * @param index its index in the series
+ */
+public record Trial(Series series, int index, SeedTest test) {
+
+  Trial with(SeedTest other) {
+    return new Trial(series, index, other);
+  }
+
+  /** Performs and checks the run. */
+  Finished perform(Repetition repetition, Detail detail, RunObserver observer) {
+    long startNanos = System.nanoTime();
+    SeedRun run = SeedRun.of(test, repetition, detail, observer);
+    return new Finished(
+        this, SeedOutcome.of(run), Optional.of(run), (System.nanoTime() - startNanos) / 1e9);
+  }
+
+  /** Performs the run as one of many. If the bench itself fails, only this run has no verdict. */
+  Finished performGuarded(Repetition repetition, Detail detail, RunObserver observer) {
+    try {
+      return perform(repetition, detail, observer);
+    } catch (CancellationException e) {
+      return unfinished(SeedOutcome.OUT_OF_TIME, e.getMessage());
+    } catch (Guest.Unsupported e) {
+      throw e; // this concerns the program, not just this run
+    } catch (RuntimeException e) {
+      return unfinished(SeedOutcome.BENCH_FAILED, "the bench crashed: " + e);
+    }
+  }
+
+  Finished unfinished(String finding, String reason) {
+    return new Finished(
+        this, SeedOutcome.unfinished(test.options().seed(), finding, reason), Optional.empty(), 0);
+  }
+}
