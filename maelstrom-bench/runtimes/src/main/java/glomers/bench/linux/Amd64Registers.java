@@ -1,9 +1,6 @@
 package glomers.bench.linux;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import glomers.bench.linux.Processor.Instruction;
-import java.lang.foreign.MemorySegment;
 import java.util.Map;
 
 /** The registers of an x86-64 thread: {@code struct user_regs_struct}. */
@@ -34,14 +31,14 @@ final class Amd64Registers extends Registers {
   protected long read(Kernel kernel, int tid, Stop stop) {
     long result = kernel.ptrace(Kernel.PTRACE_GETREGS, tid, 0, kernel.buffer.address());
     if (result == 0) {
-      MemorySegment.copy(kernel.buffer, JAVA_LONG, 0, values, 0, COUNT);
+      kernel.words.get(0, values);
     }
     return result;
   }
 
   @Override
   protected void write(Kernel kernel, int tid) {
-    MemorySegment.copy(values, 0, kernel.buffer, JAVA_LONG, 0, COUNT);
+    kernel.words.put(0, values);
     kernel.ptrace(Kernel.PTRACE_SETREGS, tid, 0, kernel.buffer.address());
   }
 

@@ -1,6 +1,5 @@
 package glomers.bench.linux;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -11,6 +10,8 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -71,6 +72,15 @@ final class Kernel {
 
   /** Holds the arguments and results of one call. */
   final MemorySegment buffer = arena.allocate(BUFFER_BYTES, Long.BYTES);
+
+  /**
+   * A view of {@link #buffer} for the code that runs at every stop. Until the JIT compiler has
+   * optimized that code, accessing a {@code ByteBuffer} is much cheaper than accessing a segment.
+   */
+  final ByteBuffer bytes = buffer.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+
+  /** The same view, as 64-bit words. */
+  final LongBuffer words = bytes.asLongBuffer();
 
   /** The two ends of a pipe. */
   record Pipe(int readFd, int writeFd) {}
@@ -136,13 +146,13 @@ final class Kernel {
   /** Makes a ptrace request whose result is one word. */
   long ptraceWord(int request, int tid, long address) {
     ptrace(request, tid, address, buffer.address());
-    return buffer.get(JAVA_LONG, 0);
+    return bytes.getLong(0);
   }
 
   /** Waits until a traced thread stops or ends. */
   Stop await(int tid) {
     boolean isGone = call(Syscall.WAIT4, tid, buffer.address(), WAIT_ALL) < 0;
-    return new Stop(isGone ? Signals.SIGKILL : buffer.get(JAVA_INT, 0));
+    return new Stop(isGone ? Signals.SIGKILL : bytes.getInt(0));
   }
 
   int open(String path, int flags) {
@@ -156,7 +166,7 @@ final class Kernel {
 
   Pipe pipe() {
     require(call(Syscall.PIPE2, buffer.address(), O_CLOEXEC, 0), "create a pipe");
-    return new Pipe(buffer.get(JAVA_INT, 0), buffer.get(JAVA_INT, Integer.BYTES));
+    return new Pipe(bytes.getInt(0), bytes.getInt(Integer.BYTES));
   }
 
   void close(Pipe pipe) {
@@ -167,7 +177,7 @@ final class Kernel {
   /** Returns the name under which {@code /proc} lists every descriptor of a pipe. */
   String nameOf(Pipe pipe) {
     call(Syscall.FSTAT, pipe.readFd, buffer.address(), 0);
-    return "pipe:[" + buffer.get(JAVA_LONG, STAT_INODE_OFFSET) + "]";
+    return "pipe:[" + bytes.getLong(STAT_INODE_OFFSET) + "]";
   }
 
   void setNonBlocking(int fd) {
@@ -176,27 +186,25 @@ final class Kernel {
 
   /** Returns whether one of the bench's own descriptors is ready now. */
   boolean isReady(int fd, int events) {
-    buffer.set(JAVA_INT, 0, fd);
-    buffer.set(JAVA_INT, Integer.BYTES, events & 0xffff);
-    buffer.set(JAVA_LONG, Long.BYTES, 0); // a timeout of zero
-    buffer.set(JAVA_LONG, 2 * Long.BYTES, 0);
+    bytes.putInt(0, fd).putInt(Integer.BYTES, events & 0xffff);
+    bytes.putLong(Long.BYTES, 0).putLong(2 * Long.BYTES, 0); // a timeout of zero
     return call(Syscall.PPOLL, buffer.address(), 1, buffer.address() + Long.BYTES) > 0;
   }
 
   /** Reads as much as the buffer holds. Returns no bytes if the read fails or would block. */
   byte[] read(int fd) {
     long count = call(Syscall.READ, fd, buffer.address(), BUFFER_BYTES);
-    byte[] bytes = new byte[(int) Math.max(0, count)];
-    MemorySegment.copy(buffer, JAVA_BYTE, 0, bytes, 0, bytes.length);
-    return bytes;
+    byte[] content = new byte[(int) Math.max(0, count)];
+    bytes.get(0, content);
+    return content;
   }
 
   /** Writes some of the remaining bytes, and returns whether it wrote any. */
-  boolean write(int fd, ByteBuffer bytes) {
-    int count = Math.min(bytes.remaining(), BUFFER_BYTES);
-    MemorySegment.copy(bytes.array(), bytes.position(), buffer, JAVA_BYTE, 0, count);
+  boolean write(int fd, ByteBuffer content) {
+    int count = Math.min(content.remaining(), BUFFER_BYTES);
+    bytes.put(0, content.array(), content.position(), count);
     int written = (int) Math.max(0, call(Syscall.WRITE, fd, buffer.address(), count));
-    bytes.position(bytes.position() + written);
+    content.position(content.position() + written);
     return written > 0;
   }
 

@@ -1,8 +1,5 @@
 package glomers.bench.linux;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -41,7 +38,8 @@ final class SharedMemory {
 
   private final Kernel kernel;
   private final int fd;
-  private final MemorySegment memory;
+  private final long address;
+  private final ByteBuffer memory;
 
   SharedMemory(Kernel kernel, long wallOffsetNanos) {
     this.kernel = kernel;
@@ -49,8 +47,10 @@ final class SharedMemory {
     long created = kernel.call(Syscall.MEMFD_CREATE, kernel.buffer.address(), 1, 0); // MFD_CLOEXEC
     fd = (int) Kernel.require(created, "create shared memory");
     kernel.call(Syscall.FTRUNCATE, fd, BYTES, 0);
-    memory = kernel.map(fd, BYTES);
-    writeVdso(memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN));
+    MemorySegment mapped = kernel.map(fd, BYTES);
+    address = mapped.address();
+    memory = mapped.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    writeVdso(memory);
     setWallOffset(wallOffsetNanos);
   }
 
@@ -90,27 +90,27 @@ final class SharedMemory {
 
   /** Returns the node's monotonic time. */
   long nowNanos() {
-    return memory.get(JAVA_LONG, NOW);
+    return memory.getLong(NOW);
   }
 
   /** Returns how far the wall clock is ahead of the monotonic clock. */
   long wallOffsetNanos() {
-    return memory.get(JAVA_LONG, WALL_OFFSET);
+    return memory.getLong(WALL_OFFSET);
   }
 
   void advanceTo(long nanos) {
-    memory.set(JAVA_LONG, NOW, Math.max(nanos, nowNanos()));
+    memory.putLong(NOW, Math.max(nanos, nowNanos()));
   }
 
   /**
    * Sets how far the wall clock is ahead of the monotonic clock. Clock faults change this offset.
    */
   void setWallOffset(long nanos) {
-    memory.set(JAVA_LONG, WALL_OFFSET, nanos);
+    memory.putLong(WALL_OFFSET, nanos);
   }
 
   void beginTurn() {
-    memory.set(JAVA_LONG, LATEST_ADVANCE, 0);
+    memory.putLong(LATEST_ADVANCE, 0);
   }
 
   /**
@@ -120,16 +120,16 @@ final class SharedMemory {
    */
   int putArgument(int slot, byte[] bytes) {
     int offset = ARGUMENTS + slot * PAGE_BYTES;
-    MemorySegment.copy(bytes, 0, memory, JAVA_BYTE, offset, Math.min(bytes.length, PAGE_BYTES));
+    memory.put(offset, bytes, 0, Math.min(bytes.length, PAGE_BYTES));
     return offset;
   }
 
-  MemorySegment slice(int offset, int bytes) {
-    return memory.asSlice(offset, bytes);
+  ByteBuffer slice(int offset, int bytes) {
+    return memory.slice(offset, bytes).order(memory.order());
   }
 
   void close() {
-    kernel.call(Syscall.MUNMAP, memory.address(), BYTES, 0);
+    kernel.call(Syscall.MUNMAP, address, BYTES, 0);
     kernel.close(fd);
   }
 }

@@ -1,11 +1,6 @@
 package glomers.bench.linux;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.io.ByteArrayOutputStream;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -122,15 +117,13 @@ final class TracedProcess {
     for (int done = 0; done < length; done += Kernel.BUFFER_BYTES) {
       int count =
           transfer(Syscall.PREAD64, address + done, Math.min(length - done, Kernel.BUFFER_BYTES));
-      MemorySegment.copy(kernel.buffer, JAVA_BYTE, 0, bytes, done, count);
+      kernel.bytes.get(0, bytes, done, count);
     }
     return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   int readInt(long address) {
-    return transfer(Syscall.PREAD64, address, Integer.BYTES) == 0
-        ? 0
-        : kernel.buffer.get(JAVA_INT, 0);
+    return transfer(Syscall.PREAD64, address, Integer.BYTES) == 0 ? 0 : kernel.bytes.getInt(0);
   }
 
   /** Reads a null-terminated string of at most a page. */
@@ -150,7 +143,7 @@ final class TracedProcess {
   void write(long address, byte[] bytes) {
     for (int done = 0; done < bytes.length; done += Kernel.BUFFER_BYTES) {
       int count = Math.min(bytes.length - done, Kernel.BUFFER_BYTES);
-      MemorySegment.copy(bytes, done, kernel.buffer, JAVA_BYTE, 0, count);
+      kernel.bytes.put(0, bytes, done, count);
       transfer(Syscall.PWRITE64, address + done, count);
     }
   }
@@ -169,15 +162,8 @@ final class TracedProcess {
   /** Writes 64-bit words, unless the address is null. */
   void writeLongs(long address, long... values) {
     if (address != 0) {
-      byte[] bytes = new byte[values.length * Long.BYTES];
-      MemorySegment.copy(
-          values,
-          0,
-          MemorySegment.ofArray(bytes),
-          JAVA_LONG.withByteAlignment(1),
-          0,
-          values.length);
-      write(address, bytes);
+      kernel.words.put(0, values);
+      transfer(Syscall.PWRITE64, address, values.length * Long.BYTES);
     }
   }
 

@@ -1,10 +1,6 @@
 package glomers.bench.linux;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -30,8 +26,8 @@ final class WakeQueue {
   private static final int ENTRY_BYTES = 2 * Long.BYTES;
   private static final int QUEUE_BYTES = 64 * ENTRY_BYTES;
 
-  private final MemorySegment code;
-  private final MemorySegment queue;
+  private final ByteBuffer code;
+  private final ByteBuffer queue;
   private final Set<Site> examined = new HashSet<>();
   private int usedCodeBytes;
 
@@ -60,7 +56,7 @@ final class WakeQueue {
         Amd64.queueCall(
             displaced, QUEUE - CODE - usedCodeBytes, QUEUE_BYTES, (int) (call - target));
     if (Amd64.canDivert(before) && usedCodeBytes + stub.length <= CODE_BYTES) {
-      MemorySegment.copy(stub, 0, code, JAVA_BYTE, usedCodeBytes, stub.length);
+      code.put(usedCodeBytes, stub);
       usedCodeBytes += stub.length;
       thread.patchCode(patch, Amd64.jump((int) (target - patch)), Amd64.JUMP_BYTES);
     }
@@ -68,10 +64,10 @@ final class WakeQueue {
 
   /** Performs the wake-ups that a process has queued, and empties the queue. */
   void apply(TracedProcess process, Futexes futexes) {
-    long length = Math.clamp(queue.get(JAVA_LONG, 0), 0, QUEUE_BYTES);
-    for (long entry = Long.BYTES; entry < length; entry += ENTRY_BYTES) {
-      futexes.wake(process, queue.get(JAVA_LONG, entry), queue.get(JAVA_INT, entry + Long.BYTES));
+    int length = Math.clamp(queue.getLong(0), 0, QUEUE_BYTES);
+    for (int entry = Long.BYTES; entry < length; entry += ENTRY_BYTES) {
+      futexes.wake(process, queue.getLong(entry), queue.getInt(entry + Long.BYTES));
     }
-    queue.set(JAVA_LONG, 0, 0);
+    queue.putLong(0, 0);
   }
 }
