@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,13 +17,26 @@ import java.util.function.BooleanSupplier;
 final class Readiness {
 
   private static final String SIGNALFD = "anon_inode:[signalfd]";
+  private static final String EPOLL = "anon_inode:[eventpoll]";
   private static final String FLAGS = "flags:";
+
+  /** Frequent calls that cannot close a descriptor. */
+  private static final Set<Syscall> KEEP_DESCRIPTORS =
+      EnumSet.of(Syscall.READ, Syscall.WRITE, Syscall.EPOLL_WAIT, Syscall.EPOLL_PWAIT);
 
   private final TracedNode node;
   private final Kernel kernel;
 
   /** Counts the events after which a descriptor may have become ready. */
   private long changes;
+
+  /**
+   * The epoll instance that was polled last; null if there is none. Its copy is kept, because most
+   * runtimes have a thread that always waits on one. A kept copy of a pipe would hide its closing.
+   */
+  private Descriptor kept;
+
+  private int keptCopy;
 
   Readiness(TracedNode node) {
     this.node = node;
@@ -31,6 +46,26 @@ final class Readiness {
   /** Records that the kernel may have made some descriptor ready. */
   void invalidate() {
     changes++;
+  }
+
+  /** Discards the results that a thread's turn may make stale. */
+  void beginTurn(TracedThread thread) {
+    // Short writes cause no stop, so with several processes any turn may make another process's
+    // descriptor ready.
+    if (thread.resumesIntoCall() || node.processes.size() > 1) {
+      invalidate();
+    }
+    if (thread.resumesIntoCall()
+        && !KEEP_DESCRIPTORS.contains(Syscall.of(thread.registers.syscallNumber()).orElse(null))) {
+      releaseCopy();
+    }
+  }
+
+  void releaseCopy() {
+    if (kept != null) {
+      kernel.close(keptCopy);
+      kept = null;
+    }
   }
 
   /** Wraps a condition so that its result is cached until the next {@link #invalidate}. */
@@ -58,6 +93,9 @@ final class Readiness {
     if (descriptor.kind() == Descriptor.Kind.STDIN && events == Kernel.POLLIN) {
       return node.streams.hasInput();
     }
+    if (descriptor == kept) {
+      return kernel.isReady(keptCopy, events);
+    }
     // Do not copy a signalfd: it would report the bench's signals instead of the node's.
     int copy = descriptor.name().equals(SIGNALFD) ? -1 : thread.process.copyDescriptor(fd);
     if (copy < 0) {
@@ -70,7 +108,13 @@ final class Readiness {
       return thread.executeFirst(Syscall.PPOLL, address, 1, address + Long.BYTES) > 0;
     }
     boolean isReady = kernel.isReady(copy, events);
-    kernel.close(copy);
+    if (descriptor.name().equals(EPOLL)) {
+      releaseCopy();
+      kept = descriptor;
+      keptCopy = copy;
+    } else {
+      kernel.close(copy);
+    }
     return isReady;
   }
 

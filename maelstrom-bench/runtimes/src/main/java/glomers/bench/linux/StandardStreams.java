@@ -26,6 +26,11 @@ final class StandardStreams {
   private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
   private boolean mayHoldInput;
 
+  /**
+   * Whether STDIN has been written to since the node last ran, so that it is known to hold input.
+   */
+  private boolean holdsInput;
+
   StandardStreams(Kernel kernel, OutputLines output, OutputLines errors) {
     this.kernel = kernel;
     this.output = output;
@@ -59,12 +64,18 @@ final class StandardStreams {
       }
     }
     mayHoldInput |= hasWritten;
+    holdsInput |= hasWritten;
     return hasWritten;
+  }
+
+  /** Records that a thread is about to run, and may read from STDIN. */
+  void beginTurn() {
+    holdsInput = false;
   }
 
   /** Returns whether a read from STDIN would return at once. */
   boolean hasInput() {
-    mayHoldInput = mayHoldInput && kernel.isReady(stdin.readFd(), Kernel.POLLIN);
+    mayHoldInput = holdsInput || mayHoldInput && kernel.isReady(stdin.readFd(), Kernel.POLLIN);
     return mayHoldInput;
   }
 

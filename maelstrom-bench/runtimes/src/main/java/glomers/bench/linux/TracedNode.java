@@ -274,6 +274,7 @@ final class TracedNode {
       removeZombie(last);
     }
     launcher.close();
+    readiness.releaseCopy();
     timers.close();
     streams.close();
     shared.close();

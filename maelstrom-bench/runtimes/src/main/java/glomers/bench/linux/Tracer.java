@@ -117,11 +117,8 @@ final class Tracer {
 
   /** Runs a thread until a stop at which another thread may take over. */
   void runTurn(TracedThread thread) {
-    // Short writes cause no stop, so with several processes any turn may make another process's
-    // descriptor ready.
-    if (thread.resumesIntoCall() || node.processes.size() > 1) {
-      node.readiness.invalidate();
-    }
+    node.readiness.beginTurn(thread);
+    node.streams.beginTurn();
     node.shared.advanceTo(node.shared.nowNanos() + TURN_NANOS);
     node.shared.beginTurn();
     node.scheduler.beginTurn(thread);

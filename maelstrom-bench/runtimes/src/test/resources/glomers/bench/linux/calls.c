@@ -81,6 +81,12 @@ static void streams(void) {
 #endif
     CALL(write, ends[1], "abcdefg", 7);
   }
+  // Closing an epoll instance removes it from others, unless the bench still holds a copy.
+  int outer = epoll_create1(0);
+  CALL(epoll_ctl, outer, EPOLL_CTL_ADD, epoll, &(struct epoll_event){.events = EPOLLIN});
+  CALL(epoll_pwait, epoll, &event, 1, 2, NULL, 8);
+  CALL(close, epoll);
+  CALL(epoll_pwait, outer, &event, 1, 2, NULL, 8);
   CALL(ioctl, ends[0], FIONREAD, &count);
   SHOW(ioctl, count);
   CALL(ioctl, ends[0], TIOCGWINSZ, bytes);
