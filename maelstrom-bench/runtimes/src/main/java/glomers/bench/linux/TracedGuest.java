@@ -44,9 +44,9 @@ final class TracedGuest extends StreamGuest {
   protected String goOn() {
     if (node == null) {
       node = new TracedNode(cluster, world, overlay, output, errors);
-      CorePinning.ofThread().nodeStarts();
       node.shared.advanceTo(world.nanoTime());
       tracer = new Tracer(node, preemptionShare);
+      CorePinning.ofThread().nodeStarts(); // only now, or the monitor's thread would be pinned too
       tracer.launch();
     }
     node.shared.advanceTo(world.nanoTime());
