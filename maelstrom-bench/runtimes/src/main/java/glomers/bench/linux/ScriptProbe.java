@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 
 /**
- * Observes a traced script until it has replied to {@code init}, to find out which programs it
- * starts.
+ * Observes a traced script until it has replied to {@code init} or has become an interpreter or a
+ * JVM, to find out which programs it starts.
  */
 public final class ScriptProbe implements RunObserver {
 
@@ -61,8 +61,11 @@ public final class ScriptProbe implements RunObserver {
                         != Descriptor.Kind.MACHINE_FILE);
     if (!runsInterpreter) {
       changesFiles = node.overlay.hidesChangesToMachine();
-    } else if (isInterpreter.test(node.processes.getFirst().program)) {
-      throw new Guest.Breakdown("has become an interpreter"); // the script has finished
+    }
+    // A JVM is always traced, and waiting for its reply would cost as much as starting a node.
+    Path program = node.processes.getFirst().program;
+    if (runsInterpreter ? isInterpreter.test(program) : program.endsWith("bin/java")) {
+      throw new Guest.Breakdown("has finished its script");
     }
   }
 }

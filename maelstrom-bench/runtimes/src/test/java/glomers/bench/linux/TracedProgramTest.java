@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.node.Guest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -57,5 +59,22 @@ final class TracedProgramTest {
             NativePrograms.whileFailing(
                 Syscall.SECCOMP, 1, 4, Errno.EINVAL, () -> NativePrograms.simulate(script)))
         .containsExactly("5000000"); // the virtual process ID shows that the filter is installed
+  }
+
+  @Test
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
+  void the_probe_of_a_script_does_not_wait_for_a_jvm(@TempDir Path folder) throws Exception {
+    Path java = Files.createDirectory(folder.resolve("bin")).resolve("java");
+    Files.copy(Path.of("/bin/sh"), java);
+    Path script =
+        Files.writeString(folder.resolve("run"), "#!/bin/sh\nexec " + java + " -c 'exec cat'\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    List<Path> seen = new ArrayList<>();
+
+    NativePrograms.load(script).probe(List.of(), program -> !seen.add(program));
+
+    assertThat(seen.getLast()).isEqualTo(java.toRealPath());
   }
 }
