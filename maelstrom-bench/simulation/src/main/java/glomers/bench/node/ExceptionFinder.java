@@ -148,10 +148,14 @@ final class ExceptionFinder {
    * Maelstrom library logs every message.
    */
   private static boolean mayMatch(String line) {
+    for (String keyword : KEYWORDS) {
+      if (line.contains(keyword)) {
+        return true;
+      }
+    }
     return !line.isEmpty()
         && (Character.isWhitespace(line.charAt(0))
-            || Character.isDigit(line.charAt(line.length() - 1))
-            || KEYWORDS.stream().anyMatch(line::contains));
+            || Character.isDigit(line.charAt(line.length() - 1)));
   }
 
   private void found(String exception, String at) {
