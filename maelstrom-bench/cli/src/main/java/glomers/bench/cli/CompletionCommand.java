@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import glomers.bench.cli.course.CourseCommand;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
+import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,7 +18,7 @@ final class CompletionCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    CommandLine program = Main.program(session.arguments(), terminal, session.errors());
+    CommandLine program = Main.program(List.of(), terminal, session.errors());
     // Unhide the course command, because picocli omits hidden commands from the script.
     program.getSubcommands().get(CourseCommand.NAME).getCommandSpec().usageMessage().hidden(false);
     AutoComplete.bash(program.getCommandName(), program).lines().forEach(this::print);

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import glomers.bench.cli.course.CourseCommand;
 import glomers.bench.cli.options.ParseErrors;
 import glomers.bench.cli.options.Session;
+import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.run.PerfCommand;
 import glomers.bench.cli.run.ShrinkCommand;
 import glomers.bench.cli.run.SuiteCommand;
@@ -99,25 +100,17 @@ public final class Main implements Runnable {
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {
     Session session = new Session(terminal, err, arguments);
     CommandLine program = new CommandLine(new Main());
-    Stream.of(
-            new TestCommand(session),
-            new SwarmCommand(session),
-            new ShrinkCommand(session),
-            new TradeOffCommand(session),
-            new LimitsCommand(session),
-            new ReportCommand(session),
-            new CheckCommand(session),
-            new SuiteCommand(session),
-            new MergeCommand(session),
-            new AnalyzeCommand(session),
-            new ServeCommand(session),
-            new PlayCommand(session),
-            new PerfCommand(session),
-            new CompletionCommand(session))
-        .forEach(program::addSubcommand);
-    program.addSubcommand(
-        CourseCommand.NAME, new CourseCommand(session), Course.selectors().toArray(String[]::new));
-    String version = ResourceBundle.getBundle("glomers.bench.cli.version").getString("version");
+    List<Subcommand> commands = List.of(
+            new TestCommand(session), new SwarmCommand(session), new ShrinkCommand(session), new TradeOffCommand(session), new LimitsCommand(session), new ReportCommand(session), new CheckCommand(session), new SuiteCommand(session), new MergeCommand(session), new AnalyzeCommand(session), new ServeCommand(session), new PlayCommand(session), new PerfCommand(session), new CompletionCommand(session), new CourseCommand(session));
+    // Inspecting all commands takes a quarter of a second, so inspect only the one that is named.
+    String first = arguments.stream().findFirst().orElse("");
+    List<Subcommand> named = commands.stream().filter(command -> names(command).contains(first)).toList();
+    for (Subcommand command : named.isEmpty() ? commands : named) {
+      List<String> names = names(command);
+      program.addSubcommand(names.getFirst(), command, names.stream().skip(1).toArray(String[]::new));
+    }
+
+  String version = ResourceBundle.getBundle("glomers.bench.cli.version").getString("version");
     program.getCommandSpec().version("maelstrom-bench " + version);
     program
         .getSubcommands()
@@ -147,6 +140,12 @@ public final class Main implements Runnable {
           }
           return breakdown(e, err);
         });
+  }
+
+  /** Returns a command's name, followed by its aliases. */
+  private static List<String> names(Subcommand command) {
+    String name = command.getClass().getAnnotation(Command.class).name();
+    return command instanceof CourseCommand ? Stream.concat(Stream.of(name), Course.selectors().stream()).toList() : List.of(name);
   }
 
   /** Prints which value is used for each option that was given with conflicting values. */

@@ -1,7 +1,6 @@
 package glomers.bench.run;
 
 import glomers.bench.engine.Decisions.Kind;
-import java.util.Comparator;
 
 /**
  * Identifies one decision in a run.
@@ -15,12 +14,6 @@ import java.util.Comparator;
 public record DecisionName(Kind kind, String subject, long number, int copy)
     implements Comparable<DecisionName> {
 
-  private static final Comparator<DecisionName> ORDER =
-      Comparator.comparing(DecisionName::subject)
-          .thenComparingLong(DecisionName::number)
-          .thenComparingInt(DecisionName::copy)
-          .thenComparing(DecisionName::kind);
-
   /** Returns a copy with another subject and number. */
   public DecisionName at(String otherSubject, long otherNumber) {
     return new DecisionName(kind, otherSubject, otherNumber, copy);
@@ -28,6 +21,10 @@ public record DecisionName(Kind kind, String subject, long number, int copy)
 
   @Override
   public int compareTo(DecisionName other) {
-    return ORDER.compare(this, other);
+    // A long run sorts all its decisions, so this avoids the cost of a chain of comparators.
+    int order = subject.compareTo(other.subject);
+    order = order != 0 ? order : Long.compare(number, other.number);
+    order = order != 0 ? order : Integer.compare(copy, other.copy);
+    return order != 0 ? order : kind.compareTo(other.kind);
   }
 }
