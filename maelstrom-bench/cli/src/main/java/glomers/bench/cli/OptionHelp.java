@@ -71,7 +71,7 @@ final class OptionHelp {
   private static String list(Help help, List<OptionSpec> options) {
     return help.optionListExcludingGroups(
         options,
-        help.createDefaultLayout(options, List.of(), help.colorScheme()),
+        help.createDefaultLayout(),
         null,
         help.parameterLabelRenderer());
   }
