@@ -231,10 +231,18 @@ public final class NodeHost {
         "rejected a line"
             + (rejected.src().isEmpty() ? "" : " from " + rejected.src())
             + ": "
-            + rejected.error().text());
+            + rejected.error().text()
+            + releaseHint(rejected.src()));
     if (context != null && !rejected.src().isEmpty()) {
       answer(context.self(), rejected.src(), rejected.msgId(), rejected.error());
     }
+  }
+
+  /** Names the likely cause if another node and this one cannot read each other's messages. */
+  private String releaseHint(String sender) {
+    return context != null && context.peers().contains(sender)
+        ? ". Does " + sender + " run another release or step? All nodes must run the same one"
+        : "";
   }
 
   /** Returns what the node is still waiting for: see {@link Node#waitsFor}. */
@@ -456,8 +464,14 @@ public final class NodeHost {
                 : new CallResult.Answered<>(response.body().as(replyType));
       } catch (JacksonException e) {
         // Treat an unreadable response as lost, so that the call is retried.
-        platform.log("the reply from " + dest + " is malformed: " + e.getOriginalMessage());
+        String reason = e.getOriginalMessage();
+        platform.log("the reply from " + dest + " is malformed: " + reason + releaseHint(dest));
         return;
+      }
+      if (isToNode
+          && result instanceof CallResult.Failed<T>(ErrorReply error)
+          && (error.is(ErrorCode.MALFORMED_REQUEST) || error.is(ErrorCode.NOT_SUPPORTED))) {
+        platform.log(dest + " rejected a request: " + error.text() + releaseHint(dest));
       }
       finish(result);
     }
