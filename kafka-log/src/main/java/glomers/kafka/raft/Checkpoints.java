@@ -66,6 +66,11 @@ final class Checkpoints {
     log.startAfter(checkpoint.lastIncludedIndex(), checkpoint.lastIncludedTerm());
   }
 
+  /** Returns how many entries the archive held at the start, with or without a checkpoint. */
+  long archivedAtStart() {
+    return segments.archivedAtStart();
+  }
+
   void restore(ConsumerOffsets chunk) {
     topics.committedOffsets().merge(chunk.offsets());
   }

@@ -62,6 +62,24 @@ final class Storage {
     migration.finishSnapshot();
     isOutdated = migration.hasConverted();
     appliedAtLastCheck = log.lastApplied();
+    warnIfJournalIsOlderThanArchive();
+  }
+
+  /**
+   * The node cannot refuse to start, because an ordinary crash can leave the same files: the
+   * archive may receive entries that the journal has not synced yet, and that were never
+   * acknowledged.
+   */
+  private void warnIfJournalIsOlderThanArchive() {
+    long archived = checkpoints.archivedAtStart();
+    if (archived > log.lastIndex()) {
+      context.log(
+          ("warning: the journal is older than the archive. It has %d entries, and the archive at"
+                  + " least %d. After a crash, the missing entries were never acknowledged. But if"
+                  + " the journal was restored from a backup, their offsets may be assigned again:"
+                  + " stop the node, and see 'Recovering from damage' in maelstrom-core's README")
+              .formatted(log.lastIndex(), archived));
+    }
   }
 
   private void replay(JournalRecord record) {

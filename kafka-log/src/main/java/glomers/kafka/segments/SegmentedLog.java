@@ -59,6 +59,7 @@ public final class SegmentedLog implements MessageLog<Entry> {
   private long sealedHeapBytes;
   private long activeOffset;
   private long activeHeapBytes;
+  private long archivedAtStart;
 
   /** Creates an empty log, whose offsets must be consecutive. */
   public SegmentedLog(Context context, int maxSegmentEntries, int maxPollRecords) {
@@ -195,18 +196,38 @@ public final class SegmentedLog implements MessageLog<Entry> {
 
   // ------------------------------------------------------------------------------- the archive
 
+  /**
+   * Returns how many entries the archive held when this incarnation opened it. The result is a
+   * lower bound: it counts only the first entry of the last page.
+   */
+  public long archivedAtStart() {
+    open();
+    return archivedAtStart;
+  }
+
   /** Opens the archive on first use, because a node must open its journal first. */
-  private Archive<Page> pages() {
-    if (pages == null) {
-      pages = context.archive(Page.class);
+  private void open() {
+    if (pages != null) {
+      return;
     }
+    pages = context.archive(Page.class);
+    indexes = context.archive(Index.class);
+    // A crash may have left the pages of one more segment after the last index.
+    indexes
+        .findLast(KeyTable.MAX_PAGES + 2, block -> block.pageBounds() != null)
+        .ifPresent(index -> {
+          int lastPage = index.pageBounds().size() - 2;
+          archivedAtStart = Segment.of(index).firstOffsetOf(lastPage) + 1;
+        });
+  }
+
+  private Archive<Page> pages() {
+    open();
     return pages;
   }
 
   private Archive<Index> indexes() {
-    if (indexes == null) {
-      indexes = context.archive(Index.class);
-    }
+    open();
     return indexes;
   }
 

@@ -3,6 +3,8 @@ package glomers.core.node;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import glomers.core.message.PeerMessage;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Append-only storage for data that is too large to keep in memory or to replay at every start.
@@ -36,6 +38,17 @@ public interface Archive<B extends PeerMessage> {
    * @throws java.io.UncheckedIOException if the block is missing or corrupt, which ends the node
    */
   B read(Address address);
+
+  /**
+   * Searches the end of an archive on disk for the newest intact block that matches. A node can
+   * compare that block with its journal, to notice that the journal is an older copy.
+   *
+   * @param maxBlocks how many blocks to examine
+   * @param matches must reject a block of another type, whose fields are null
+   */
+  default Optional<B> findLast(int maxBlocks, Predicate<B> matches) {
+    return Optional.empty();
+  }
 
   /**
    * Discards everything from a position on. Calling this after replaying the journal reclaims the

@@ -5,7 +5,10 @@ import glomers.core.node.Archive;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
+import tools.jackson.core.JacksonException;
 
 /** An archive with one {@link ChecksummedLine} per block. Not thread-safe. */
 final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
@@ -39,6 +42,27 @@ final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
       throw new UncheckedIOException(text, new IOException(text));
     }
     return codec.bindStored(line, 0, ChecksummedLine.contentLength(line), type);
+  }
+
+  @Override
+  public Optional<B> findLast(int maxBlocks, Predicate<B> matches) {
+    Optional<Address> address = file.blockBefore(Long.MAX_VALUE);
+    for (int i = 0; i < maxBlocks && address.isPresent(); i++) {
+      Optional<B> block = tryRead(address.get()).filter(matches);
+      if (block.isPresent()) {
+        return block;
+      }
+      address = file.blockBefore(address.get().position());
+    }
+    return Optional.empty();
+  }
+
+  private Optional<B> tryRead(Address address) {
+    try {
+      return Optional.of(read(address));
+    } catch (UncheckedIOException | JacksonException e) {
+      return Optional.empty(); // a crash has torn the block, or it has another type
+    }
   }
 
   @Override

@@ -1,5 +1,8 @@
 package glomers.core.runtime;
 
+import glomers.core.node.Archive.Address;
+import java.util.Optional;
+
 /**
  * The storage behind an {@link glomers.core.node.Archive}: an append-only sequence of blocks of
  * bytes. Every method throws {@link java.io.UncheckedIOException} if the storage fails.
@@ -11,6 +14,14 @@ public interface BlockFile {
 
   /** Returns the block at a position, or fewer bytes than requested if it is missing. */
   byte[] read(long position, int length);
+
+  /**
+   * Returns the address of the block that ends at a position, or of the last block if the position
+   * is beyond the end. Storage that is never restored from a backup may always return nothing.
+   */
+  default Optional<Address> blockBefore(long position) {
+    return Optional.empty();
+  }
 
   /** Discards everything from a position on. */
   void truncate(long position);

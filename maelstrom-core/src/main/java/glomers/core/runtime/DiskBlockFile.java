@@ -1,5 +1,6 @@
 package glomers.core.runtime;
 
+import glomers.core.node.Archive.Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -20,6 +22,8 @@ final class DiskBlockFile implements BlockFile {
 
   /** Leaves room for the requests in progress and for a snapshot of the journal. */
   private static final long RESERVED_BYTES = 128 << 20;
+
+  private static final int SCAN_BYTES = 8 << 10;
 
   private static final long SPACE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -71,6 +75,26 @@ final class DiskBlockFile implements BlockFile {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Scans backwards for the line feed that ends the preceding block. */
+  @Override
+  public Optional<Address> blockBefore(long position) {
+    long end = Math.min(position, file.toFile().length());
+    if (end == 0) {
+      return Optional.empty();
+    }
+    long start = end - 1;
+    while (start > 0) {
+      int length = (int) Math.min(SCAN_BYTES, start);
+      byte[] bytes = read(start - length, length);
+      for (int i = length - 1; i >= 0; i--, start--) {
+        if (bytes[i] == '\n') {
+          return Optional.of(new Address(start, Math.toIntExact(end - start)));
+        }
+      }
+    }
+    return Optional.of(new Address(0, Math.toIntExact(end)));
   }
 
   @Override

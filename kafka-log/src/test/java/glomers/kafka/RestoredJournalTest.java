@@ -1,0 +1,61 @@
+package glomers.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.core.runtime.StdioRuntime;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoredJournalTest {
+
+  private static final String WARNING = "the journal is older than the archive";
+
+  @TempDir Path folder;
+
+  @Test
+  void a_node_warns_about_a_journal_that_is_older_than_its_archive() throws IOException {
+    Path journal = folder.resolve("n0.journal");
+    runAndSend(0, 10);
+    byte[] backup = Files.readAllBytes(journal);
+    runAndSend(10, 30);
+    assertThat(runAndSend(30, 30)).as("an ordinary restart").doesNotContain(WARNING);
+
+    Files.write(journal, backup);
+    // A crash in the middle of a segment leaves pages without an index, and a torn block.
+    Path archive = folder.resolve("n0.archive");
+    String page = Files.readAllLines(archive).getFirst();
+    Files.writeString(archive, page + "\n{\"entr", StandardOpenOption.APPEND);
+    assertThat(runAndSend(30, 30)).contains(WARNING, "Recovering from damage");
+  }
+
+  /** Starts a node, sends it a range of numbers, and returns its log. */
+  private String runAndSend(int from, int to) {
+    StringBuilder input = new StringBuilder(line("'type':'init','node_id':'n0','node_ids':['n0']"));
+    for (int i = from; i < to; i++) {
+      input.append(line("'type':'send','msg_id':%d,'key':'k','msg':%<d".formatted(i)));
+    }
+    var log = new ByteArrayOutputStream();
+    new StdioRuntime(
+            KafkaProgram.raft(),
+            List.of("--data", folder.toString(), "--segment-entries", "4"),
+            new ByteArrayInputStream(input.toString().getBytes(StandardCharsets.UTF_8)),
+            OutputStream.nullOutputStream(),
+            new PrintStream(log, true, StandardCharsets.UTF_8))
+        .run();
+    return log.toString(StandardCharsets.UTF_8);
+  }
+
+  private static String line(String body) {
+    return ("{'src':'c1','dest':'n0','body':{" + body + "}}\n").replace('\'', '"');
+  }
+}
