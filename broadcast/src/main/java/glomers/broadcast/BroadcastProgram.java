@@ -1,5 +1,7 @@
 package glomers.broadcast;
 
+import glomers.broadcast.limits.ValueMeter;
+import glomers.broadcast.messages.Gossip;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Context;
@@ -47,8 +49,11 @@ public final class BroadcastProgram {
     return NodeProgram.of(
         Request.class,
         peerMessageType,
-        MemoryLimit.around(
-            (context, _) -> create.apply(context), valuesOf.andThen(ValueMeter::new)));
+        (context, options) -> {
+          N node = create.apply(context);
+          ValueMeter meter = new ValueMeter(valuesOf.apply(node), options);
+          return new MemoryLimit<>(context, options, node, meter);
+        });
   }
 
   /** Returns the guarantees of {@code gossip} and all later steps. */

@@ -2,6 +2,7 @@ package glomers.broadcast;
 
 import glomers.broadcast.hub.Gossip;
 import glomers.broadcast.hub.HubNode;
+import glomers.broadcast.limits.ValueMeter;
 import glomers.core.message.BroadcastVerbs.Request;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
@@ -31,7 +32,7 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
   public Node<Request, Gossip> create(Context context, Options options) {
     long maxMessageBytes = options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
     HubNode node = new HubNode(context, roundMillis(options), maxMessageBytes);
-    return new MemoryLimit<>(context, options, node, new ValueMeter(node.values()));
+    return new MemoryLimit<>(context, options, node, new ValueMeter(node.values(), options));
   }
 
   private static long roundMillis(Options options) {

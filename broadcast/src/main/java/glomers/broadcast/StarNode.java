@@ -1,5 +1,6 @@
 package glomers.broadcast;
 
+import glomers.broadcast.messages.Gossip;
 import glomers.core.gossip.LogPrefixes;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;

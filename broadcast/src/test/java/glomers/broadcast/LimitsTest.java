@@ -1,51 +1,104 @@
 package glomers.broadcast;
 
 import static glomers.broadcast.Broadcasts.broadcast;
+import static glomers.broadcast.Broadcasts.read;
 import static glomers.broadcast.Broadcasts.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
 import glomers.core.message.BroadcastVerbs.Read;
 import glomers.core.message.BroadcastVerbs.ReadOk;
+import glomers.core.message.BroadcastVerbs.Topology;
+import glomers.core.message.BroadcastVerbs.TopologyOk;
 import glomers.core.message.ErrorCode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.IntNode;
-import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
 
-/** Neither a peer's values nor the retries to an unreachable peer exhaust a node's memory. */
+/** A full node refuses its clients' values, and the cluster recovers from any partition. */
 final class LimitsTest {
 
-  private static final int MIB = 1 << 20;
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"list", "flood", "retry", "gossip", "star", "hub"})
+  void nodes_that_all_fill_up_during_a_partition_recover(String step) {
+    for (long seed = 1; seed <= Seeds.atMost(6); seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      ScriptedCluster cluster =
+          ScriptedCluster.of(step(step), 2 + (int) seed % 4, seed, "--max-memory-mib", "1");
+      cluster.names().forEach(cluster::isolate);
+      List<JsonNode> accepted = new ArrayList<>();
+      for (String node : cluster.names()) {
+        fill(cluster, node, random, accepted);
+      }
+      cluster.run(Duration.ofSeconds(1));
+      cluster.heal();
+      cluster.run(Duration.ofSeconds(8));
 
-  /** Returns a request whose value takes about the given heap size, but is short on the wire. */
-  private static Broadcast bulky(int id, int heapBytes) {
-    ArrayNode value = JsonNodeFactory.instance.arrayNode().add(id);
-    for (int i = 0; i < heapBytes / 160; i++) {
-      value.addArray();
+      if (step.equals("list") || step.equals("flood")) { // these never resend, so they have room
+        broadcast(cluster, "n1", -1);
+        cluster.run(Duration.ofSeconds(1));
+        accepted = List.of(IntNode.valueOf(-1));
+      }
+      for (String node : step.equals("list") ? List.of("n1") : cluster.names()) {
+        var values = cluster.askNow(node, new Read(), ReadOk.class).messages();
+        assertThat(values.containsAll(accepted)).as("%s, seed %d", node, seed).isTrue();
+      }
     }
-    return new Broadcast(value);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"flood", "retry", "gossip", "star", "hub"})
-  void an_overfull_node_ignores_its_peers_and_still_serves_reads(String step) {
-    ScriptedCluster cluster = ScriptedCluster.of(step(step), 3, 1, "--max-memory-mib", "1");
-    // Every node accepts 0.8 MiB before any message arrives, and n0 then merges the others' values.
-    cluster.latency(Duration.ofMillis(10));
-    cluster.partition(List.of("n1"), List.of("n2"));
-    for (int i = 0; i < 6; i++) {
-      cluster.askNow("n" + i % 3, bulky(i, 4 * MIB / 10), BroadcastOk.class);
+  /** Broadcasts strings at a node until it refuses one. */
+  private static void fill(
+      ScriptedCluster cluster, String node, SplittableRandom random, List<JsonNode> accepted) {
+    while (true) {
+      JsonNode value =
+          StringNode.valueOf(accepted.size() + "x".repeat(random.nextInt(10_000, 40_000)));
+      var call = cluster.ask(node, new Broadcast(value), BroadcastOk.class);
+      if (!call.isOk()) {
+        assertThat(call.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+        return;
+      }
+      accepted.add(value);
     }
-    cluster.run(Duration.ofSeconds(3));
+  }
 
-    assertThat(cluster.askNow("n0", new Read(), ReadOk.class).messages()).hasSizeBetween(3, 4);
+  @Test
+  void two_neighbors_whose_pending_calls_exceed_the_limit_acknowledge_each_other() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("retry"), 4, 1, "--max-memory-mib", "1");
+    Map<String, List<String>> line =
+        Map.of(
+            "n0",
+            List.of("n1"),
+            "n1",
+            List.of("n0", "n2"),
+            "n2",
+            List.of("n1", "n3"),
+            "n3",
+            List.of("n2"));
+    cluster.names().forEach(node -> cluster.askNow(node, new Topology(line), TopologyOk.class));
+    cluster.partition(List.of("n1"), List.of("n2"));
+    int count = 5_400; // a pending call takes seven times the memory of its value
+    for (int value = 0; value < count; value++) {
+      broadcast(cluster, value % 2 == 0 ? "n0" : "n3", value);
+      cluster.run(Duration.ofNanos(1_000));
+    }
+    cluster.heal();
+    cluster.run(Duration.ofSeconds(1));
+
+    assertThat(cluster.names())
+        .allSatisfy(node -> assertThat(read(cluster, node).size()).isEqualTo(count));
   }
 
   @Test

@@ -14,7 +14,7 @@ class MessagesTest {
         FloodNode.Forward.class,
         RetryNode.Forward.class,
         RetryNode.ForwardOk.class,
-        glomers.broadcast.Gossip.class,
+        glomers.broadcast.messages.Gossip.class,
         glomers.broadcast.hub.Gossip.class);
   }
 

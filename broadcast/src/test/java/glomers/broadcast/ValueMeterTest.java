@@ -1,12 +1,13 @@
 package glomers.broadcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.broadcast.limits.ValueMeter;
 import glomers.core.message.BroadcastVerbs.Broadcast;
-import glomers.core.message.BroadcastVerbs.Read;
-import glomers.core.message.Message;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.Options;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,8 @@ import tools.jackson.databind.node.StringNode;
 final class ValueMeterTest {
 
   private final SequencedSet<JsonNode> values = new LinkedHashSet<>();
-  private final ValueMeter meter = new ValueMeter(values);
+  private final Options options = Options.parse(List.of());
+  private final ValueMeter meter = new ValueMeter(values, options);
 
   @Test
   void a_value_that_would_make_reads_too_long_is_refused_but_a_retry_is_not() {
@@ -27,15 +29,9 @@ final class ValueMeterTest {
     JsonNode second = StringNode.valueOf("b".repeat(9_000_000));
     values.add(first);
 
-    assertThatThrownBy(() -> meter.checkOtherLimits(new Broadcast(second)))
-        .hasMessageContaining("is full");
-    assertThat(meter.isRetry(new Message<>("c1", "n0", new Broadcast(first)))).isTrue();
-    assertThat(meter.isRetry(new Message<>("c1", "n0", new Broadcast(second)))).isFalse();
-    meter.checkOtherLimits(new Read());
-
-    values.add(second); // as if another node had accepted it concurrently
-    assertThatThrownBy(() -> meter.checkOtherLimits(new Read()))
-        .hasMessageContaining("do not fit into a reply");
+    assertThat(meter.heapBytes() + meter.growthBytes(new Broadcast(second)).orElseThrow())
+        .isGreaterThan(MemoryLimit.maxBytes(options));
+    assertThat(meter.growthBytes(new Broadcast(first))).isEmpty();
   }
 
   @Test

@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
  * Challenges 5a, 5b and 5c without a leader: a message's offset is its Lamport timestamp (Lamport,
  * "Time, Clocks, and the Ordering of Events in a Distributed System", 1978).
  *
- * <p>Every few milliseconds a node sends its peers its new messages and its clock, which promises
+ * <p>Soon after a change, a node sends its peers its new messages and its clock, which promises
  * that no earlier timestamp will follow. A message is <em>stable</em> once every node's clock has
  * reached its timestamp. Polls return only stable messages, so no message ever appears at an offset
  * that a consumer has already passed.
@@ -76,8 +76,8 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
   final CommittedOffsets committed = new CommittedOffsets();
 
   final ReplyCache replies;
-  final Context context;
-  final List<Stamped> ownMessages = new ArrayList<>();
+  private final Context context;
+  private final List<Stamped> ownMessages = new ArrayList<>();
 
   /** The latest known clock of every node, including this one. */
   private final Map<String, Long> clocks = new HashMap<>();
@@ -116,7 +116,7 @@ final class ClocksNode implements Node<Request, ClocksNode.Update> {
   }
 
   /** Returns the time up to which no node can issue another timestamp. */
-  long stableTime() {
+  private long stableTime() {
     return Collections.min(clocks.values());
   }
 

@@ -6,6 +6,7 @@ import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Hardship;
 import glomers.core.node.MemoryLimit;
+import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
@@ -14,10 +15,13 @@ import glomers.core.node.Promises.Durability;
 import glomers.core.node.Tunable;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
+import glomers.kafka.limits.LeaderMeter;
+import glomers.kafka.limits.LogMeter;
 import glomers.kafka.raft.RaftMessage;
 import glomers.kafka.raft.RaftNode;
 import glomers.kafka.topics.Topics;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Challenges 5a, 5b and 5c, from the simplest solution to one that survives every fault. */
 public final class KafkaProgram {
@@ -33,14 +37,12 @@ public final class KafkaProgram {
   /** Runs the step that {@code --step} names, or the last one, on STDIN and STDOUT. */
   public static void main(String[] commandLine) {
     Promises allButKills = Promises.DEFAULTS.toleratingStandardFaultsExcept(Hardship.KILL);
+    Promises retriesAtOneNode =
+        Promises.DEFAULTS.toleratingStandardFaultsExcept(
+            Hardship.KILL, Hardship.REPETITION_ELSEWHERE);
     Nodes.run(
         commandLine,
-        new Step(
-            "list",
-            NodeProgram.of(
-                Request.class,
-                PeerMessage.class,
-                MemoryLimit.around(KafkaProgram::newList, MemoryLogMeter::ofList))),
+        new Step("list", NodeProgram.of(Request.class, PeerMessage.class, KafkaProgram::newList)),
         new Step(
             "lin-kv",
             NodeProgram.of(Request.class, LinKvNode::new)
@@ -50,40 +52,48 @@ public final class KafkaProgram {
                             Hardship.REPETITION, Hardship.REPETITION_ELSEWHERE)
                         .underKills(Down.ALL, Durability.CLUSTER))),
         new Step(
+            "owner",
+            NodeProgram.of(Request.class, PeerMessage.class, KafkaProgram::newOwner)
+                .promising(retriesAtOneNode)),
+        new Step(
             "clocks",
-            NodeProgram.of(
-                    Request.class,
-                    ClocksNode.Update.class,
-                    MemoryLimit.around(KafkaProgram::newClocks, ClocksMeter::new))
-                .promising(
-                    Promises.DEFAULTS.toleratingStandardFaultsExcept(
-                        Hardship.KILL, Hardship.REPETITION_ELSEWHERE))),
+            NodeProgram.of(Request.class, ClocksNode.Update.class, KafkaProgram::newClocks)
+                .promising(retriesAtOneNode)),
         new Step(
                 "leader",
-                NodeProgram.of(
-                        Request.class,
-                        LeaderNode.Protocol.class,
-                        MemoryLimit.around(KafkaProgram::newLeader, ReplicaMeter::ofLeader))
+                NodeProgram.of(Request.class, LeaderNode.Protocol.class, KafkaProgram::newLeader)
                     .promising(allButKills)
                     .tunedBy(LINGER, MAX_POLL))
             .formerly("linger"),
         new Step("raft", raft()).formerly("elections", "pre-vote", "recovery"));
   }
 
-  private static ListNode newList(Context context, Options options) {
+  private static Node<Request, PeerMessage> newList(Context context, Options options) {
     ignore(options, "--segment-entries");
-    return new ListNode(context, Topics.maxPollRecords(options));
+    var node = new ListNode(context, Topics.maxPollRecords(options));
+    var meter = new LogMeter(node.log, node.committed, Optional.empty(), false);
+    return new MemoryLimit<>(context, options, node, meter);
   }
 
-  private static ClocksNode newClocks(Context context, Options options) {
-    ignore(options, "--segment-entries");
-    return new ClocksNode(context, Topics.maxPollRecords(options));
+  private static Node<Request, PeerMessage> newOwner(Context context, Options options) {
+    var node = new OwnerNode(context, Topics.maxPollRecords(options));
+    var meter = new LogMeter(node.log, node.committed, Optional.of(node.replies), false);
+    return new MemoryLimit<>(context, options, node, meter);
   }
 
-  private static LeaderNode newLeader(Context context, Options options) {
+  private static Node<Request, ClocksNode.Update> newClocks(Context context, Options options) {
+    ignore(options, "--segment-entries");
+    var node = new ClocksNode(context, Topics.maxPollRecords(options));
+    var meter = new LogMeter(node.log, node.committed, Optional.of(node.replies), true);
+    return new MemoryLimit<>(context, options, node, meter);
+  }
+
+  private static Node<Request, LeaderNode.Protocol> newLeader(Context context, Options options) {
     ignore(options, "--segment-entries", "--heartbeat-millis", "--election-timeout-millis");
     Duration linger = Duration.ofMillis(Math.max(1, options.number("--linger-millis", 6, 0)));
-    return new LeaderNode(context, Topics.maxPollRecords(options), linger);
+    var node = new LeaderNode(context, Topics.maxPollRecords(options), linger);
+    return new MemoryLimit<>(
+        context, options, node, new LeaderMeter(context, node.log, node.accepted));
   }
 
   /** Accepts options that only {@code raft} uses, because earlier releases accepted them. */
@@ -96,9 +106,7 @@ public final class KafkaProgram {
   /** Returns the last step. */
   static NodeProgram<Request, RaftMessage> raft() {
     return NodeProgram.of(
-            Request.class,
-            RaftMessage.class,
-            MemoryLimit.around(RaftNode::new, ReplicaMeter::ofRaft))
+            Request.class, RaftMessage.class, MemoryLimit.around(RaftNode::new, RaftNode::meter))
         .promising(KafkaProgram::raftGuarantees)
         .tunedBy(LINGER, MAX_POLL, MAX_MESSAGE, SEGMENT);
   }

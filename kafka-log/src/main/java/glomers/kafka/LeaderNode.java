@@ -3,91 +3,117 @@ package glomers.kafka;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.log.LogView;
 import glomers.core.log.MemoryLog;
-import glomers.core.log.ReplicatedLog;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
+import glomers.core.message.KafkaVerbs.CommitOffsets;
+import glomers.core.message.KafkaVerbs.CommitOffsetsOk;
+import glomers.core.message.KafkaVerbs.ListCommittedOffsets;
+import glomers.core.message.KafkaVerbs.ListCommittedOffsetsOk;
+import glomers.core.message.KafkaVerbs.Poll;
 import glomers.core.message.KafkaVerbs.Request;
+import glomers.core.message.KafkaVerbs.Send;
+import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Reply;
 import glomers.core.message.WireSize;
+import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
+import glomers.core.node.RequestId;
 import glomers.core.node.RetryPolicy;
-import glomers.kafka.topics.Clients;
-import glomers.kafka.topics.Command.FromClient;
-import glomers.kafka.topics.Entry;
-import glomers.kafka.topics.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
- * Challenges 5a, 5b and 5c with a fixed leader. The first node assigns every offset and replicates
- * its log to the followers. An entry is committed once a quorum, a majority of the nodes, has
- * stored it. Clients see only committed entries.
+ * Challenges 5a, 5b and 5c with a fixed leader. Followers forward writes to the first node, the
+ * leader, which appends them to its log and replicates that log. An entry is <em>committed</em>
+ * once a quorum, a majority of the nodes, has stored it. Only then is the write acknowledged. Each
+ * node serves reads from the committed part of its own copy, so a follower's replies may be stale.
  *
  * <p>Guarantees, under message loss, duplication and reordering: an acknowledged message stays at
  * its offset on every node, and is stored once.
  *
  * <p>Breaks: no write succeeds while the leader is unreachable. A crashed leader restarts with an
- * empty log and assigns the same offsets again.
+ * empty log, and assigns the same offsets again.
  */
-final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
+public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
+
+  /** The content of a {@code send}. */
+  public record Published(String key, JsonNode message) {}
+
+  /** A write: a {@code send} has a message, and a {@code commit_offsets} has consumer offsets. */
+  public record Entry(RequestId id, Optional<Published> published, Map<String, Long> consumed) {}
 
   /** The messages between nodes. */
   sealed interface Protocol extends PeerMessage {}
 
-  /**
-   * Passes client commands from a follower to the leader.
-   *
-   * @param lastApplied the follower's last applied index; the commands are not in the log up to it
-   */
+  /** Passes a write to the leader, which replies once the entry is committed. */
   @JsonTypeName("forward")
-  record Forward(List<FromClient> commands, long lastApplied) implements Protocol {}
+  record Forward(Entry entry) implements Protocol {}
 
   @JsonTypeName("forward_ok")
-  record ForwardOk() implements Reply {}
+  record ForwardOk(int offset) implements Reply {}
 
-  /**
-   * Copies the entries that follow {@code prevIndex} to a follower.
-   *
-   * @param commitIndex the index up to which the log is committed once the follower has stored them
-   */
+  /** Copies the leader's entries from offset {@code from} on to a follower. */
   @JsonTypeName("replicate")
-  record Replicate(long prevIndex, List<Entry> entries, long commitIndex) implements Protocol {}
+  record Replicate(int from, List<Entry> entries, int highWaterMark) implements Protocol {}
 
   @JsonTypeName("replicate_ok")
-  record ReplicateOk(long lastIndex) implements Reply {}
+  record ReplicateOk(int logSize) implements Reply {}
 
-  private static final Duration FIRST_RETRY = Duration.ofMillis(300);
-  private static final Duration MAX_RETRY = Duration.ofSeconds(1);
+  /** A reply that the leader holds back until the entry at an offset is committed. */
+  private record HeldReply(int offset, Message<?> request, Reply reply) {}
 
-  final Topics topics;
-  final Clients clients;
+  /** Slightly less than the 5 s that Maelstrom's clients wait. */
+  private static final Duration TIMEOUT = Duration.ofMillis(4_500);
+
+  private static final RetryPolicy UNTIL_TIMEOUT =
+      new RetryPolicy(Duration.ofMillis(500), Duration.ofSeconds(1), TIMEOUT);
+  private static final RetryPolicy UNTIL_ACKNOWLEDGED =
+      RetryPolicy.forever(Duration.ofMillis(300), Duration.ofSeconds(1));
+  private static final ErrorReply NO_QUORUM =
+      new ErrorReply(ErrorCode.TIMEOUT, "timed out waiting for a quorum");
+
   private final Context context;
-  private final ReplicatedLog<Entry> log;
-  private final Duration linger;
   private final String leader;
+  private final Duration linger;
 
-  /** On a follower: the commands that have not been forwarded yet. */
-  private final List<FromClient> queued = new ArrayList<>();
+  /** This node's copy of the log. An entry's offset is its position. */
+  final List<Entry> log = new ArrayList<>();
 
-  /** On the leader: the last index that each follower is known to have stored. */
-  private final Map<String, Long> matchIndex = new HashMap<>();
+  /** The entries below this offset are committed, and have been applied to the next two fields. */
+  private int highWaterMark;
+
+  private final MemoryLog<Send> messages;
+  private final Map<String, Long> consumerOffsets = new HashMap<>();
+
+  /** The writes that may be in the leader's log. Only the memory limit reads this set. */
+  final Set<RequestId> accepted = new HashSet<>();
+
+  // These three fields are used only on the leader.
+  private final Map<RequestId, Integer> offsetByRequest = new HashMap<>();
+  private final Map<String, Integer> followerLogSizes = new HashMap<>();
+  private final PriorityQueue<HeldReply> heldReplies =
+      new PriorityQueue<>(Comparator.comparingInt(HeldReply::offset));
 
   LeaderNode(Context context, int maxPollRecords, Duration linger) {
     this.context = context;
     this.linger = linger;
-    topics = new Topics(new MemoryLog<>(Entry::message, maxPollRecords));
-    clients = new Clients(context, topics);
-    log = topics.log();
     leader = context.members().getFirst();
+    messages = new MemoryLog<>(Optional::of, maxPollRecords);
     if (isLeader()) {
+      context.peers().forEach(follower -> followerLogSizes.put(follower, 0));
       context.peers().forEach(follower -> replicate(follower, 0));
-    } else {
-      forward();
     }
   }
 
@@ -97,117 +123,170 @@ final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
 
   @Override
   public void onRequest(Message<Request> request) {
-    clients.receive(request).ifPresent(isLeader() ? this::append : this::enqueue);
+    switch (request.body()) {
+      case Send(String key, JsonNode message) ->
+          write(request, Optional.of(new Published(key, message)), Map.of());
+      case CommitOffsets(Map<String, Long> offsets) -> write(request, Optional.empty(), offsets);
+      case Poll(Map<String, Long> from) ->
+          context.reply(request, messages.poll(from, highWaterMark));
+      case ListCommittedOffsets(List<String> keys) -> {
+        Map<String, Long> found = new HashMap<>();
+        keys.stream()
+            .filter(consumerOffsets::containsKey)
+            .forEach(key -> found.put(key, consumerOffsets.get(key)));
+        context.reply(request, new ListCommittedOffsetsOk(found));
+      }
+    }
+  }
+
+  private void write(
+      Message<Request> request, Optional<Published> published, Map<String, Long> consumed) {
+    // A request without a msg_id is never a retry, so it gets a random ID.
+    RequestId id =
+        RequestId.of(request, context)
+            .orElseGet(() -> new RequestId(request.src(), -1, context.random().nextLong()));
+    accepted.add(id);
+    Entry entry = new Entry(id, published, consumed);
+    if (isLeader()) {
+      int offset = append(entry);
+      replyWhenCommitted(new HeldReply(offset, request, acknowledgement(entry, offset)));
+    } else {
+      forward(request, entry);
+    }
+  }
+
+  private static Reply acknowledgement(Entry entry, int offset) {
+    return entry.published().isPresent() ? new SendOk(offset) : new CommitOffsetsOk();
   }
 
   @Override
   public void onPeerMessage(Message<Protocol> message) {
     switch (message.body()) {
-      case Forward(List<FromClient> commands, long lastApplied) -> {
-        // If the follower lags too far behind, duplicates could go unnoticed.
-        if (topics.recentRequests().isCompleteAfter(lastApplied)) {
-          commands.forEach(this::append);
-        }
-        context.reply(message, new ForwardOk());
+      case Forward(Entry entry) -> {
+        int offset = append(entry);
+        replyWhenCommitted(new HeldReply(offset, message, new ForwardOk(offset)));
       }
-      case Replicate(long prevIndex, List<Entry> entries, long commitIndex) -> {
-        if (prevIndex <= log.lastIndex()) {
-          long alreadyStored = log.lastIndex() - prevIndex;
-          entries.stream().skip(alreadyStored).forEach(log::append);
-          applyUpTo(Math.min(commitIndex, log.lastIndex()));
-        }
-        context.reply(message, new ReplicateOk(log.lastIndex()));
-      }
+      case Replicate replicate -> context.reply(message, store(replicate));
     }
   }
 
-  private void applyUpTo(long commitIndex) {
-    while (log.lastApplied() < commitIndex) {
-      log.applyNext();
+  /** Raises the high-water mark, as far as this copy reaches, and applies the entries it passes. */
+  private void applyUpTo(int mark) {
+    for (; highWaterMark < Math.min(mark, log.size()); highWaterMark++) {
+      Entry entry = log.get(highWaterMark);
+      entry
+          .published()
+          .ifPresent(sent -> messages.append(highWaterMark, new Send(sent.key(), sent.message())));
+      entry.consumed().forEach((key, offset) -> consumerOffsets.merge(key, offset, Math::max));
     }
   }
 
   // ------------------------------------------------------------------------------- the leader
 
-  /** Appends a command, unless it is a retry of one that is already in the log. */
-  private void append(FromClient command) {
-    if (!topics.recentRequests().contains(command)) {
-      log.append(Entry.of(command));
-      applyUpTo(commitIndexIf(leader, log.lastIndex()));
+  /** Appends an entry and returns its offset. A retry gets the offset of the original. */
+  private int append(Entry entry) {
+    if (!offsetByRequest.containsKey(entry.id())) {
+      offsetByRequest.put(entry.id(), log.size());
+      log.add(entry);
+    }
+    return offsetByRequest.get(entry.id());
+  }
+
+  private void replyWhenCommitted(HeldReply held) {
+    heldReplies.add(held);
+    context.after(
+        TIMEOUT,
+        () -> {
+          if (heldReplies.remove(held)) {
+            context.reply(held.request(), NO_QUORUM); // the entry stays, and may be committed later
+          }
+        });
+    commit(); // a lone node is its own quorum, and a retry may be committed already
+  }
+
+  /** Commits the entries that a quorum has stored, and sends the replies that waited for them. */
+  private void commit() {
+    List<Integer> sizes = new ArrayList<>(followerLogSizes.values());
+    sizes.add(log.size());
+    sizes.sort(Comparator.reverseOrder());
+    int quorum = sizes.size() / 2 + 1;
+    applyUpTo(sizes.get(quorum - 1)); // the shortest of the quorum's longest logs
+    while (!heldReplies.isEmpty() && heldReplies.peek().offset() < highWaterMark) {
+      HeldReply held = heldReplies.poll();
+      context.reply(held.request(), held.reply());
     }
   }
 
-  /** Returns the highest index on a quorum, assuming that one node has the log up to an index. */
-  private long commitIndexIf(String node, long storedIndex) {
-    LongStream.Builder stored = LongStream.builder().add(log.lastIndex());
-    for (String follower : context.peers()) {
-      stored.add(follower.equals(node) ? storedIndex : matchIndex.getOrDefault(follower, 0L));
-    }
-    return Math.max(log.lastApplied(), ReplicatedLog.reachedByMajority(stored.build()));
-  }
-
-  /** Sends a follower the entries that it lacks, and lingers before the next batch. */
-  private void replicate(String follower, long sentCommitIndex) {
-    long prevIndex = matchIndex.getOrDefault(follower, 0L);
-    if (prevIndex > log.lastIndex()) {
-      throw new IllegalStateException(follower + " has entries that the leader has lost");
-    }
-    List<Entry> entries =
-        log.entriesFrom(prevIndex + 1, WireSize.MAX_MESSAGE_BYTES, Entry::wireBytes);
-    long commitIndex = commitIndexIf(follower, prevIndex + entries.size());
-    Runnable next = () -> context.after(linger, () -> replicate(follower, commitIndex));
-    if (entries.isEmpty() && commitIndex == sentCommitIndex) {
+  /** Sends a follower the entries and the mark that it lacks, and lingers before the next batch. */
+  private void replicate(String follower, int sentMark) {
+    int from = followerLogSizes.get(follower);
+    int mark = highWaterMark;
+    Runnable next = () -> context.after(linger, () -> replicate(follower, mark));
+    if (from == log.size() && mark == sentMark) {
       next.run();
       return;
     }
+    List<Entry> batch =
+        WireSize.fitting(
+            log.subList(from, log.size()),
+            WireSize.MAX_MESSAGE_BYTES,
+            entry -> context.wireBytes(new Forward(entry)));
     context.call(
         follower,
-        new Replicate(prevIndex, entries, commitIndex),
+        new Replicate(from, batch, mark),
         ReplicateOk.class,
-        untilAcknowledged(entries.stream().mapToLong(Entry::wireBytes)),
+        UNTIL_ACKNOWLEDGED,
         result ->
             result.ifAnswered(ok -> {
-              matchIndex.put(follower, ok.lastIndex());
-              applyUpTo(commitIndexIf(follower, ok.lastIndex()));
+              if (ok.logSize() > from + batch.size()) {
+                throw new IllegalStateException(follower + " has entries that the leader has lost");
+              }
+              followerLogSizes.put(follower, ok.logSize());
+              commit();
               next.run();
             }));
   }
 
-  /** Retries forever, and allows a large message the time that its transfer takes. */
-  private static RetryPolicy untilAcknowledged(LongStream sizes) {
-    Duration transfer = WireSize.travelTime(2 * sizes.sum());
-    return RetryPolicy.forever(FIRST_RETRY.plus(transfer), MAX_RETRY.plus(transfer));
-  }
-
   // ------------------------------------------------------------------------------- followers
 
-  private void enqueue(FromClient command) {
-    // Commands time out oldest first, and would pile up while the leader is unreachable.
-    while (!queued.isEmpty() && !clients.isWaitingFor(queued.getFirst())) {
-      queued.removeFirst();
-    }
-    queued.add(command);
+  private void forward(Message<Request> request, Entry entry) {
+    context.call(
+        leader,
+        new Forward(entry),
+        ForwardOk.class,
+        UNTIL_TIMEOUT,
+        result -> {
+          switch (result) {
+            case CallResult.Answered<ForwardOk>(ForwardOk(int offset)) -> {
+              applyUpTo(offset + 1); // the reply proves that the entry is committed
+              context.reply(request, acknowledgement(entry, offset));
+            }
+            case CallResult.Failed<ForwardOk> _ -> context.reply(request, NO_QUORUM);
+          }
+        });
   }
 
-  /** Sends the queued commands to the leader, and lingers before the next batch. */
-  private void forward() {
-    queued.removeIf(command -> !clients.isWaitingFor(command));
-    List<FromClient> batch =
-        WireSize.fitting(queued, WireSize.MAX_MESSAGE_BYTES, FromClient::wireBytes);
-    queued.subList(0, batch.size()).clear();
-    Runnable next = () -> context.after(linger, this::forward);
-    if (batch.isEmpty()) {
-      next.run();
-    } else {
-      RetryPolicy policy = untilAcknowledged(batch.stream().mapToLong(FromClient::wireBytes));
-      Forward request = new Forward(batch, log.lastApplied());
-      context.call(leader, request, ForwardOk.class, policy, result -> next.run());
+  /** Appends a batch's new entries. After a gap it appends none, and the leader goes back. */
+  private ReplicateOk store(Replicate batch) {
+    if (batch.from() <= log.size()) {
+      int alreadyStored = log.size() - batch.from(); // a resent batch overlaps the log
+      batch.entries().stream().skip(alreadyStored).forEach(log::add);
+      applyUpTo(batch.highWaterMark());
     }
+    return new ReplicateOk(log.size());
   }
+
+  // ------------------------------------------------------------------------------- the playground
 
   @Override
   public List<StoredMessage> uncommittedMessages() {
-    return topics.unappliedMessages();
+    List<StoredMessage> uncommitted = new ArrayList<>();
+    for (int offset = highWaterMark; offset < log.size(); offset++) {
+      if (log.get(offset).published().orElse(null) instanceof Published(var key, var message)) {
+        uncommitted.add(new StoredMessage(offset, key, message));
+      }
+    }
+    return uncommitted;
   }
 
   @Override

@@ -1,9 +1,6 @@
 package glomers.kafka;
 
-import glomers.core.message.Body;
-import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
-import glomers.core.message.HeapSize;
 import glomers.core.message.KafkaVerbs.CommitOffsets;
 import glomers.core.message.KafkaVerbs.CommitOffsetsOk;
 import glomers.core.message.KafkaVerbs.ListCommittedOffsets;
@@ -16,16 +13,15 @@ import glomers.core.message.KafkaVerbs.Send;
 import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
-import glomers.core.message.WireSize;
+import glomers.core.message.Reply;
 import glomers.core.node.Context;
 import glomers.core.node.KeyValueStore;
 import glomers.core.node.KeyValueStore.Outcome.Known;
+import glomers.core.node.KeyValueStore.Outcome.Unknown;
 import glomers.core.node.Node;
-import glomers.kafka.topics.LruCache;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,40 +29,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.LongNode;
 
 /**
- * Challenge 5b: the linearizable service {@code lin-kv} stores the log, with one of its keys per
- * message. A node claims the first free offset with compare-and-set. If another node was faster, it
- * tries the next offset, so a log has no gaps.
+ * Challenges 5a and 5b: the linearizable service {@code lin-kv} stores each key's log as one array,
+ * and a message's offset is its position in that array. A node appends with a compare-and-set loop.
  *
  * <p>Guarantees: the log is consistent on any number of nodes, under partitions, pauses and
- * crashes, because the nodes only cache data that never changes.
+ * crashes, because the nodes keep no state.
  *
- * <p>Breaks: a compare-and-set that times out may have succeeded, so a client's retry can store its
- * message twice. Every access to the store also costs two messages.
+ * <p>Breaks: a client's retry stores its message twice. Every access to the store costs two
+ * messages and transfers a whole log, which must therefore stay small.
  */
 final class LinKvNode implements Node<Request, PeerMessage> {
 
-  private static final int MAX_POLL_RECORDS = 500;
-  private static final long NO_OFFSET = -1;
-  private static final long CACHE_BYTES = 32 << 20;
-  private static final long MAX_POLL_BYTES = 8 << 20;
-  private static final ErrorReply OUTCOME_UNKNOWN =
-      new ErrorReply(ErrorCode.TIMEOUT, "lin-kv did not reply; the message may be in the log");
-
   private final Context context;
   private final KeyValueStore<JsonNode> store;
-
-  /** Messages that have been read from the store, by {@link #slot}. */
-  private final LruCache<String, JsonNode> messages =
-      new LruCache<>(CACHE_BYTES, LinKvNode::heapBytes);
-
-  /** For each key, an offset below which every offset is taken. */
-  private final LruCache<String, Long> firstFree =
-      new LruCache<>(CACHE_BYTES, (key, _) -> HeapSize.CONTAINER_BYTES + HeapSize.of(key));
 
   LinKvNode(Context context) {
     this.context = context;
@@ -76,157 +58,112 @@ final class LinKvNode implements Node<Request, PeerMessage> {
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Send(String key, JsonNode message) -> append(request, key, message);
+      case Send(String key, JsonNode message) -> append(request, "log/" + key, message);
       case Poll(Map<String, Long> from) ->
-          forAll(
+          forEachKey(
+              request,
               from.keySet(),
-              (key, done) -> prefetch(key, Math.max(0, from.get(key)), MAX_POLL_RECORDS, done),
-              request,
-              () -> new PollOk(cachedMessages(from)));
+              (key, then) -> read("log/" + key, then),
+              logs -> poll(logs, from));
       case CommitOffsets(Map<String, Long> offsets) ->
-          forAll(
-              offsets.keySet(),
-              (key, done) -> raiseCommitted(key, offsets.get(key), stored -> done.run()),
+          forEachKey(
               request,
-              CommitOffsetsOk::new);
-      case ListCommittedOffsets(List<String> keys) -> {
-        Map<String, Long> found = new LinkedHashMap<>();
-        forAll(
-            keys,
-            (key, done) ->
-                raiseCommitted(
-                    key,
-                    NO_OFFSET,
-                    stored -> {
-                      stored.ifPresent(offset -> found.put(key, offset));
-                      done.run();
-                    }),
-            request,
-            () -> new ListCommittedOffsetsOk(found));
-      }
+              offsets.keySet(),
+              (key, then) -> raise("committed/" + key, offsets.get(key), then),
+              _ -> new CommitOffsetsOk());
+      case ListCommittedOffsets(List<String> keys) ->
+          forEachKey(request, keys, (key, then) -> read("committed/" + key, then), LinKvNode::list);
     }
   }
 
-  /** Starts an action for every key, and replies when all of them have finished. */
-  private void forAll(
-      Collection<String> keys,
-      BiConsumer<String, Runnable> action,
-      Message<Request> request,
-      Supplier<Body> reply) {
-    Set<String> remaining = new LinkedHashSet<>(keys);
-    if (remaining.isEmpty()) {
-      context.reply(request, reply.get());
-    }
-    for (String key : List.copyOf(remaining)) {
-      Runnable done =
-          () -> {
-            if (remaining.remove(key) && remaining.isEmpty()) {
-              context.reply(request, reply.get());
-            }
-          };
-      action.accept(key, done);
-    }
-  }
-
-  private void append(Message<Request> request, String key, JsonNode message) {
-    long offset = firstFree.get(key).orElse(0L);
-    store.compareAndSet(
-        slot(key, offset),
-        Optional.empty(),
-        message,
-        outcome -> {
-          if (outcome instanceof Known<Boolean>(Boolean isClaimed)) {
-            markTaken(key, offset);
-            if (isClaimed) {
-              context.reply(request, new SendOk(offset));
-            } else {
-              append(request, key, message);
-            }
-          } else {
-            context.reply(request, OUTCOME_UNKNOWN);
-          }
+  /** Replaces a log with a longer copy, and starts again if another append was faster. */
+  private void append(Message<Request> request, String name, JsonNode message) {
+    read(
+        name,
+        log -> {
+          ArrayNode longer = JsonNodeFactory.instance.arrayNode();
+          log.ifPresent(messages -> messages.forEach(longer::add));
+          int offset = longer.size();
+          longer.add(message);
+          store.compareAndSet(
+              name,
+              log,
+              longer,
+              outcome -> {
+                switch (outcome) {
+                  case Known(Boolean isSet) when isSet ->
+                      context.reply(request, new SendOk(offset));
+                  case Known(Boolean _) -> append(request, name, message);
+                  // The write may have happened, so another attempt could store the message twice.
+                  case Unknown(ErrorReply error) -> context.reply(request, error);
+                }
+              });
         });
   }
 
-  private static String slot(String key, long offset) {
-    return "log/" + key + "/" + offset;
-  }
-
-  private void markTaken(String key, long offset) {
-    firstFree.put(key, Math.max(offset + 1, firstFree.get(key).orElse(0L)));
-  }
-
-  private static long heapBytes(String slot, JsonNode message) {
-    return HeapSize.CONTAINER_BYTES + HeapSize.of(slot) + HeapSize.of(message);
-  }
-
-  /**
-   * Reads the first uncached message at or after an offset, and then calls {@code done}. The
-   * messages that follow are read in the background, for the next poll.
-   *
-   * @param count how many offsets to look at
-   */
-  private void prefetch(String key, long from, int count, Runnable done) {
-    int cached = 0;
-    while (cached < count && messages.get(slot(key, from + cached)).isPresent()) {
-      cached++;
-    }
-    if (cached == count) {
-      done.run();
-      return;
-    }
-    long offset = from + cached;
-    int rest = count - cached - 1;
-    String slot = slot(key, offset);
-    store.read(
-        slot,
-        outcome -> {
-          if (outcome instanceof Known<Optional<JsonNode>>(Optional<JsonNode> message)
-              && message.isPresent()
-              && messages.get(slot).isEmpty()) { // otherwise another poll is already reading on
-            messages.put(slot, message.get());
-            markTaken(key, offset);
-            // Reading too far ahead would evict messages before they are polled.
-            long maxAhead = CACHE_BYTES / 4 / heapBytes(slot, message.get());
-            prefetch(key, offset + 1, (int) Math.min(rest, maxAhead), () -> {});
-          }
-          done.run();
-        });
-  }
-
-  /** Returns each key's cached messages up to the first gap, within the size of one reply. */
-  private Map<String, List<OffsetMessage>> cachedMessages(Map<String, Long> offsets) {
+  private static PollOk poll(Map<String, JsonNode> logs, Map<String, Long> from) {
     Map<String, List<OffsetMessage>> found = new HashMap<>();
-    long bytes = 0;
-    for (Map.Entry<String, Long> from : offsets.entrySet()) {
-      List<OffsetMessage> run = new ArrayList<>();
-      found.put(from.getKey(), run);
-      while (run.size() < MAX_POLL_RECORDS && bytes < MAX_POLL_BYTES) {
-        long offset = Math.max(0, from.getValue()) + run.size();
-        Optional<JsonNode> message = messages.get(slot(from.getKey(), offset));
-        if (message.isEmpty()) {
-          break;
-        }
-        run.add(new OffsetMessage(offset, message.get()));
-        bytes += WireSize.of(message.get());
+    logs.forEach((key, log) -> {
+      found.put(key, new ArrayList<>());
+      for (long offset = Math.max(0, from.get(key)); offset < log.size(); offset++) {
+        found.get(key).add(new OffsetMessage(offset, log.get((int) offset)));
       }
-    }
-    return found;
+    });
+    return new PollOk(found);
   }
 
-  /** Raises a key's committed offset to at least {@code offset}, and reports the stored value. */
-  private void raiseCommitted(String key, long offset, Consumer<Optional<Long>> done) {
-    String name = "committed/" + key;
-    Runnable retry = () -> raiseCommitted(key, offset, done);
+  private static ListCommittedOffsetsOk list(Map<String, JsonNode> stored) {
+    Map<String, Long> offsets = new HashMap<>();
+    stored.forEach((key, offset) -> offsets.put(key, offset.longValue()));
+    return new ListCommittedOffsetsOk(offsets);
+  }
+
+  /** Raises a stored offset with the same loop as an append. Repeating this write is harmless. */
+  private void raise(String name, long offset, Consumer<Optional<JsonNode>> then) {
+    read(
+        name,
+        stored -> {
+          if (stored.isPresent() && stored.get().longValue() >= offset) {
+            then.accept(stored);
+          } else {
+            store.compareAndSet(
+                name, stored, LongNode.valueOf(offset), _ -> raise(name, offset, then));
+          }
+        });
+  }
+
+  /** Accesses the store for all keys in parallel, and builds the reply from the values found. */
+  private void forEachKey(
+      Message<Request> request,
+      Collection<String> keys,
+      BiConsumer<String, Consumer<Optional<JsonNode>>> access,
+      Function<Map<String, JsonNode>, Reply> toReply) {
+    Set<String> remaining = new LinkedHashSet<>(keys);
+    Map<String, JsonNode> found = new HashMap<>();
+    if (keys.isEmpty()) {
+      context.reply(request, toReply.apply(found));
+    }
+    for (String key : keys) {
+      access.accept(
+          key,
+          value -> {
+            value.ifPresent(present -> found.put(key, present));
+            if (remaining.remove(key) && remaining.isEmpty()) {
+              context.reply(request, toReply.apply(found));
+            }
+          });
+    }
+  }
+
+  /** Reads a value, and retries until the store replies. */
+  private void read(String name, Consumer<Optional<JsonNode>> then) {
     store.read(
         name,
         outcome -> {
-          if (!(outcome instanceof Known<Optional<JsonNode>>(Optional<JsonNode> stored))) {
-            retry.run();
-          } else if (offset <= stored.map(JsonNode::asLong).orElse(NO_OFFSET)) {
-            done.accept(stored.map(JsonNode::asLong));
+          if (outcome instanceof Known<Optional<JsonNode>>(Optional<JsonNode> value)) {
+            then.accept(value);
           } else {
-            store.compareAndSet(name, stored, LongNode.valueOf(offset), changed -> retry.run());
+            read(name, then);
           }
         });
   }

@@ -3,6 +3,7 @@ package glomers.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.script.Call;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.KafkaVerbs.OffsetMessage;
@@ -11,8 +12,10 @@ import glomers.core.message.KafkaVerbs.PollOk;
 import glomers.core.message.KafkaVerbs.Send;
 import glomers.core.message.KafkaVerbs.SendOk;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +54,7 @@ class LongRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "clocks", "leader", "raft"})
+  @ValueSource(strings = {"list", "owner", "clocks", "leader", "raft"})
   void without_a_disk_a_full_node_refuses_writes_and_keeps_serving_reads(String step) {
     Scenario log = Scenario.of(Scenario.step(step), 1, 1, "--max-memory-mib", "1");
     List<Long> offsets = new ArrayList<>();
@@ -118,8 +121,59 @@ class LongRunTest {
     }
     log.cluster().heal();
     log.run(3_000);
-    assertThat(acknowledged).isBetween(45, 60);
+    assertThat(acknowledged).as("twice the limit").isBetween(95, 105);
     assertThat(log.poll("n0", "k")).hasSize(acknowledged);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"list", "owner", "clocks", "leader", "raft"})
+  void nodes_that_all_fill_up_during_a_partition_recover(String step) {
+    for (long seed = 1; seed <= Seeds.atMost(6); seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      int nodes = 2 + (int) seed % 4;
+      Scenario log = Scenario.of(Scenario.step(step), nodes, seed, "--max-memory-mib", "1");
+      List<String> names = log.cluster().names();
+      names.forEach(log.cluster()::isolate);
+      Map<String, List<Call<SendOk>>> sends = new HashMap<>();
+      names.forEach(node -> sends.put(node, fill(log, node, keyOf(node, nodes), random)));
+      log.run(200);
+      log.cluster().heal();
+      log.run(4_000);
+
+      for (String writer : names) {
+        assertThat(sends.get(writer)).as("seed %d", seed).isNotEmpty().allMatch(Call::isOk);
+        List<Long> offsets = sends.get(writer).stream().map(send -> send.reply().offset()).toList();
+        for (String reader : step.equals("list") ? List.of(writer) : names) {
+          var poll =
+              log.cluster().ask(reader, new Poll(Map.of(keyOf(writer, nodes), 0L)), PollOk.class);
+          log.runUntil(poll::isDone, 1_000);
+          assertThat(
+                  poll.reply().msgs().get(keyOf(writer, nodes)).stream().map(OffsetMessage::offset))
+              .as("%s's messages at %s, seed %d", writer, reader, seed)
+              .containsExactlyInAnyOrderElementsOf(offsets);
+        }
+      }
+    }
+  }
+
+  /** Returns a key that the node owns in the step {@code owner}: its hash is its one character. */
+  private static String keyOf(String node, int nodes) {
+    return Character.toString(nodes * 24 + Integer.parseInt(node.substring(1)));
+  }
+
+  /** Sends messages to a node until it refuses one, and returns the others, answered or not. */
+  private static List<Call<SendOk>> fill(
+      Scenario log, String node, String key, SplittableRandom random) {
+    List<Call<SendOk>> sends = new ArrayList<>();
+    while (true) {
+      Send send = new Send(key, StringNode.valueOf("x".repeat(random.nextInt(10_000, 40_000))));
+      Call<SendOk> call = log.cluster().ask(node, send, SendOk.class);
+      if (call.isDone() && !call.isOk()) {
+        assertThat(call.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+        return sends;
+      }
+      sends.add(call);
+    }
   }
 
   @Test

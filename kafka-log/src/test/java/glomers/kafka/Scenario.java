@@ -171,7 +171,7 @@ public final class Scenario {
   private String shorten(JsonNode body) {
     String type = body.get("type").asString();
     return switch (type) {
-      case "replicate" -> replicate(body.get("entries"), body.get("prevIndex"));
+      case "replicate" -> body.get("entries").isEmpty() ? "" : "replicate at " + body.get("from");
       case "append_entries" -> replicate(body.get("entries"), body.get("prevLogIndex"));
       case "append_entries_result" ->
           "has up to " + body.get("matchIndex") + commands(body.path("forward"));

@@ -87,8 +87,8 @@ class SegmentedLogTest {
   }
 
   private static Entry publish(String key, int number) {
-    return Entry.of(
-        new Command.Publish(new RequestId("c1", number, 7), key, IntNode.valueOf(number)));
+    return new Entry(
+        0, new Command.Publish(new RequestId("c1", number, 7), key, IntNode.valueOf(number)));
   }
 
   private SegmentedLog restarted(SegmentedLog log, int segmentEntries, long end) {
@@ -106,7 +106,9 @@ class SegmentedLogTest {
     SegmentedLog log = new SegmentedLog(context, segmentEntries, MAX_POLL_RECORDS);
     for (int end = 1; end <= (segmentEntries == 1 ? 300 : 5_000); end++) {
       Entry entry =
-          end % 17 == 0 ? Entry.of(new Command.NoOp()) : publish("k" + random.nextInt(keys), end);
+          end % 17 == 0
+              ? new Entry(0, new Command.NoOp())
+              : publish("k" + random.nextInt(keys), end);
       expected.append(end - 1, entry);
       log.append(end - 1, entry);
       if (end == 200 || end == 4_500) {

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.script.Call;
 import glomers.bench.script.ScriptedCluster;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.KafkaVerbs.ListCommittedOffsets;
+import glomers.core.message.KafkaVerbs.ListCommittedOffsetsOk;
 import glomers.core.message.KafkaVerbs.Poll;
 import glomers.core.message.KafkaVerbs.PollOk;
+import glomers.core.message.KafkaVerbs.Send;
+import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.node.NodeProgram;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.DecimalNode;
 
 /** Each step does something that the previous step cannot. */
 class StepsTest {
@@ -44,6 +51,48 @@ class StepsTest {
     log.commit("n0", "k", 0);
     assertThat(log.poll("n0", "k")).containsExactly("0:7", "1:8");
     assertThat(log.committed("n0", "k", "other")).containsOnly(Map.entry("k", 1L));
+  }
+
+  @Test
+  void the_lin_kv_step_appends_after_a_message_whose_number_has_trailing_zeros() {
+    Scenario log = Scenario.of(Scenario.step("lin-kv"), 1);
+    Send decimal = new Send("k", DecimalNode.valueOf(new BigDecimal("1.10")));
+    log.cluster().ask("n0", decimal, SendOk.class);
+    log.run(100);
+    var next = log.send("n0", "k", 7);
+    log.run(100);
+    assertThat(next.reply().offset()).isEqualTo(1);
+  }
+
+  @Test
+  void the_owner_step_merges_the_replies_of_all_owners() {
+    Scenario log = Scenario.of(Scenario.step("owner"), 3);
+    List<String> keys = List.of("a", "b", "c"); // one for each node
+    keys.forEach(key -> log.send("n0", key, 7));
+    keys.forEach(key -> log.commit("n1", key, 0));
+    var poll = log.cluster().ask("n2", new Poll(Map.of("a", 0L, "b", 0L, "c", 0L)), PollOk.class);
+    var list =
+        log.cluster().ask("n2", new ListCommittedOffsets(keys), ListCommittedOffsetsOk.class);
+    log.run(100);
+    assertThat(poll.reply().msgs()).containsOnlyKeys(keys);
+    assertThat(list.reply().offsets()).containsOnlyKeys(keys);
+  }
+
+  @Test
+  void a_key_is_unavailable_while_its_owner_is_unreachable_and_lost_if_it_crashes() {
+    Scenario log = Scenario.of(Scenario.step("owner"), 3);
+    log.send("n0", "a", 1); // n1 owns a, and n2 owns b
+    log.run(100);
+    log.cluster().isolate("n1");
+    var stranded = log.send("n0", "a", 2);
+    var other = log.send("n0", "b", 3);
+    log.run(5_000);
+    assertThat(stranded.error().is(ErrorCode.TIMEOUT)).isTrue();
+    assertThat(other.isOk()).isTrue();
+
+    log.cluster().crash("n1");
+    log.cluster().restart("n1");
+    assertThat(log.poll("n1", "a")).isEmpty();
   }
 
   @Test
@@ -103,7 +152,7 @@ class StepsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "clocks", "leader", "raft"})
+  @ValueSource(strings = {"list", "owner", "clocks", "leader", "raft"})
   void clients_may_have_any_name(String step) {
     Scenario log = Scenario.of(Scenario.step(step), 1);
     var sends =
@@ -116,7 +165,7 @@ class StepsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "lin-kv", "clocks", "leader", "raft"})
+  @ValueSource(strings = {"list", "lin-kv", "owner", "clocks", "leader", "raft"})
   void a_poll_may_start_at_any_offset(String step) {
     Scenario log = Scenario.of(Scenario.step(step), 1);
     var sent = log.send("n0", "k", 7);
@@ -166,6 +215,16 @@ class StepsTest {
     log.cluster().heal();
     log.run(2_000);
     assertThat(log.poll("n0", "k")).hasSize(3).isEqualTo(log.poll("n2", "k"));
+  }
+
+  @Test
+  void the_clocks_step_sends_nothing_while_nothing_changes() {
+    Scenario log = Scenario.of(Scenario.step("clocks"), 3);
+    log.send("n0", "k", 7);
+    log.run(100);
+    assertThat(log.conversation()).isNotEmpty();
+    log.run(1_000);
+    assertThat(log.conversation()).isEmpty();
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.txn.LastWriterNode.Written;
+import glomers.txn.registers.RegisterMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -8,6 +8,7 @@ import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
+import glomers.txn.registers.RegisterMap;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

@@ -13,6 +13,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import glomers.txn.ReadCommittedNode.Committed;
+import glomers.txn.registers.RegisterMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -12,6 +12,7 @@ import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import glomers.txn.LastWriterNode.Timestamp;
 import glomers.txn.LastWriterNode.Written;
+import glomers.txn.registers.RegisterMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,16 +15,19 @@ import glomers.core.node.Tunable;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
 import glomers.txn.LastWriterNode.Written;
+import glomers.txn.OptimisticNode.OnConflict;
 import glomers.txn.ReadCommittedNode.Committed;
 import glomers.txn.WholeStateNode.State;
 import glomers.txn.deltas.DeltaMessage;
-import glomers.txn.deltas.DeltaMeter;
 import glomers.txn.deltas.DeltaTxnNode;
+import glomers.txn.registers.RegisterMap;
+import glomers.txn.registers.RegisterMeter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** Challenge 6. Each step fixes a failure of the previous one, and the last step is the default. */
+/** Challenge 6. Each step adds one idea, and the last step is the default. */
 public final class TxnProgram {
 
   private TxnProgram() {}
@@ -44,6 +47,7 @@ public final class TxnProgram {
             "read-committed",
             limited(Committed.class, ReadCommittedNode::new, node -> node.registers)
                 .promising(available("read-committed"))),
+        new Step("optimistic", optimistic()),
         new Step(
             "whole-state",
             limited(State.class, WholeStateNode::new, node -> node.registers)
@@ -61,7 +65,35 @@ public final class TxnProgram {
         Request.class,
         peerMessageType,
         MemoryLimit.around(
-            (context, _) -> create.apply(context), registersOf.andThen(RegisterMeter::new)));
+            (context, _) -> create.apply(context),
+            node -> new RegisterMeter(registersOf.apply(node), List.of(), Optional.empty())));
+  }
+
+  private static NodeProgram<Request, OptimisticNode.Committed> optimistic() {
+    Promises promises = available("read-committed");
+    Promises withAborts = Promises.DEFAULTS.consistent(List.of("read-committed"), List.of());
+    return NodeProgram.of(
+            Request.class,
+            OptimisticNode.Committed.class,
+            MemoryLimit.around(
+                (context, options) ->
+                    new OptimisticNode(
+                        context, onConflict(options), options.millis("--step-millis", 1, 0)),
+                node -> new RegisterMeter(node.registers, node.running, Optional.empty())))
+        .promising(options -> onConflict(options) == OnConflict.ABORT ? withAborts : promises)
+        .tunedBy(new Tunable.Number("--step-millis", 0, 20));
+  }
+
+  private static OnConflict onConflict(Options options) {
+    String name = options.text("--on-conflict", "restart");
+    return switch (name) {
+      case "restart" -> OnConflict.RESTART;
+      case "abort" -> OnConflict.ABORT;
+      case "ignore" -> OnConflict.IGNORE;
+      default ->
+          throw new IllegalArgumentException(
+              "--on-conflict must be restart, abort or ignore, not '" + name + "'");
+    };
   }
 
   /** Returns the last step. */
@@ -69,7 +101,7 @@ public final class TxnProgram {
     return NodeProgram.of(
             Request.class,
             DeltaMessage.class,
-            MemoryLimit.around(DeltaTxnNode::new, DeltaMeter::new))
+            MemoryLimit.around(DeltaTxnNode::new, DeltaTxnNode::meter))
         .promising(TxnProgram::availableDespiteCrashes)
         .tunedBy(
             new Tunable.Number("--step-millis", 0, 20),

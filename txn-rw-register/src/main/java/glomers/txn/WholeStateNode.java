@@ -12,6 +12,7 @@ import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.txn.WholeStateNode.State;
+import glomers.txn.registers.RegisterMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

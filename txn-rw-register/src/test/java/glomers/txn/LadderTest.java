@@ -31,6 +31,7 @@ class LadderTest {
         "last-writer",
         "read-uncommitted",
         "read-committed",
+        "optimistic",
         "whole-state",
         "deltas"
       })
@@ -119,7 +120,8 @@ class LadderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"read-uncommitted", "read-committed", "whole-state", "deltas"})
+  @ValueSource(
+      strings = {"read-uncommitted", "read-committed", "optimistic", "whole-state", "deltas"})
   void an_isolated_node_stays_available(String step) {
     ScriptedCluster cluster = ScriptedCluster.of(step(step), 3, 1);
     cluster.isolate("n0");

@@ -1,7 +1,9 @@
 package glomers.txn;
 
 import static glomers.txn.Txns.json;
+import static glomers.txn.Txns.nothing;
 import static glomers.txn.Txns.r;
+import static glomers.txn.Txns.read;
 import static glomers.txn.Txns.readTexts;
 import static glomers.txn.Txns.run;
 import static glomers.txn.Txns.start;
@@ -10,6 +12,7 @@ import static glomers.txn.Txns.w;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.bench.junit.Seeds;
 import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.TxnVerbs.Function;
@@ -17,8 +20,11 @@ import glomers.core.message.TxnVerbs.Operation;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +45,7 @@ final class LimitsTest {
         "last-writer",
         "read-uncommitted",
         "read-committed",
+        "optimistic",
         "whole-state",
         "deltas"
       })
@@ -54,7 +61,7 @@ final class LimitsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"read-uncommitted", "read-committed"})
+  @ValueSource(strings = {"read-uncommitted", "read-committed", "optimistic"})
   void a_full_backlog_refuses_writes_until_the_peer_has_acknowledged_it(String step) {
     ScriptedCluster cluster = ScriptedCluster.of(step(step), 2, 1);
     cluster.isolate("n1");
@@ -75,23 +82,96 @@ final class LimitsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"last-writer", "read-uncommitted", "read-committed", "whole-state"})
-  void an_overfull_node_ignores_its_peers_and_still_serves_reads(String step) {
-    ScriptedCluster cluster = ScriptedCluster.of(step(step), 5, 1);
-    // The writers receive nothing, so each of them has room. Only n0 receives everything.
-    List<String> writers = List.of("n1", "n2", "n3", "n4");
-    writers.forEach(cluster::isolateInbound);
-    for (String writer : writers) {
-      for (int i = 0; i < 3; i++) {
-        run(cluster, writer, new Operation(Function.WRITE, json("'" + writer + i + "'"), bulky()));
+  @ValueSource(
+      strings = {
+        "one-node",
+        "last-writer",
+        "read-uncommitted",
+        "read-committed",
+        "optimistic",
+        "whole-state",
+        "deltas"
+      })
+  void nodes_that_all_fill_up_during_a_partition_recover(String step) {
+    for (long seed = 1; seed <= Seeds.atMost(6); seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      ScriptedCluster cluster =
+          ScriptedCluster.of(step(step), 2 + (int) seed % 4, seed, "--max-memory-mib", "1");
+      cluster.names().forEach(cluster::isolate);
+      List<String> keys = new ArrayList<>();
+      cluster.names().forEach(node -> fill(cluster, node, random, keys));
+      cluster.run(Duration.ofSeconds(1));
+      cluster.heal();
+      cluster.run(Duration.ofSeconds(5));
+      run(cluster, "n0", w(keys.getFirst(), "1"));
+      cluster.run(Duration.ofSeconds(3));
+
+      for (String node : cluster.names()) {
+        assertThat(readTexts(cluster, node, keys.getFirst()).equals(List.of("1")))
+            .as("a later write at %s, seed %d", node, seed)
+            .isEqualTo(!step.equals("one-node") || node.equals("n0"));
+        assertThat(keys.stream().noneMatch(key -> read(cluster, node, key).contains(nothing())))
+            .as("the partition's writes at %s, seed %d", node, seed)
+            .isEqualTo(!List.of("one-node", "last-writer").contains(step)); // those never resend
       }
     }
-    cluster.run(Duration.ofSeconds(1));
-    run(cluster, "n3", w("late", "1"));
+  }
+
+  /** Writes new keys at a node until it refuses one. */
+  private static void fill(
+      ScriptedCluster cluster, String node, SplittableRandom random, List<String> keys) {
+    while (true) {
+      String key = "k" + keys.size();
+      var call =
+          start(cluster, node, w(key, "'" + "v".repeat(random.nextInt(10_000, 40_000)) + "'"));
+      if (!call.isOk()) {
+        assertThat(call.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+        return;
+      }
+      keys.add(key);
+    }
+  }
+
+  @Test
+  void two_nodes_whose_backlogs_exceed_the_limit_acknowledge_each_other() {
+    ScriptedCluster cluster =
+        ScriptedCluster.of(step("read-uncommitted"), 2, 1, "--max-memory-mib", "1");
+    cluster.isolate("n0");
+    for (String node : cluster.names()) {
+      run(
+          cluster,
+          node,
+          IntStream.rangeClosed(1, 3_000).mapToObj(i -> w(node, "" + i)).toArray(Operation[]::new));
+      assertThat(start(cluster, node, w("x", "1")).isOk()).as("with a full backlog").isFalse();
+    }
+    cluster.heal();
     cluster.run(Duration.ofSeconds(1));
 
-    assertThat(readTexts(cluster, "n0", "late")).containsExactly("null");
-    assertThat(readTexts(cluster, "n0", "n10")).containsExactly(bulky().toString());
+    for (String node : cluster.names()) {
+      assertThat(readTexts(cluster, node, "n0", "n1")).containsExactly("3000", "3000");
+      run(cluster, node, w("x", "1"));
+    }
+  }
+
+  @Test
+  void a_peer_that_shrinks_a_register_frees_the_share_of_the_node_that_wrote_it() {
+    ScriptedCluster cluster =
+        ScriptedCluster.of(step("read-committed"), 3, 1, "--max-memory-mib", "1");
+    for (int round = 0; round < 10; round++) {
+      run(cluster, "n0", w("a", "'" + "v".repeat(100_000) + "'"));
+      cluster.run(Duration.ofMillis(10));
+      run(cluster, "n1", w("a", "1"));
+      cluster.run(Duration.ofMillis(10));
+    }
+    assertThat(readTexts(cluster, "n2", "a")).containsExactly("1");
+  }
+
+  @Test
+  void a_full_node_refuses_an_overwrite_with_a_longer_value() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("deltas"), 1, 1, "--max-memory-mib", "1");
+    run(cluster, "n0", w("a", LARGE), w("b", "1"));
+    assertThat(start(cluster, "n0", w("b", LARGE)).error().is(ErrorCode.TEMPORARILY_UNAVAILABLE))
+        .isTrue();
   }
 
   @Test
@@ -170,13 +250,13 @@ final class LimitsTest {
   }
 
   @Test
-  void a_node_stops_merging_at_twice_its_memory_limit() {
+  void a_node_merges_its_peers_writes_even_beyond_its_memory_limit() {
     ScriptedCluster cluster = ScriptedCluster.of(step("deltas"), 3, 1, "--max-memory-mib", "1");
     cluster.names().forEach(cluster::isolate);
     cluster.names().forEach(node -> run(cluster, node, w(node, LARGE)));
     cluster.heal();
     cluster.run(Duration.ofSeconds(1));
     assertThat(readTexts(cluster, "n0", "n0", "n1", "n2").stream().map(String::length))
-        .containsExactlyInAnyOrder(LARGE.length(), LARGE.length(), "null".length());
+        .containsOnly(LARGE.length());
   }
 }

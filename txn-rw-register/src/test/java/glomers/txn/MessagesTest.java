@@ -14,6 +14,8 @@ class MessagesTest {
     CodecAgreement.check(
         DeltaMessage.class,
         LastWriterNode.Written.class,
+        OptimisticNode.Committed.class,
+        OptimisticNode.CommittedOk.class,
         ReadCommittedNode.Committed.class,
         ReadCommittedNode.CommittedOk.class,
         ReadUncommittedNode.WrittenOk.class,

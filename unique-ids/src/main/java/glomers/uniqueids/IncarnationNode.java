@@ -7,6 +7,7 @@ import glomers.core.message.UniqueIdsVerbs.GenerateOk;
 import glomers.core.message.UniqueIdsVerbs.Request;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
+import glomers.uniqueids.ids.IdGenerator;
 
 /**
  * Generates IDs from a timestamp, the node's incarnation ID and a local counter.

@@ -6,6 +6,7 @@ import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.UniqueIdsVerbs.Generate;
 import glomers.core.message.UniqueIdsVerbs.GenerateOk;
 import glomers.core.runtime.Nodes;
+import glomers.uniqueids.ids.IdGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

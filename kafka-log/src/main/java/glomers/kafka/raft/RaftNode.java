@@ -6,6 +6,7 @@ import glomers.core.message.KafkaVerbs;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.Message;
 import glomers.core.node.Context;
+import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
 import glomers.kafka.raft.RaftMessage.AppendEntries;
@@ -184,19 +185,9 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView {
     storage.compactIfNeeded();
   }
 
-  /** Returns the state machine, so that its memory can be measured. */
-  public Topics topics() {
-    return topics;
-  }
-
-  /** Returns the waiting clients, so that their memory can be measured. */
-  public Clients clients() {
-    return clients;
-  }
-
-  /** Returns the store of the applied entries, so that its memory can be measured. */
-  public SegmentedLog segments() {
-    return segments;
+  /** Creates the meter for this node's memory limit. */
+  public MemoryLimit.Meter<Request> meter() {
+    return new RaftMeter(topics, clients, segments);
   }
 
   @Override

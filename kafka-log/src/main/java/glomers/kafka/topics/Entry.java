@@ -8,16 +8,11 @@ import java.util.Optional;
 /**
  * An entry of the log.
  *
- * @param term the term in which a Raft leader created the entry; 0 in the step without elections
+ * @param term the term in which a leader created the entry
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 @JsonPropertyOrder({"term", "command"})
 public record Entry(long term, Command command) {
-
-  /** Creates an entry for a step without elections. */
-  public static Entry of(Command command) {
-    return new Entry(0, command);
-  }
 
   /** Returns the client's message, if the entry holds one. */
   public Optional<KafkaVerbs.Send> message() {

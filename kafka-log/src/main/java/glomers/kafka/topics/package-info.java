@@ -1,6 +1,5 @@
 /**
- * The parts that {@code leader} and {@code raft} share: the commands that clients issue, and the
- * state machine that applies them. The two steps differ in how the nodes agree on the order of
- * commands.
+ * The state machine of {@code raft}: the commands that clients issue, and the state that results
+ * from applying them in order.
  */
 package glomers.kafka.topics;

@@ -142,7 +142,8 @@ public final class KeyValueStore<V> {
   }
 
   private JsonNode toJson(V value) {
-    return MAPPER.valueToTree(value);
+    // Converting a tree could normalize its numbers, and it would no longer equal the stored value.
+    return value instanceof JsonNode json ? json : MAPPER.valueToTree(value);
   }
 
   private static <T extends Reply, U> Outcome<U> outcome(

@@ -11,16 +11,15 @@ import java.util.function.Function;
 
 /**
  * Wraps a node, and refuses writes before the node runs out of memory. The wrapped node contains no
- * checks of its own; a {@link Meter} measures it from outside. The limit is the option {@code
- * --max-memory-mib}, and there are three rules:
+ * checks of its own; a {@link Meter} measures it from outside.
  *
- * <ul>
- *   <li>A write that would grow the state beyond the limit gets error 11.
- *   <li>Every write gets error 11 while the {@link Context#backlogBytes backlog} exceeds two thirds
- *       of the limit. This is backpressure from an unreachable peer.
- *   <li>The sides of a partition can together accept more than one node can hold. A node therefore
- *       ignores its peers while its state or its backlog exceeds 1.5 times the limit.
- * </ul>
+ * <p>The rule is: <em>refuse clients, never peers</em>. A peer's message carries data that some
+ * node has already accepted, so ignoring it could only keep the cluster from converging. A client's
+ * write gets error 11 if it would grow the state beyond {@code --max-memory-mib}, or while the
+ * {@link Context#backlogBytes backlog} exceeds two thirds of that limit.
+ *
+ * <p>The sides of a partition can together accept more than the limit. The heap has room for twice
+ * the limit, so each independent writer may fill only an equal share of that amount.
  *
  * <p>Error 11 promises that a request had no effect, so a known retry is never refused.
  *
@@ -45,11 +44,21 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
      */
     default void checkOtherLimits(R request) {}
 
+    /** Returns whether every node acknowledges and replicates writes without a quorum. */
+    default boolean hasIndependentWriters() {
+      return false;
+    }
+
+    /** Returns the cache with which the node deduplicates requests, if it has one. */
+    default Optional<ReplyCache> replies() {
+      return Optional.empty();
+    }
+
     /**
      * Returns whether an earlier attempt of a request may have taken effect, or may still do so.
      */
     default boolean isRetry(Message<R> request) {
-      return false;
+      return replies().filter(cache -> cache.isDuplicate(request)).isPresent();
     }
 
     /**
@@ -57,10 +66,16 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
      * a delayed duplicate could still take effect.
      */
     default void refuse(Message<R> request, RequestFailed refusal) {
-      throw refusal;
+      ReplyCache cache = replies().orElseThrow(() -> refusal);
+      cache.once(request, () -> cache.reply(request, refusal.toReply()));
     }
 
-    /** Returns whether the node must receive its peers' messages however full it is. */
+    /**
+     * Has no effect.
+     *
+     * @deprecated Every node receives its peers' messages, however full it is.
+     */
+    @Deprecated
     default boolean needsPeersWhenFull() {
       return false;
     }
@@ -73,6 +88,10 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
   private final long maxBytes;
   private final Node<R, P> node;
   private final Meter<R> meter;
+  private long stateBytes;
+
+  /** The part of the state that this node's own clients have added. */
+  private long ownBytes;
 
   /** Wraps a node, which the given meter measures. */
   public MemoryLimit(Context context, Options options, Node<R, P> node, Meter<R> meter) {
@@ -80,6 +99,7 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
     this.maxBytes = maxBytes(options);
     this.node = node;
     this.meter = meter;
+    this.stateBytes = meter.heapBytes();
   }
 
   /**
@@ -109,6 +129,7 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
 
   @Override
   public void onRequest(Message<R> request) {
+    ownBytes = Math.max(0, ownBytes + measureChange());
     try {
       meter.checkOtherLimits(request.body());
       meter.growthBytes(request.body()).ifPresent(this::requireRoomFor);
@@ -122,10 +143,10 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
   }
 
   private void requireRoomFor(long growthBytes) {
-    if (growthBytes > 0 && meter.heapBytes() + growthBytes > maxBytes) {
+    if (growthBytes > 0 && (stateBytes + growthBytes > maxBytes || exceedsShare(growthBytes))) {
       throw new RequestFailed(
           ErrorCode.TEMPORARILY_UNAVAILABLE,
-          "the node has reached its memory limit of %d MiB; raise --max-memory-mib and the heap size"
+          "the node has filled its share of the memory limit of %d MiB; raise --max-memory-mib and the heap size"
               .formatted(maxBytes >> 20));
     }
     if (context.backlogBytes() > maxBytes * 2 / 3) {
@@ -135,15 +156,25 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
     }
   }
 
-  @Override
-  public void onPeerMessage(Message<P> message) {
-    if (meter.needsPeersWhenFull() || !isOverfull()) {
-      node.onPeerMessage(message);
-    }
+  /** Exempts the first write, so that a large cluster can still store a large value. */
+  private boolean exceedsShare(long growthBytes) {
+    long shareBytes = 2 * maxBytes / context.members().size();
+    return meter.hasIndependentWriters() && ownBytes > 0 && ownBytes + growthBytes > shareBytes;
   }
 
-  private boolean isOverfull() {
-    return Math.max(meter.heapBytes(), context.backlogBytes()) > maxBytes * 3 / 2;
+  @Override
+  public void onPeerMessage(Message<P> message) {
+    ownBytes = Math.max(0, ownBytes + measureChange());
+    node.onPeerMessage(message);
+    // A peer's write never uses this node's share, but it frees the share if it shrinks the state.
+    ownBytes = Math.max(0, ownBytes + Math.min(0, measureChange()));
+  }
+
+  /** Returns how much the state has grown since the last call. */
+  private long measureChange() {
+    long before = stateBytes;
+    stateBytes = meter.heapBytes();
+    return stateBytes - before;
   }
 
   @Override

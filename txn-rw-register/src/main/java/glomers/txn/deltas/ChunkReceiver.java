@@ -2,10 +2,10 @@ package glomers.txn.deltas;
 
 import glomers.core.gossip.VersionVector;
 import glomers.core.node.Context;
-import glomers.txn.RegisterMap;
 import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.DeltaMessage.Position;
 import glomers.txn.deltas.DeltaMessage.Resume;
+import glomers.txn.registers.RegisterMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,10 @@ final class ChunkReceiver {
   Optional<Delta> assemble(String peer, Chunk chunk) {
     boolean isObsolete =
         !chunk.puller().equals(context.incarnation()) || registers.known().covers(chunk.known());
-    if (isObsolete || !makeRoomFor(peer, chunk)) {
+    if (isObsolete) {
       return Optional.empty();
     }
+    makeRoomFor(peer, chunk);
     if (chunk.position().isEmpty()) {
       return Optional.of(new Delta(chunk.versions(), chunk.known()));
     }
@@ -52,21 +53,12 @@ final class ChunkReceiver {
     return transfer.isComplete() ? Optional.of(transfers.remove(peer).delta()) : Optional.empty();
   }
 
-  /**
-   * Drops other peers' chunks if memory is short, and then this peer's. If the sides of a partition
-   * have written more than one node can hold, the node stays behind instead of crashing.
-   */
-  private boolean makeRoomFor(String peer, Chunk chunk) {
+  /** Drops other peers' chunks if memory is short. One delta at a time is enough to catch up. */
+  private void makeRoomFor(String peer, Chunk chunk) {
     long freeBytes = maxBytes - registers.current().heapBytes() - heapBytesOf(chunk);
     if (bufferedBytes() > freeBytes) {
       transfers.keySet().removeIf(other -> !other.equals(peer));
     }
-    if (bufferedBytes() > freeBytes) {
-      transfers.clear();
-      context.log("dropped a delta from " + peer + ": not enough memory; raise --max-memory-mib");
-      return false;
-    }
-    return true;
   }
 
   private long bufferedBytes() {

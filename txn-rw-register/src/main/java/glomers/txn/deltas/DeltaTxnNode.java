@@ -14,6 +14,7 @@ import glomers.core.node.Options;
 import glomers.core.node.ReplyCache;
 import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.DeltaMessage.Pull;
+import glomers.txn.registers.RegisterMeter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,11 +36,11 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
-  final Registers registers = new Registers();
-  final ReplyCache replies;
+  private final Registers registers = new Registers();
+  private final ReplyCache replies;
 
   /** The transactions that {@code --step-millis} has delayed. */
-  final List<Request> delayed = new ArrayList<>();
+  private final List<Request> delayed = new ArrayList<>();
 
   private final Context context;
   private final Duration operationDelay;
@@ -63,6 +64,11 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
     // An empty commit puts this incarnation into the vector. Peers then notice the restart.
     registers.commit(context.incarnation(), context.wallClockMillis(), Map.of());
     schedule.update();
+  }
+
+  /** Returns a meter for this node's memory limit. */
+  public RegisterMeter meter() {
+    return new RegisterMeter(registers.current(), delayed, Optional.of(replies));
   }
 
   @Override

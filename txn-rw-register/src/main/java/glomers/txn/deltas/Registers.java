@@ -1,7 +1,7 @@
 package glomers.txn.deltas;
 
 import glomers.core.gossip.VersionVector;
-import glomers.txn.RegisterMap;
+import glomers.txn.registers.RegisterMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

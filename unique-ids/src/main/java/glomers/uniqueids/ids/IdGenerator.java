@@ -1,4 +1,4 @@
-package glomers.uniqueids;
+package glomers.uniqueids.ids;
 
 import java.util.HexFormat;
 
@@ -22,7 +22,7 @@ import java.util.HexFormat;
  *
  * <p>This class is not thread-safe.
  */
-final class IdGenerator {
+public final class IdGenerator {
 
   /** Twelve hexadecimal digits (48 bits) hold millisecond timestamps until the year 10889. */
   private static final int TIME_DIGITS = 12;
@@ -32,11 +32,13 @@ final class IdGenerator {
   private long latestMillis;
   private long sequence;
 
-  IdGenerator(String incarnation) {
+  /** Creates a generator for one incarnation. */
+  public IdGenerator(String incarnation) {
     this.incarnation = incarnation;
   }
 
-  String next(long wallClockMillis) {
+  /** Returns a new ID. */
+  public String next(long wallClockMillis) {
     latestMillis = Math.max(latestMillis, wallClockMillis);
     String time = hex.toHexDigits(latestMillis, TIME_DIGITS);
     return time + "-" + incarnation + "-" + Long.toHexString(sequence++);

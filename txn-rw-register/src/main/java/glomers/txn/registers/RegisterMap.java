@@ -1,4 +1,4 @@
-package glomers.txn;
+package glomers.txn.registers;
 
 import glomers.core.message.HeapSize;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package glomers.txn;
+package glomers.txn.registers;
 
 import glomers.core.message.ErrorCode;
 import glomers.core.message.TxnVerbs.Function;
@@ -7,10 +7,13 @@ import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.WireSize;
 import glomers.core.node.MemoryLimit;
+import glomers.core.node.ReplyCache;
 import glomers.core.node.RequestFailed;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 
@@ -18,21 +21,40 @@ import tools.jackson.databind.JsonNode;
  * Measures a node's registers for its {@link MemoryLimit}. A transaction's writes must fit into the
  * heap, and its reply into one line.
  */
-public class RegisterMeter implements MemoryLimit.Meter<Request> {
+public final class RegisterMeter implements MemoryLimit.Meter<Request> {
 
   /** Leaves room in the line for the other fields of the reply. */
   private static final long MAX_REPLY_BYTES = WireSize.MAX_LINE_BYTES - 1_000;
 
   private final RegisterMap<?> registers;
+  private final Collection<Request> running;
+  private final Optional<ReplyCache> replies;
 
-  /** Creates a meter for the given registers. */
-  public RegisterMeter(RegisterMap<?> registers) {
+  /** Creates a meter. The writes of the {@code running} transactions count before they commit. */
+  public RegisterMeter(
+      RegisterMap<?> registers, Collection<Request> running, Optional<ReplyCache> replies) {
     this.registers = registers;
+    this.running = running;
+    this.replies = replies;
   }
 
   @Override
   public long heapBytes() {
-    return registers.heapBytes();
+    long bytes = registers.heapBytes();
+    for (Request request : running) {
+      bytes += Math.max(0, growthBytes(request).orElse(0));
+    }
+    return bytes;
+  }
+
+  @Override
+  public boolean hasIndependentWriters() {
+    return true;
+  }
+
+  @Override
+  public Optional<ReplyCache> replies() {
+    return replies;
   }
 
   @Override

@@ -1,0 +1,66 @@
+package glomers.broadcast.limits;
+
+import glomers.core.message.BroadcastVerbs.Broadcast;
+import glomers.core.message.BroadcastVerbs.Request;
+import glomers.core.message.HeapSize;
+import glomers.core.message.WireSize;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.Options;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Measures a node's values for its {@link MemoryLimit}. The values must fit into the node's heap,
+ * and into the single line that replies to a {@code read}.
+ */
+public final class ValueMeter implements MemoryLimit.Meter<Request> {
+
+  /** A merged set can reach twice the limit, and the runtime sends replies of up to 31 MiB. */
+  private static final long MAX_WIRE_BYTES = (31 << 20) / 2 - 1_000;
+
+  /** What a value's entries in the set and in a log take beyond its {@link HeapSize}. */
+  private static final int ENTRY_BYTES = 32;
+
+  /** The length of the longest {@code int}, with a comma. */
+  private static final int INT_WIRE_BYTES = 12;
+
+  private final SequencedSet<JsonNode> values;
+  private final double limitPerWireByte;
+  private int measuredCount;
+  private long heapBytes;
+
+  /** Observes a set that only ever grows at its end. */
+  public ValueMeter(SequencedSet<JsonNode> values, Options options) {
+    this.values = values;
+    this.limitPerWireByte = (double) MemoryLimit.maxBytes(options) / MAX_WIRE_BYTES;
+  }
+
+  @Override
+  public long heapBytes() {
+    var newestFirst = values.reversed().iterator();
+    for (; measuredCount < values.size(); measuredCount++) {
+      heapBytes += sizeOf(newestFirst.next());
+    }
+    return heapBytes;
+  }
+
+  @Override
+  public OptionalLong growthBytes(Request request) {
+    return request instanceof Broadcast(JsonNode value) && !values.contains(value)
+        ? OptionalLong.of(sizeOf(value))
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public boolean hasIndependentWriters() {
+    return true;
+  }
+
+  /** Charges a value that fills a fraction of the reply at least that fraction of the limit. */
+  private long sizeOf(JsonNode value) {
+    long wireBytes = value.isInt() ? INT_WIRE_BYTES : WireSize.of(value);
+    long replyShare = (long) Math.ceil(wireBytes * limitPerWireByte);
+    return Math.max(ENTRY_BYTES + HeapSize.of(value), replyShare);
+  }
+}

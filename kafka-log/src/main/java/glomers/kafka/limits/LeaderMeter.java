@@ -1,0 +1,54 @@
+package glomers.kafka.limits;
+
+import glomers.core.message.HeapSize;
+import glomers.core.message.KafkaVerbs.Request;
+import glomers.core.message.Message;
+import glomers.core.node.Context;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.RequestId;
+import glomers.kafka.LeaderNode.Entry;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Measures {@code leader} for its {@link MemoryLimit}: the log, and the writes on their way. */
+public final class LeaderMeter implements MemoryLimit.Meter<Request> {
+
+  private final Context context;
+  private final List<Entry> log;
+  private final Set<RequestId> accepted;
+  private int measuredCount;
+  private long logBytes;
+
+  /** Observes a log that only ever grows, and the writes that its node has accepted. */
+  public LeaderMeter(Context context, List<Entry> log, Set<RequestId> accepted) {
+    this.context = context;
+    this.log = log;
+    this.accepted = accepted;
+  }
+
+  @Override
+  public long heapBytes() {
+    for (Entry entry : log.subList(measuredCount, log.size())) {
+      accepted.add(entry.id()); // a client may retry at another node
+      logBytes += LogMeter.bytesOf(entry.id().client());
+      logBytes += entry.consumed().keySet().stream().mapToLong(LogMeter::bytesOf).sum();
+      entry
+          .published()
+          .ifPresent(
+              sent -> logBytes += LogMeter.bytesOf(sent.key()) + HeapSize.of(sent.message()));
+    }
+    measuredCount = log.size();
+    return logBytes + (long) HeapSize.VALUE_BYTES * accepted.size() + context.backlogBytes();
+  }
+
+  @Override
+  public OptionalLong growthBytes(Request request) {
+    return LogMeter.entryBytes(request);
+  }
+
+  @Override
+  public boolean isRetry(Message<Request> request) {
+    return RequestId.of(request, context).filter(accepted::contains).isPresent();
+  }
+}

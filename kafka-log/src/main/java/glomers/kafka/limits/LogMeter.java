@@ -1,0 +1,55 @@
+package glomers.kafka.limits;
+
+import glomers.core.log.CommittedOffsets;
+import glomers.core.log.MemoryLog;
+import glomers.core.message.HeapSize;
+import glomers.core.message.KafkaVerbs.CommitOffsets;
+import glomers.core.message.KafkaVerbs.Request;
+import glomers.core.message.KafkaVerbs.Send;
+import glomers.core.node.MemoryLimit;
+import glomers.core.node.ReplyCache;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+
+/** Measures {@code list}, {@code owner} and {@code clocks} for their {@link MemoryLimit}. */
+public record LogMeter(
+    MemoryLog<?> log,
+    CommittedOffsets committed,
+    Optional<ReplyCache> replies,
+    boolean hasIndependentWriters)
+    implements MemoryLimit.Meter<Request> {
+
+  /** Returns the size of a write as a log entry, or nothing for a read. */
+  public static OptionalLong entryBytes(Request request) {
+    return switch (request) {
+      case Send(String key, JsonNode message) ->
+          OptionalLong.of(bytesOf(key) + HeapSize.of(message));
+      case CommitOffsets(Map<String, Long> offsets) ->
+          OptionalLong.of(
+              HeapSize.CONTAINER_BYTES
+                  + offsets.keySet().stream().mapToLong(LogMeter::bytesOf).sum());
+      default -> OptionalLong.empty();
+    };
+  }
+
+  static long bytesOf(String key) {
+    return HeapSize.CONTAINER_BYTES + HeapSize.of(key);
+  }
+
+  @Override
+  public long heapBytes() {
+    return log.heapBytes() + committed.heapBytes();
+  }
+
+  @Override
+  public OptionalLong growthBytes(Request request) {
+    if (request instanceof CommitOffsets(Map<String, Long> offsets)) {
+      // Only a new key takes memory, so the consumers of a full node can still record progress.
+      var newKeys = offsets.keySet().stream().filter(key -> committed.of(key).isEmpty());
+      return OptionalLong.of(newKeys.mapToLong(LogMeter::bytesOf).sum());
+    }
+    return entryBytes(request);
+  }
+}
