@@ -46,7 +46,8 @@ HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $
 
 # ---------------------------------------------------------------------------------------- scenarios
 
-# Each target names a scenario of the course's list, and the module that solves it. It can also give the node options.
+# Each target names a scenario of the course's list, the module that solves it, and a simpler step than
+# the default that also passes. It can also give the node options.
 COURSE := maelstrom-bench/reports/src/main/resources/glomers/bench/suite/course.txt
 
 # Returns a column of a scenario's line in the list: 2 for the flags, or 3 for the limits that are checked after the run.
@@ -59,28 +60,29 @@ SCENARIOS += $(1)
 $(1).name := $(2)
 $(1).challenge := $(firstword $(subst -, ,$(2)))
 $(1).module := $(3)
-$(1).options := $(4)
+$(1).simpler := $(4)
+$(1).options := $(5)
 $(1).flags = $$(call with-time-limit,$$(call course-column,$(2),2))
 $(1).limits = $$(call course-column,$(2),3)
 endef
 
 $(eval $(call scenario,echoer,1,echo))
-$(eval $(call scenario,unique-id,2,unique-ids))
-$(eval $(call scenario,snb,3a,broadcast))
-$(eval $(call scenario,mnb,3b,broadcast))
-$(eval $(call scenario,ftb,3c,broadcast))
+$(eval $(call scenario,unique-id,2,unique-ids,counting))
+$(eval $(call scenario,snb,3a,broadcast,list))
+$(eval $(call scenario,mnb,3b,broadcast,flood))
+$(eval $(call scenario,ftb,3c,broadcast,retry))
 # With 105 ms rounds, the rounds cost 24 / (0.105 * 100) = 2.3 messages per operation. Reports to the hub add about 0.5.
-$(eval $(call scenario,eb-one,3d,broadcast,--round-millis 105))
+$(eval $(call scenario,eb-one,3d,broadcast,star,--round-millis 105))
 # With 1100 ms rounds, the rounds cost 24 / (1.1 * 100) = 0.22 messages per operation. Reports add at most 0.5.
-$(eval $(call scenario,eb-two,3e,broadcast,--round-millis 1100))
-$(eval $(call scenario,goc,4,g-counter))
-$(eval $(call scenario,sn-kafka,5a,kafka-log))
-$(eval $(call scenario,mn-kafka,5b,kafka-log))
-$(eval $(call scenario,e-kafka,5c,kafka-log))
-$(eval $(call scenario,sn-tat,6a,txn-rw-register))
-$(eval $(call scenario,tarut,6b,txn-rw-register))
-$(eval $(call scenario,tarut-partition,6b-partition,txn-rw-register))
-$(eval $(call scenario,tarct,6c,txn-rw-register))
+$(eval $(call scenario,eb-two,3e,broadcast,star,--round-millis 1100))
+$(eval $(call scenario,goc,4,g-counter,g-counter))
+$(eval $(call scenario,sn-kafka,5a,kafka-log,list))
+$(eval $(call scenario,mn-kafka,5b,kafka-log,lin-kv))
+$(eval $(call scenario,e-kafka,5c,kafka-log,clocks))
+$(eval $(call scenario,sn-tat,6a,txn-rw-register,one-node))
+$(eval $(call scenario,tarut,6b,txn-rw-register,last-writer))
+$(eval $(call scenario,tarut-partition,6b-partition,txn-rw-register,read-uncommitted))
+$(eval $(call scenario,tarct,6c,txn-rw-register,read-committed))
 
 # DISK=1 enables persistence and kills nodes, sometimes all at once. It drops --availability total, because a killed
 # node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
@@ -103,6 +105,10 @@ node-options = $(if $(STEP),--step $(STEP),$($(1).options)) \
 arguments = $(strip $(call flags,$(1)) --bin $($(1).module)/target/$($(1).module).jar $(ARGS) \
 	$(if $(strip $(call node-options,$(1))),-- $(call node-options,$(1))))
 
+# Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
+describe-step = sh maelstrom-core/src/main/packaging/describe-step.sh $($(1).module) $(call quoted,$(STEP)) \
+	'$(if $(call has-disk,$(1)),,$($(1).simpler))'
+
 # Runs a command only if the scenario saved a run. A simulation with --runs may save none, and store/latest then still
 # points to an earlier run.
 if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" || $(1)
@@ -111,7 +117,7 @@ if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" ||
 $(foreach s,$(SCENARIOS),$(eval $(s): target/built-$($(s).module)))
 $(SCENARIOS):
 	@$(find-harness)
-	@echo "$($@.challenge) ($@) on $(HARNESS_NAME)"
+	@echo "$($@.challenge) ($@) on $(HARNESS_NAME): $$($(call describe-step,$@))"
 	@readlink store/latest > target/latest || true
 	$(call word-of-shell,$(HARNESS)) test $(call arguments,$@)
 	$(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(call limits,$@)))
@@ -162,10 +168,6 @@ swarm: build
 help: ## Show this help
 	@echo "Gossip Glomers in Java. Scenarios run on $(HARNESS_NAME)."
 	@echo
-	@echo "Check your own solutions:"
-	@echo "  make install    Put maelstrom-bench on your PATH; then run maelstrom-bench 3c in your repository"
-	@echo "  make uninstall  Remove it again"
-	@echo
 	@echo "Run our solutions:"
 	@echo "  make 3b         Run one challenge (see the list below)"
 	@echo "  make all        Run all 15 scenarios and print a summary (up to 15 minutes)"
@@ -175,6 +177,10 @@ help: ## Show this help
 	@echo "  make serve      Browse past runs at http://localhost:$(PORT)/"
 	@echo "  make perf       Measure the echo node's startup time, memory and throughput"
 	@echo "  make maelstrom  Download Maelstrom $(RELEASE) into ./maelstrom"
+	@echo
+	@echo "Check your own solutions:"
+	@echo "  make install    Put maelstrom-bench on your PATH; then run maelstrom-bench 3c in your repository"
+	@echo "  make uninstall  Remove it again"
 	@echo
 	@echo "Build and test:"
 	@echo "  make build      Build all programs (scenarios build what they need automatically)"
