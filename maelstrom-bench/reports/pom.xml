@@ -68,6 +68,7 @@
           <include>broadcast/README.md</include>
           <include>g-counter/README.md</include>
           <include>kafka-log/README.md</include>
+          <include>kafka-log/raft.md</include>
           <include>txn-rw-register/README.md</include>
         </includes>
       </resource>

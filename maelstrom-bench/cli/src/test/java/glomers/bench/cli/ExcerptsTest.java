@@ -63,7 +63,8 @@ final class ExcerptsTest {
   }
 
   static Stream<Path> lessons() {
-    return Lessons.FOLDERS.values().stream().map(folder -> Path.of("../..", folder, "README.md"));
+    Stream<String> readmes = Lessons.FOLDERS.values().stream().map(folder -> folder + "/README.md");
+    return Stream.concat(readmes, Stream.of(Lessons.RAFT)).map(path -> Path.of("../..", path));
   }
 
   private static List<MatchResult> javaBlocks(Path page) throws IOException {

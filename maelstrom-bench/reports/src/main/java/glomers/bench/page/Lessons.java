@@ -26,6 +26,9 @@ public final class Lessons {
     FOLDERS.put("txn-rw-register", "txn-rw-register");
   }
 
+  /** The lesson on the last step of the {@code kafka} workload. It follows the challenges. */
+  public static final String RAFT = "kafka-log/raft.md";
+
   private static final Pattern TITLE = Pattern.compile("# Challenge (\\d): (.*)");
 
   /** Matches a row of a lesson's table of steps, which starts with a link to the step's source. */
@@ -41,14 +44,21 @@ public final class Lessons {
 
   /** Returns the Markdown of a challenge's lesson. */
   public static String text(String workload) {
-    return PageWriter.resource("/glomers/bench/lessons/" + FOLDERS.get(workload) + "/README.md");
+    return textOf(FOLDERS.get(workload) + "/README.md");
+  }
+
+  /** Returns the Markdown of the lesson with the given path in the repository. */
+  public static String textOf(String path) {
+    return PageWriter.resource("/glomers/bench/lessons/" + path);
   }
 
   /** Returns each workload's title, and each step's idea, weakness, source file and example run. */
   public static ObjectNode json() {
     ObjectNode lessons = Json.object();
-    FOLDERS.forEach(
-        (workload, _) -> lessons.set(workload, lesson(text(workload).lines().toList())));
+    for (String workload : FOLDERS.keySet()) {
+      String text = text(workload) + (workload.equals("kafka") ? textOf(RAFT) : "");
+      lessons.set(workload, lesson(text.lines().toList()));
+    }
     return lessons;
   }
 

@@ -19,8 +19,7 @@ final class HomePage {
       <li class="card">
       <h3><a href="%s" %s data-title="%d: %s"><span class="ordinal">%3$d</span> %4$s</a></h3>
       %s<p class="concepts">Concepts: %s</p>
-      <p class="parts"><span>Solve</span>
-      %s</p>
+      %s
       </li>
       """;
 
@@ -59,7 +58,7 @@ final class HomePage {
         Html.escape(lesson.title()),
         Markdown.toHtml(lesson.summary(), _ -> Optional.empty()),
         Html.escape(lesson.concepts()),
-        lesson.partLinks(""));
+        lesson.partLinks("Solve", ""));
   }
 
   /** Simulates the first moves now, so that the cluster does not wait for the compiled Java. */

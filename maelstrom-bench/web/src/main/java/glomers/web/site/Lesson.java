@@ -2,57 +2,58 @@ package glomers.web.site;
 
 import glomers.bench.page.Html;
 import glomers.bench.page.Lessons;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A lesson of the course, which is the README of a challenge's module.
+ * A lesson of the course, which is the README of a challenge's module, or the page on Raft.
  *
- * @param folder the module's folder
+ * @param path the Markdown file's path in the repository
  * @param summary the README's first sentence, in Markdown
  * @param concepts the terms that the lesson introduces
- * @param parts the parts of the challenge that the editor offers
+ * @param parts the parts of the challenge that the editor offers; empty beyond the course
  */
 record Lesson(
-    int number,
-    String title,
-    String folder,
-    String summary,
-    String concepts,
-    List<Challenge> parts) {
+    int number, String title, String path, String summary, String concepts, List<Challenge> parts) {
 
   private static final Pattern OPENING =
       Pattern.compile(
-          "# Challenge (?<number>\\d): (?<title>.*)\\s+> .*\\s+(?<summary>[^.]*\\.)"
+          "# (?:Challenge \\d: )?(?<title>.*)\\s+> .*\\s+(?<summary>[^.]*\\.)"
               + "(?s:.*?)\\*\\*Concepts:\\*\\* (?<concepts>.*)");
 
   /** Reads all lessons, in the order of the course. */
   static List<Lesson> readAll(List<Challenge> challenges) {
-    return Lessons.FOLDERS.keySet().stream().map(workload -> read(workload, challenges)).toList();
+    List<Lesson> course = new ArrayList<>();
+    Lessons.FOLDERS.forEach((workload, folder) -> {
+      var parts = challenges.stream().filter(part -> part.workload().equals(workload)).toList();
+      course.add(read(course.size() + 1, folder + "/README.md", parts));
+    });
+    course.add(read(course.size() + 1, Lessons.RAFT, List.of()));
+    return course;
   }
 
-  private static Lesson read(String workload, List<Challenge> challenges) {
-    String folder = Lessons.FOLDERS.get(workload);
-    Matcher opening = OPENING.matcher(Lessons.text(workload));
+  private static Lesson read(int number, String path, List<Challenge> parts) {
+    Matcher opening = OPENING.matcher(Lessons.textOf(path));
     if (!opening.lookingAt()) {
       throw new IllegalArgumentException(
-          folder
-              + "/README.md must start with a title, a quote with links to other lessons, the"
+          path
+              + " must start with a title, a quote with links to other lessons, the"
               + " problem, and a line that lists its **Concepts:**");
     }
     return new Lesson(
-        Integer.parseInt(opening.group("number")),
+        number,
         opening.group("title"),
-        folder,
+        path,
         opening.group("summary"),
         opening.group("concepts"),
-        challenges.stream().filter(challenge -> challenge.workload().equals(workload)).toList());
+        parts);
   }
 
   String address() {
-    return folder + "/index.html";
+    return path.replace("README.md", "index.md").replace(".md", ".html");
   }
 
   /**
@@ -60,17 +61,24 @@ record Lesson(
    * mark the lesson as passed.
    */
   String progressAttribute() {
+    if (parts.isEmpty()) {
+      return "";
+    }
     return parts.stream()
         .map(Challenge::number)
         .collect(Collectors.joining(" ", "data-challenges=\"", "\""));
   }
 
-  /** Returns a small link to the editor for each part. */
-  String partLinks(String root) {
+  /** Returns a paragraph with a label and a small link to the editor for each part. */
+  String partLinks(String label, String root) {
+    if (parts.isEmpty()) {
+      return "<p class=\"parts\"><span>Beyond the course</span></p>";
+    }
     return parts.stream()
         .map(part ->
             "<a class=\"button part\" href=\"%swrite.html#%s\" data-challenges=\"%2$s\" title=\"%s\">%2$s</a>"
                 .formatted(root, part.number(), Html.escape(part.title())))
-        .collect(Collectors.joining("\n"));
+        .collect(
+            Collectors.joining("\n", "<p class=\"parts\"><span>" + label + "</span>\n", "</p>"));
   }
 }

@@ -13,7 +13,7 @@ import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
 
 /**
- * Arranges a challenge's README as a page of the course. The explanations and the live clusters are
+ * Arranges a lesson's Markdown as a page of the course. The explanations and the live clusters are
  * visible, and the code and the commands are collapsed. Comments in the README, which {@code
  * docs/web-site.md} lists, control the arrangement.
  */
@@ -31,8 +31,7 @@ final class LessonPage {
       <main id="main" class="prose">
       <div class="lesson-head">
       <p class="eyebrow">Lesson %d of %d</p>
-      <p class="parts"><span>Try it first</span>
-      %s</p>
+      %s
       </div>
       <h1>%s</h1>
       %s<nav class="pager" aria-label="Previous and next lesson">%s</nav>
@@ -72,10 +71,11 @@ final class LessonPage {
     // The page has its own title and its own links to the neighboring lessons.
     document.getFirstChild().unlink();
     document.getFirstChild().unlink();
-    Node solutionsHeading = moveSolutionsToEnd(document);
+    Optional<Node> solutionsHeading =
+        lesson.parts().isEmpty() ? Optional.empty() : Optional.of(moveSolutionsToEnd(document));
     boolean isTeaching = true;
     for (Node block : blocks(document)) {
-      isTeaching &= block != solutionsHeading;
+      isTeaching &= !solutionsHeading.equals(Optional.of(block));
       if (isCode(block, "java")) {
         foldExcerpt(block);
       } else if (isTeaching && isCode(block, "console")) {
@@ -83,7 +83,7 @@ final class LessonPage {
       }
       Markdown.comment(block, "write: ").ifPresent(parts -> block.insertAfter(exercise(parts)));
     }
-    foldEnding(solutionsHeading);
+    solutionsHeading.ifPresent(this::foldEnding);
     // Released links point to these two anchors.
     String html =
         Markdown.toHtml(document, links)
@@ -93,7 +93,7 @@ final class LessonPage {
         outline(html),
         lesson.number(),
         course.size(),
-        lesson.partLinks(root),
+        lesson.partLinks("Try it first", root),
         Html.escape(lesson.title()),
         html,
         pager());

@@ -97,7 +97,7 @@ public final class Site {
     writeArticle("languages.html", "Use Go, Rust or another language", languages());
     writeArticle("notices.html", "Third-party notices", Notices.toHtml());
 
-    course.forEach(lesson -> pages.publish(repository.resolve(lesson.folder() + "/README.md")));
+    course.forEach(lesson -> pages.publish(repository.resolve(lesson.path())));
     pages.publish(repository.resolve("README.md"));
     Redirects redirects = new Redirects(own("released-addresses.txt"));
     redirects.addresses().stream().map(redirects::currentAddress).forEach(pages::publishFileAt);

@@ -173,6 +173,18 @@ final class SiteTest {
   }
 
   @Test
+  void raft_is_the_last_lesson_and_its_former_anchors_lead_to_it() throws InterruptedException {
+    browser.open(SITE.resolve("kafka-log/raft.html"));
+    assertThat(visibleText())
+        .containsSubsequence("Lesson 7 of 7", "Concepts", "Leader election", "Previous lesson")
+        .doesNotContain("$ make", "Your turn");
+    assertThat(count(".outline .passed")).isZero();
+
+    browser.open(SITE.resolve("kafka-log/index.html"));
+    assertThat(count("p:has([name=leader-election]) + p [href$=\"raft.html\"]")).isEqualTo(1);
+  }
+
+  @Test
   void the_first_lesson_introduces_the_protocol_before_its_exercise() throws InterruptedException {
     browser.open(SITE.resolve("echo/index.html"));
     assertThat(visibleText())
@@ -213,16 +225,17 @@ final class SiteTest {
   /** A run is "bad" if it violates a guarantee, and "limit" if the step has no such guarantee. */
   @ParameterizedTest
   @CsvSource({
-    "echo, good",
-    "unique-ids, limit good",
-    "broadcast, bad good bad good limit good good",
-    "g-counter, good bad good limit good limit good",
-    "kafka-log, bad limit good limit good good good",
-    "txn-rw-register, bad bad limit limit good good"
+    "echo/index.html, good",
+    "unique-ids/index.html, limit good",
+    "broadcast/index.html, bad good bad good limit good good",
+    "g-counter/index.html, good bad good limit good limit good",
+    "kafka-log/index.html, bad limit limit good limit good good",
+    "kafka-log/raft.html, good",
+    "txn-rw-register/index.html, bad bad limit limit good good good good"
   })
   void each_cluster_ends_with_the_verdict_that_its_lesson_describes(String lesson, String looks)
       throws InterruptedException {
-    browser.open(SITE.resolve(lesson).resolve("index.html"));
+    browser.open(SITE.resolve(lesson));
     assertThat(browser.evaluate(PLAY_ALL_CLUSTERS).asString()).isEqualTo(looks);
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isEqualTo(390);
