@@ -102,6 +102,14 @@ const LOG = {
     const commands = (body.proposals ?? body.forward ?? body).commands ?? [];
     const wanted = commands.map((one) => one.command ?? one).filter(isSend).map((one) => Format.value(one[2], 12));
     const placed = (list) => list.filter(([, command]) => isSend(command)).map(([offset, command]) => `${Format.value(command[2], 12)} is at ${offset}`).join(", ");
+    // The step `leader` sends objects; `raft`, and stored runs of earlier releases, send arrays.
+    if (body.type === "forward" && body.entry?.published) {
+      return { text: `forward ${Format.value(body.entry.published.message, 12)}` };
+    }
+    if (body.type === "replicate" && body.highWaterMark !== undefined) {
+      const sends = body.entries.map(({ published }, i) => [body.from + i, published && ["send", published.key, published.message]]);
+      return { text: placed(sends) || `high-water mark ${body.highWaterMark}` };
+    }
     switch (body.type) {
       case "pre_vote":
         return { text: "pre-vote?" };

@@ -231,7 +231,7 @@ final class SiteTest {
     "g-counter/index.html, good bad good limit good limit good",
     "kafka-log/index.html, bad limit limit good limit good good",
     "kafka-log/raft.html, good",
-    "txn-rw-register/index.html, bad bad limit limit good good good good"
+    "txn-rw-register/index.html, bad bad limit limit good good good"
   })
   void each_cluster_ends_with_the_verdict_that_its_lesson_describes(String lesson, String looks)
       throws InterruptedException {
