@@ -46,43 +46,28 @@ HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $
 
 # ---------------------------------------------------------------------------------------- scenarios
 
-# Each target names a scenario of the course's list, the module that solves it, and a simpler step than
-# the default that also passes. It can also give the node options.
+# The course's list defines every scenario and its target. Its header describes the columns.
 COURSE := maelstrom-bench/reports/src/main/resources/glomers/bench/suite/course.txt
 
-# Returns a column of a scenario's line in the list: 2 for the flags, or 3 for the limits that are checked after the run.
+course-names := $(shell awk '/^[0-9]/ { print $$1 }' $(COURSE))
+# Returns a column of a scenario's line in the list.
 course-column = $(strip $(shell awk -F'|' '$$1 == "$(1) " { print $$$(2) }' $(COURSE)))
 with-time-limit = $(if $(TIME_LIMIT),$(shell echo '$(1)' | sed 's/--time-limit [0-9]*/--time-limit $(TIME_LIMIT)/'),$(1))
 
+# Defines a target from its name, the scenario's name and the scenario's column 7.
 SCENARIOS :=
 define scenario
 SCENARIOS += $(1)
 $(1).name := $(2)
 $(1).challenge := $(firstword $(subst -, ,$(2)))
-$(1).module := $(3)
-$(1).simpler := $(4)
-$(1).options := $(5)
+$(1).module := $(word 2,$(3))
+$(1).simpler := $(word 3,$(3))
 $(1).flags = $$(call with-time-limit,$$(call course-column,$(2),2))
 $(1).limits = $$(call course-column,$(2),3)
+$(1).options = $$(call course-column,$(2),8)
 endef
-
-$(eval $(call scenario,echoer,1,echo))
-$(eval $(call scenario,unique-id,2,unique-ids,counting))
-$(eval $(call scenario,snb,3a,broadcast,list))
-$(eval $(call scenario,mnb,3b,broadcast,flood))
-$(eval $(call scenario,ftb,3c,broadcast,retry))
-# With 105 ms rounds, the rounds cost 24 / (0.105 * 100) = 2.3 messages per operation. Reports to the hub add about 0.5.
-$(eval $(call scenario,eb-one,3d,broadcast,star,--round-millis 105))
-# With 1100 ms rounds, the rounds cost 24 / (1.1 * 100) = 0.22 messages per operation. Reports add at most 0.5.
-$(eval $(call scenario,eb-two,3e,broadcast,star,--round-millis 1100))
-$(eval $(call scenario,goc,4,g-counter,g-counter))
-$(eval $(call scenario,sn-kafka,5a,kafka-log,list))
-$(eval $(call scenario,mn-kafka,5b,kafka-log,lin-kv))
-$(eval $(call scenario,e-kafka,5c,kafka-log,clocks))
-$(eval $(call scenario,sn-tat,6a,txn-rw-register,one-node))
-$(eval $(call scenario,tarut,6b,txn-rw-register,last-writer))
-$(eval $(call scenario,tarut-partition,6b-partition,txn-rw-register,read-uncommitted))
-$(eval $(call scenario,tarct,6c,txn-rw-register,read-committed))
+define-scenario = $(eval $(call scenario,$(firstword $(2)),$(1),$(2)))
+$(foreach name,$(course-names),$(call define-scenario,$(name),$(call course-column,$(name),7)))
 
 # DISK=1 enables persistence and kills nodes, sometimes all at once. It drops --availability total, because a killed
 # node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the

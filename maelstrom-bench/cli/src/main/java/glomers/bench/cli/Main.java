@@ -100,17 +100,34 @@ public final class Main implements Runnable {
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {
     Session session = new Session(terminal, err, arguments);
     CommandLine program = new CommandLine(new Main());
-    List<Subcommand> commands = List.of(
-            new TestCommand(session), new SwarmCommand(session), new ShrinkCommand(session), new TradeOffCommand(session), new LimitsCommand(session), new ReportCommand(session), new CheckCommand(session), new SuiteCommand(session), new MergeCommand(session), new AnalyzeCommand(session), new ServeCommand(session), new PlayCommand(session), new PerfCommand(session), new CompletionCommand(session), new CourseCommand(session));
+    List<Subcommand> commands =
+        List.of(
+            new TestCommand(session),
+            new SwarmCommand(session),
+            new ShrinkCommand(session),
+            new TradeOffCommand(session),
+            new LimitsCommand(session),
+            new ReportCommand(session),
+            new CheckCommand(session),
+            new SuiteCommand(session),
+            new MergeCommand(session),
+            new AnalyzeCommand(session),
+            new ServeCommand(session),
+            new PlayCommand(session),
+            new PerfCommand(session),
+            new CompletionCommand(session),
+            new CourseCommand(session));
     // Inspecting all commands takes a quarter of a second, so inspect only the one that is named.
     String first = arguments.stream().findFirst().orElse("");
-    List<Subcommand> named = commands.stream().filter(command -> names(command).contains(first)).toList();
+    List<Subcommand> named =
+        commands.stream().filter(command -> names(command).contains(first)).toList();
     for (Subcommand command : named.isEmpty() ? commands : named) {
       List<String> names = names(command);
-      program.addSubcommand(names.getFirst(), command, names.stream().skip(1).toArray(String[]::new));
+      program.addSubcommand(
+          names.getFirst(), command, names.stream().skip(1).toArray(String[]::new));
     }
 
-  String version = ResourceBundle.getBundle("glomers.bench.cli.version").getString("version");
+    String version = ResourceBundle.getBundle("glomers.bench.cli.version").getString("version");
     program.getCommandSpec().version("maelstrom-bench " + version);
     program
         .getSubcommands()
@@ -145,7 +162,9 @@ public final class Main implements Runnable {
   /** Returns a command's name, followed by its aliases. */
   private static List<String> names(Subcommand command) {
     String name = command.getClass().getAnnotation(Command.class).name();
-    return command instanceof CourseCommand ? Stream.concat(Stream.of(name), Course.selectors().stream()).toList() : List.of(name);
+    return command instanceof CourseCommand
+        ? Stream.concat(Stream.of(name), Course.selectors().stream()).toList()
+        : List.of(name);
   }
 
   /** Prints which value is used for each option that was given with conflicting values. */

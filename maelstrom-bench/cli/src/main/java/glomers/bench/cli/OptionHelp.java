@@ -70,9 +70,6 @@ final class OptionHelp {
 
   private static String list(Help help, List<OptionSpec> options) {
     return help.optionListExcludingGroups(
-        options,
-        help.createDefaultLayout(),
-        null,
-        help.parameterLabelRenderer());
+        options, help.createDefaultLayout(), null, help.parameterLabelRenderer());
   }
 }

@@ -304,7 +304,8 @@ final class CourseCommandTest {
             Path.of("../reports/src/main/resources/glomers/bench/suite/course.txt"))
         .stream()
         .filter(line -> line.startsWith(challenge.id() + " |"))
-        .map(line -> line.replaceFirst(".*\\| \\S+ \\S+", "--"))
+        .map(line -> (line + " | ").split("\\|"))
+        .map(columns -> ("-- " + columns[7].strip()).strip())
         .findFirst()
         .orElseThrow();
   }

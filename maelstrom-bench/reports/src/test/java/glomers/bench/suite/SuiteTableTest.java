@@ -46,7 +46,9 @@ final class SuiteTableTest {
 | eb-one   | VALID      |     1.50 < 30 |    1,500 |    204 < 400, max 376 < 600 |          1.3, max 101 | 99.95 % | 34.0 s |
 | eb-two   | OVER LIMIT | 30.00 OVER 30 |   30,000 | 204 < 400, max 612 OVER 600 |          1.3, max 101 | 99.95 % | 34.0 s |
 | goc      | ABORTED    |             - |        - |                           - |                     - |       - |  0.4 s |
-""".lines().toList());
+"""
+                .lines()
+                .toList());
   }
 
   @Test
