@@ -169,9 +169,10 @@ public final class Programs {
       loaded.put(bin, LoadedProgram.load(bin, mainClass(bin), arguments));
       return loaded.get(bin);
     } catch (IOException e) {
-      throw new UsageException(
-          "Cannot simulate %s: %s. It must be an executable, a script with a #! line, a program built on maelstrom-core, or WebAssembly. To run it as a process, leave out --simulate.",
-          bin, e instanceof ZipException ? "it is not a jar" : e.getMessage());
+      throw new Guest.Unsupported(
+          "Cannot simulate %s: %s"
+              .formatted(bin, e instanceof ZipException ? "it is not a jar" : e.getMessage()),
+          "It must be an executable, a script with a #! line, a program built on maelstrom-core, or WebAssembly. To run it as a process, leave out --simulate.");
     } catch (IllegalArgumentException e) {
       throw new UsageException(bin + ": " + e.getMessage() + ".");
     } catch (InvocationTargetException e) {

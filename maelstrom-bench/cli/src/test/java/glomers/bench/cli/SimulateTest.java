@@ -49,8 +49,8 @@ final class SimulateTest {
         .contains(
             "2 of 2 seeds failed",
             "INVALID  broadcast, 2 seeds, first seed 4: lost: ",
-            "--simulate --no-store -w broadcast",
-            "--seed 4\n")
+            "reproduce     maelstrom-bench test -w broadcast",
+            "--simulate --seed 4\n")
         .doesNotContain("--seed 5");
   }
 

@@ -98,8 +98,8 @@ final class Kernel {
   static long require(long result, String action) {
     if (result < 0) {
       throw new Guest.Unsupported(
-          "The system did not let the bench %s (errno %d). %s"
-              .formatted(action, -result, TracedProgram.ALTERNATIVES));
+          "The system did not let the bench %s (errno %d)".formatted(action, -result),
+          TracedProgram.ALTERNATIVES);
     }
     return result;
   }

@@ -111,7 +111,10 @@ final class Launcher {
     if (attached < 0) {
       kernel.call(Syscall.KILL, pid, Signals.SIGKILL, 0);
       kernel.await(pid);
-      throw new Guest.Unsupported(whyTracingIsDenied(-attached) + " " + TracedProgram.ALTERNATIVES);
+      throw new Guest.Unsupported(
+          "The system does not let the bench trace its child processes with ptrace (errno %d)"
+              .formatted(-attached),
+          whyTracingIsDenied() + " " + TracedProgram.ALTERNATIVES);
     }
     streams.stopBlocking();
     kernel.write(streams.stdin.writeFd(), ByteBuffer.wrap(new byte[] {'\n'}));
@@ -176,25 +179,20 @@ final class Launcher {
     closed.complete(null);
   }
 
-  private static String whyTracingIsDenied(long error) {
+  private static String whyTracingIsDenied() {
     String scope;
     try {
       scope = Files.readString(Path.of("/proc/sys/kernel/yama/ptrace_scope")).strip();
     } catch (IOException e) {
       scope = "0"; // the kernel has no Yama
     }
-    String denied =
-        "The system does not let the bench trace its child processes with ptrace (errno "
-            + error
-            + "). ";
-    return denied
-        + switch (scope) {
-          case "2" -> "To allow it, run: sudo sysctl kernel.yama.ptrace_scope=1.";
-          case "3" -> "The setting kernel.yama.ptrace_scope=3 forbids it until the next reboot.";
-          default ->
-              "The usual causes are a container's seccomp profile (in Docker, add --cap-add SYS_PTRACE),"
-                  + " a processor emulator, and a debugger that already traces the bench.";
-        };
+    return switch (scope) {
+      case "2" -> "To allow it, run: sudo sysctl kernel.yama.ptrace_scope=1.";
+      case "3" -> "The setting kernel.yama.ptrace_scope=3 forbids it until the next reboot.";
+      default ->
+          "The usual causes are a container's seccomp profile (in Docker, add --cap-add SYS_PTRACE),"
+              + " a processor emulator, and a debugger that already traces the bench.";
+    };
   }
 
   private static int spawnGate(Kernel kernel, List<String> command, StandardStreams streams) {

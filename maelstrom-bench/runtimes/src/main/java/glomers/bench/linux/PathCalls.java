@@ -76,8 +76,8 @@ final class PathCalls {
       return true;
     } catch (InvalidPathException e) {
       throw new Guest.Unsupported(
-          node.name()
-              + " used a file name that the bench's locale cannot represent. Set LC_ALL=C.UTF-8.");
+          node.name() + " used a file name that the bench's locale cannot represent",
+          "Set LC_ALL=C.UTF-8.");
     }
   }
 

@@ -70,8 +70,8 @@ final class ProcessCalls {
     if (node.threadsOf(thread.process).size() > 1) {
       throw new Guest.Unsupported(
           node.name()
-              + " called execve while it had several threads, which the bench does not simulate."
-              + " Set --bin to the program that it starts.");
+              + " called execve while it had several threads, which the bench does not simulate",
+          "Set --bin to the program that it starts.");
     }
   }
 

@@ -53,7 +53,7 @@ final class ProgramSetup {
     this.process = thread.process;
     thread.resume(Kernel.PTRACE_SYSCALL, 0); // finish execve, which overwrites a register
     if (!thread.registers.is64Bit()) {
-      throw new Guest.Unsupported("A 32-bit program cannot be simulated. Build it for 64 bits.");
+      throw new Guest.Unsupported("A 32-bit program cannot be simulated", "Build it for 64 bits.");
     }
     process.beginProgram();
     instruction = thread.registers.instructionPointer();

@@ -37,8 +37,9 @@ final class SystemCalls {
     }
     if (call == null || !handle(thread, call)) {
       throw new Guest.Unsupported(
-          "%s made the system call %s%s, which the bench does not simulate. To run it as processes, leave out --simulate."
-              .formatted(node.name(), Syscall.nameOf(number), detail(thread)));
+          "%s made the system call %s%s, which the bench does not simulate"
+              .formatted(node.name(), Syscall.nameOf(number), detail(thread)),
+          "To run it as processes, leave out --simulate.");
     }
     return true;
   }

@@ -92,13 +92,14 @@ public final class TracedProgram implements ProgramSource {
     if (!isSupported(system, processor)) {
       String linux =
           system.startsWith("Windows")
-              ? " Run the bench in WSL2."
+              ? "Run the bench in WSL2. "
               : system.startsWith("Mac")
-                  ? " Build and test your program in the bench's dev container; see docs/native.md, \"On a Mac\"."
+                  ? "Build and test your program in the bench's dev container; see docs/native.md, \"On a Mac\". "
                   : "";
       throw new Guest.Unsupported(
-          "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s.%s %s"
-              .formatted(system, processor, linux, ALTERNATIVES));
+          "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s"
+              .formatted(system, processor),
+          linux + ALTERNATIVES);
     }
   }
 

@@ -126,9 +126,11 @@ final class TracedThread {
     long result = registers.load(kernel, tid, stop);
     if (result != 0 && result != -Errno.ESRCH) {
       throw new Guest.Unsupported(
-          ("The system does not let the bench read the registers of a node (errno %d). The usual cause is a"
-                  + " processor emulator, such as Rosetta in an amd64 container on a Mac. Use an arm64 container there. %s")
-              .formatted(-result, TracedProgram.ALTERNATIVES));
+          "The system does not let the bench read the registers of a node (errno %d)"
+              .formatted(-result),
+          "The usual cause is a processor emulator, such as Rosetta in an amd64 container on a Mac."
+              + " Use an arm64 container there. "
+              + TracedProgram.ALTERNATIVES);
     }
     return stop;
   }

@@ -243,8 +243,9 @@ final class Tracer {
     }
     if (number != Syscall.WRITE.number) {
       throw new Guest.Unsupported(
-          "%s blocked in the system call %s, which the bench does not simulate. To run it as processes, leave out --simulate."
-              .formatted(node.name(), Syscall.nameOf(number)));
+          "%s blocked in the system call %s, which the bench does not simulate"
+              .formatted(node.name(), Syscall.nameOf(number)),
+          "To run it as processes, leave out --simulate.");
     }
     if (++fullPipes > MAX_FULL_PIPES) {
       throw new Guest.Breakdown(
@@ -273,9 +274,10 @@ final class Tracer {
       throw new Guest.Breakdown("hung" + where + " and was stopped");
     }
     throw new Guest.Unsupported(
-        ("%s computed%s for %d s without a system call. Either the loop never ends, or it waits for another"
-                + " thread while it changes its own variables, which the bench cannot interrupt repeatably."
-                + " Make the loop block or sleep, or leave out --simulate.")
-            .formatted(node.name(), where, MAX_COMPUTE_MILLIS / 1_000));
+        "%s computed%s for %d s without a system call"
+            .formatted(node.name(), where, MAX_COMPUTE_MILLIS / 1_000),
+        "Either the loop never ends, or it waits for another thread while it changes its own variables,"
+            + " which the bench cannot interrupt repeatably."
+            + " Make the loop block or sleep, or leave out --simulate.");
   }
 }

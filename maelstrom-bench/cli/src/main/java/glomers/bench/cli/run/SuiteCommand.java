@@ -13,6 +13,7 @@ import glomers.bench.cli.stored.LimitsCommand;
 import glomers.bench.exchange.UserText;
 import glomers.bench.flag.Flags;
 import glomers.bench.launch.Programs;
+import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunMetrics;
@@ -158,7 +159,7 @@ public final class SuiteCommand extends Subcommand {
           options,
           Programs.load(flags.bin, flags.arguments, flags.nodeOptions, loaded),
           flags.arguments);
-    } catch (UsageException e) {
+    } catch (UsageException | Guest.Unsupported e) {
       throw wrong(scenario, e.getMessage());
     }
   }
