@@ -73,6 +73,7 @@ final class CourseCommandTest {
         """
         import glomers.core.message.*;
         import glomers.core.message.CounterVerbs.*;
+        import glomers.core.message.CounterVerbs.Request;
         import glomers.core.node.*;
         import glomers.core.runtime.Nodes;
 

@@ -130,9 +130,28 @@ final class ShardTest {
     assertThat(merged.status()).isEqualTo(1);
     assertThat(merged.out())
         .contains("INVALID  broadcast, 2 seeds, first seed 1: ")
-        .containsPattern("reproduce     .*--no-store --seed \\d+ -- --step flood")
+        .containsPattern("reproduce     .*--simulate --seed \\d+ -- --step flood")
         .doesNotContain("--shard")
         .doesNotContain("--results");
+  }
+
+  @Test
+  void a_released_search_in_which_an_operation_never_succeeded_stays_invalid() throws IOException {
+    String line =
+"""
+{"sweep":"swarm","test":"lin-kv","order":0,"seeds":10,"limits":{},"place":%1$d,"seed":%1$d,"verdict":"valid",\
+"validByOtherRules":true,"findings":[],"reason":"","figures":{"isValid":true,"messagesPerOperation":0.0,"bytesPerOperation":0.0,\
+"medianMillis":null,"maxMillis":null,"operationMedianMillis":0.214,"operationMaxMillis":0.422,"okFraction":0.0625},\
+"details":{"conditions":[],"warnings":{},"succeeded":["write"],"neverSucceeded":{"cas":"refused"}},\
+"repeatable":true,"undecided":false,"seconds":1,"features":["--workload lin-kv"],"command":"maelstrom-bench test"}\
+""";
+    Files.write(file("released.jsonl"), IntStream.range(0, 10).mapToObj(line::formatted).toList());
+
+    BenchCli merged = BenchCli.run("merge " + file("released.jsonl"));
+
+    assertThat(merged.status()).as(merged.toString()).isEqualTo(1);
+    assertThat(merged.out())
+        .contains("never-ok: no cas operation succeeded in any seed (10 tried)");
   }
 
   @Test

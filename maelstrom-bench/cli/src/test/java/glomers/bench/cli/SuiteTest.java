@@ -45,7 +45,7 @@ final class SuiteTest {
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
         .contains("INVALID  broken, 2 seeds, first seed 8: ")
-        .containsPattern("test --simulate -w broadcast .*NeverGossips --seed 8\n")
+        .containsPattern("test -w broadcast .*NeverGossips .* --simulate --seed 8\n")
         .containsPattern("\\| broken +\\| 0 of 2 valid \\|")
         .containsPattern("\\| good +\\| 2 of 2 valid \\|")
         .contains("1 of 2 valid and within their limits");
@@ -129,7 +129,7 @@ final class SuiteTest {
       value = {
         "a | -w echo --frobnicate; --simulate; In scenario a: Unknown option: '--frobnicate'. All",
         "a | -w echo --bin /no/such; --simulate; In scenario a: There is no file /no/such",
-        "a | -w echo | --median 1; --harness /bin/sh; In scenario a: Unknown options: '--median', '.'.",
+        "a | -w echo | --median 1; --harness /bin/sh; In scenario a: --median is unknown.",
         "a | -w echo --no-store; --harness /bin/sh; Leave out --no-store in a.",
         "a | -w echo; --runs 3; --runs and --seed need --simulate",
         "a | -w echo; --simulate --runs 0; --runs must be positive",

@@ -167,7 +167,7 @@ public final class SweepResults {
 
   /**
    * Groups the failed seeds by kind of failure. Each group shows its size, and the reason and
-   * command of its first seed. Failures that occurred under the mildest conditions come first. *
+   * command of its first seed. Failures that occurred under the mildest conditions come first.
    *
    * @param isUnknown whether the sweep has no verdict. Only then does a swarm list its inconclusive
    *     seeds

@@ -310,7 +310,7 @@ public final class Network {
     route(packet, linkFaults.reorderProbability(), MAX_HOLD_NANOS);
   }
 
-  /** Sends a message on its way, and holds it back first with the given probability. */
+  /** Routes a message, and delays it with the given probability. */
   private void route(Packet packet, double probability, long maxHoldNanos) {
     long latencyNanos = latencyNanos(packet);
     Decisions.Draw hold =

@@ -3,16 +3,10 @@ package glomers.bench.run;
 import glomers.bench.client.Invocation;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
-import glomers.bench.network.Network;
-import glomers.bench.network.Packet;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -24,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * converged, and then retry each type of operation until it succeeds. The reads come first, because
  * a new write could repair a replica that would otherwise stay stale.
  *
- * <p>The history keeps only the last attempt at the final reads, so the checkers see a run with a
- * longer recovery time.
+ * <p>The history keeps only the last attempt at the final reads. A wrong read is repeated only
+ * after {@link BackgroundTraffic}, because nothing else shows that waiting can help.
  */
 final class RecoveryPhase {
 
@@ -45,7 +39,7 @@ final class RecoveryPhase {
 
   /**
    * Delays the final reads, which would otherwise begin at a round time, together with the nodes'
-   * periodic messages. See {@link RemoteReads}.
+   * periodic messages. See {@link BackgroundTraffic}.
    */
   static final long READ_OFFSET_NANOS = TimeUnit.MILLISECONDS.toNanos(37);
 
@@ -57,7 +51,7 @@ final class RecoveryPhase {
   private final List<Worker> workers;
   private final long spanNanos;
   private final long startNanos;
-  private final RemoteReads remoteReads = new RemoteReads();
+  private final BackgroundTraffic traffic = new BackgroundTraffic();
 
   private Optional<Operation> unresolved = Optional.empty();
 
@@ -72,33 +66,35 @@ final class RecoveryPhase {
     this.workers = workers;
     this.spanNanos = (long) (1e9 * run.options.load().recoveryDeadlineSeconds().orElseThrow());
     this.startNanos = run.elapsedNanos() + READ_OFFSET_NANOS;
-    run.network.observe(remoteReads);
+    run.network.observe(traffic);
   }
 
   /** Performs the final reads, and repeats them with growing pauses while the nodes may be late. */
   void read(FinalPhase reads) {
     int first = run.history().size();
-    remoteReads.reset();
-    run.readFinally(
-        reads,
-        workers,
+    traffic.reset();
+    run.readFinally(reads, workers, () -> repeatLater(reads, first, obstacle()));
+  }
+
+  private void repeatLater(FinalPhase reads, int first, Obstacle obstacle) {
+    long spentNanos = run.elapsedNanos() - startNanos;
+    if (obstacle == Obstacle.NONE || spentNanos >= spanNanos) {
+      List<Operation> attempt = run.history().subList(first, run.history().size());
+      probe(kind == WorkloadKind.LIN_KV ? unanswered(attempt) : List.of());
+      return;
+    }
+    run.observer.awaitsRecovery();
+    run.loop.after(
+        Math.min(Math.max(spentNanos, MAX_BACKOFF_NANOS), spanNanos - spentNanos),
         () -> {
-          long spentNanos = run.elapsedNanos() - startNanos;
-          if (spentNanos < spanNanos && mayBeLate()) {
+          if (kind == WorkloadKind.KAFKA) {
             // Polls stay in the history, because they commit offsets, and later polls add to them.
-            boolean areKept = kind == WorkloadKind.KAFKA;
-            long pauseNanos =
-                Math.min(Math.max(spentNanos, MAX_BACKOFF_NANOS), spanNanos - spentNanos);
-            run.observer.awaitsRecovery();
-            run.loop.after(
-                pauseNanos,
-                () -> {
-                  run.keepOperations(areKept ? run.history().size() : first);
-                  read(reads);
-                });
+            read(reads);
+          } else if (obstacle == Obstacle.UNANSWERED || traffic.wasSeen()) {
+            run.keepOperations(first);
+            read(reads);
           } else {
-            List<Operation> attempt = run.history().subList(first, run.history().size());
-            probe(kind == WorkloadKind.LIN_KV ? unanswered(attempt) : List.of());
+            repeatLater(reads, first, obstacle);
           }
         });
   }
@@ -118,26 +114,31 @@ final class RecoveryPhase {
             && operation.errorKind() == Operation.ErrorKind.NO_SUCH_KEY;
   }
 
-  /** Returns whether the run has anomalies, but only those that more time could resolve. */
-  private boolean mayBeLate() {
+  /** What keeps the final reads from passing, if more time could resolve it. */
+  private enum Obstacle {
+    NONE,
+    UNANSWERED,
+    LAGGING
+  }
+
+  private Obstacle obstacle() {
     if (!kind.converges()) {
-      return false;
+      return Obstacle.NONE;
     }
     Deaths excuses = RunChecker.excuses(run.options, run.memoryLosses());
     Set<String> types;
     try {
-      types =
-          new HashSet<>(
-              run.workload.briefChecker(excuses).check(run.history()).anomalyCounts().keySet());
+      types = run.workload.briefChecker(excuses).check(run.history()).anomalyCounts().keySet();
     } catch (IllegalArgumentException e) {
-      return false; // the check of the whole run reports this error
+      return Obstacle.NONE; // the check of the whole run reports this error
     }
-    boolean isSettled = types.isEmpty() && run.waiting.isEmpty();
-    types.removeAll(UNANSWERED);
-    if (kind == WorkloadKind.KAFKA || !remoteReads.arePrevalent()) {
-      types.removeAll(LAGGING);
+    if (!types.stream().allMatch(type -> UNANSWERED.contains(type) || LAGGING.contains(type))) {
+      return Obstacle.NONE;
     }
-    return !isSettled && types.isEmpty();
+    if (!run.waiting.isEmpty() || types.stream().anyMatch(UNANSWERED::contains)) {
+      return Obstacle.UNANSWERED;
+    }
+    return types.isEmpty() ? Obstacle.NONE : Obstacle.LAGGING;
   }
 
   /**
@@ -221,47 +222,6 @@ final class RecoveryPhase {
         run.observer.awaitsRecovery();
         long backoffNanos = FIRST_BACKOFF_NANOS << Math.min(failures / nodes, Byte.SIZE);
         run.loop.after(Math.min(backoffNanos, MAX_BACKOFF_NANOS), this::next);
-      }
-    }
-  }
-
-  /**
-   * Notices a node that completes a round trip to a peer or a service before it replies to a
-   * client. Such a node does not wait for replication, so time does not excuse its wrong reply.
-   * Reading again would hide, for example, a stale read from {@code seq-kv}.
-   */
-  private static final class RemoteReads implements Network.Observer {
-    /** The servers that each node has sent to since it received a request that is still open. */
-    private final Map<String, Set<String>> contactsByNode = new HashMap<>();
-
-    private final Set<String> nodesWithRoundTrip = new HashSet<>();
-    private int replies;
-    private int repliesAfterRoundTrips;
-
-    void reset() {
-      replies = 0;
-      repliesAfterRoundTrips = 0;
-    }
-
-    /** Returns whether round trips are the rule. A few may be periodic messages, by coincidence. */
-    boolean arePrevalent() {
-      return repliesAfterRoundTrips > 0 && 2 * repliesAfterRoundTrips >= replies;
-    }
-
-    @Override
-    public void saw(Packet packet, Fate fate, long nowNanos) {
-      if (fate == Fate.DELIVERED && Packet.isClient(packet.src())) {
-        contactsByNode.put(packet.dest(), new HashSet<>());
-        nodesWithRoundTrip.remove(packet.dest());
-      } else if (fate == Fate.PENDING && Packet.isClient(packet.dest())) {
-        contactsByNode.remove(packet.src());
-        replies++;
-        repliesAfterRoundTrips += nodesWithRoundTrip.remove(packet.src()) ? 1 : 0;
-      } else if (fate == Fate.PENDING && contactsByNode.containsKey(packet.src())) {
-        contactsByNode.get(packet.src()).add(packet.dest());
-      } else if (fate == Fate.DELIVERED
-          && contactsByNode.getOrDefault(packet.dest(), Set.of()).contains(packet.src())) {
-        nodesWithRoundTrip.add(packet.dest());
       }
     }
   }

@@ -178,7 +178,7 @@ public final class RunChecker {
     found
         .add(
             AnomalyType.ours("no-recovery"),
-            "after all faults had ended, a client retried its %s for %s s without success; last failure: %s",
+            "after all faults had ended, a client retried its %s request for %s s without success; last failure: %s",
             last.function(),
             Flags.text(options.load().recoveryDeadlineSeconds().orElseThrow()),
             last.failure())

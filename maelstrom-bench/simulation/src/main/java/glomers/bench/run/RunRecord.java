@@ -43,7 +43,7 @@ import tools.jackson.databind.deser.std.NullifyingDeserializer;
  * @param violations the violations that cannot be derived from the other components
  * @param blockedThreads the threads of each simulated node that were waiting when the run ended, by
  *     node name. They are recorded only if a request got no reply
- * @param unresolved the operation that a client retried in vain until the recovery deadline
+ * @param unresolved the operation that a client retried without success until the recovery deadline
  */
 public record RunRecord(
     TestOptions options,

@@ -33,6 +33,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -113,7 +114,7 @@ final class SearchVerdictTest {
 
     assertThat(findings(result)).containsExactly("no-recovery");
     assertThat(result.failures().getFirst().shrink(Shrinker.Progress.NONE).orElseThrow().text())
-        .anyMatch(line -> line.contains("a client retried its generate for "));
+        .anyMatch(line -> line.contains("a client retried its generate request for "));
   }
 
   @Test
@@ -185,6 +186,68 @@ final class SearchVerdictTest {
             gossip(100, false));
 
     assertThat(findings(result)).containsAnyOf("lost", "incomplete-node");
+  }
+
+  private static Validity withDeadline(String options, Consumer<SmallNode> rules) {
+    TestOptions parsed = Settings.parse(options + " --recovery-deadline 100").toOptions();
+    return Runs.outcome(new SeedTest(parsed, SmallNode.program(rules), List.of())).validity();
+  }
+
+  @Test
+  void reading_again_does_not_hide_a_node_that_resends_only_when_a_request_arrives() {
+    Consumer<SmallNode> lazy =
+        node -> {
+          Set<JsonNode> values = new LinkedHashSet<>();
+          node.on(
+              "broadcast",
+              request -> {
+                values.add(request.get("message"));
+                request.reply();
+              });
+          node.on("gossip", message -> message.get("values").forEach(values::add));
+          var isIdle = new AtomicBoolean(); // as if a partition had dropped the earlier gossip
+          node.after(5_000, () -> isIdle.set(true));
+          node.on(
+              "read",
+              request -> {
+                request.reply("messages", List.copyOf(values));
+                if (isIdle.get()) {
+                  node.others.forEach(
+                      other -> node.send(other, "gossip", "values", List.copyOf(values)));
+                }
+              });
+        };
+
+    assertThat(withDeadline("-w broadcast --node-count 3 --time-limit 2 --latency 100", lazy))
+        .isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void a_counter_that_writes_to_a_service_late_is_given_time() {
+    Consumer<SmallNode> writeBehind =
+        node -> {
+          var sum = new AtomicInteger();
+          node.on(
+              "add",
+              request -> {
+                sum.addAndGet(request.get("delta").asInt());
+                request.reply();
+              });
+          node.every(
+              25_000, () -> node.ask("lin-kv", _ -> {}, "write", "key", "sum", "value", sum.get()));
+          node.on(
+              "read",
+              request ->
+                  node.ask(
+                      "lin-kv",
+                      reply -> request.reply("value", reply.path("value").asInt(0)),
+                      "read",
+                      "key",
+                      "sum"));
+        };
+
+    assertThat(withDeadline("-w g-counter --node-count 1 --time-limit 2", writeBehind))
+        .isEqualTo(Validity.VALID);
   }
 
   @Test
@@ -350,6 +413,27 @@ final class SearchVerdictTest {
         Runs.outcome(new SeedTest(options, SmallNode.program(forgetful), List.of()));
     assertThat(outcome.findings()).containsExactly("lost-commit");
     assertThat(outcome.isValidByOtherRules()).isTrue();
+  }
+
+  @Test
+  void a_few_stale_listings_are_no_lost_commit_if_there_are_several_nodes() {
+    Consumer<SmallNode> forgetful =
+        node -> {
+          logWithHoles(node);
+          node.on("commit_offsets", request -> request.reply());
+        };
+    String options =
+        "-w kafka --node-count 2 --time-limit 60 --key-count 1 --max-writes-per-key 1000 --generator strict --rate ";
+    List<Set<String>> findings =
+        Stream.of("1", "30")
+            .map(rate -> Settings.parse(options + rate).toOptions())
+            .map(each ->
+                Runs.outcome(new SeedTest(each, SmallNode.program(forgetful), List.of()))
+                    .findings())
+            .toList();
+
+    assertThat(findings.getFirst()).doesNotContain("lost-commit");
+    assertThat(findings.getLast()).contains("lost-commit");
   }
 
   @Test

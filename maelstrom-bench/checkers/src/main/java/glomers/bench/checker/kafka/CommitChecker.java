@@ -25,6 +25,12 @@ public record CommitChecker(long delayNanos) implements Checker {
 
   private static final AnomalyType LOST_COMMIT = AnomalyType.ours("lost-commit");
 
+  /**
+   * How many listings and commits a node may serve before a delayed commit must be visible to it.
+   * The staleness of {@code seq-kv} decreases with each request, and not with time.
+   */
+  private static final int STALE_ACCESSES = 20;
+
   /** An offset that a client committed at the end of a poll; 0 if the poll did not succeed. */
   private record Commit(Operation poll, long offset) {}
 
@@ -44,11 +50,17 @@ public record CommitChecker(long delayNanos) implements Checker {
       }
     }
     AnomalyList anomalies = new AnomalyList();
-    for (Operation listing : history) {
-      if (listing.isOk() && listing.output().has("committed")) {
+    Map<String, List<Operation>> accessesByNode = new HashMap<>();
+    for (Operation listing : history.stream().filter(CommitChecker::accessesCommits).toList()) {
+      List<Operation> accesses =
+          accessesByNode.computeIfAbsent(listing.node(), _ -> new ArrayList<>());
+      accesses.add(listing);
+      if (listing.output().has("committed")) {
+        int earlier = accesses.size() - 1 - (delayNanos == 0 ? 0 : STALE_ACCESSES);
+        long visibleNanos = earlier < 0 ? Long.MIN_VALUE : accesses.get(earlier).invokedNanos();
         for (String key : listing.output().path("offsets").propertyNames()) {
           JsonNode listed = listing.output().get("committed").path(key);
-          lowestCurrent(commitsByKey.getOrDefault(key, List.of()), listing)
+          lowestCurrent(commitsByKey.getOrDefault(key, List.of()), listing, visibleNanos)
               .filter(commit -> listed.asLong(0) < commit.offset)
               .ifPresent(commit -> report(key, commit, listing, listed, anomalies));
         }
@@ -57,10 +69,22 @@ public record CommitChecker(long delayNanos) implements Checker {
     return anomalies.toVerdict(Map.of());
   }
 
-  /** Returns the lowest commit that a listing may return; empty if none has to be visible yet. */
-  private Optional<Commit> lowestCurrent(List<Commit> commits, Operation listing) {
+  /** Returns whether an operation listed or committed offsets. */
+  private static boolean accessesCommits(Operation operation) {
+    return operation.isOk()
+        && (operation.output().has("committed")
+            || operation.output().path("msgs").valueStream().anyMatch(pairs -> !pairs.isEmpty()));
+  }
+
+  /**
+   * Returns the lowest commit that a listing may return; empty if none has to be visible yet.
+   *
+   * @param visibleNanos no commit that completed after this time has to be visible
+   */
+  private Optional<Commit> lowestCurrent(
+      List<Commit> commits, Operation listing, long visibleNanos) {
     return commits.reversed().stream()
-        .filter(commit -> precedes(commit, listing))
+        .filter(commit -> precedes(commit, listing) && commit.poll.completedNanos() < visibleNanos)
         .findFirst()
         .flatMap(visible ->
             commits.stream()

@@ -35,7 +35,7 @@ final class ChallengeRun implements Runner.Listener {
   /** How many seeds of the scenario measure how often a failure occurs. */
   private static final int FREQUENCY_SEEDS = 6;
 
-  /** The time after which no further seed is awaited for that measurement. */
+  /** The time limit of that measurement. */
   private static final Duration FREQUENCY_TIME = Duration.ofSeconds(3);
 
   private final Challenge challenge;

@@ -20,6 +20,7 @@ import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
@@ -176,7 +177,11 @@ final class SolutionCheck {
   /** Searches with the challenge's faults and consistency model. */
   private int search(Challenge challenge, Solution solution) {
     terminal.println("");
-    terminal.println("Searching with " + challenge.searchSummary() + ", by our stricter rules");
+    boolean isStrict = solution.given.get(Setting.RULES).orElse(RuleSet.ALL) == RuleSet.ALL;
+    terminal.println(
+        format(
+            "Searching with %s, by %s rules",
+            challenge.searchSummary(), isStrict ? "our stricter" : "Maelstrom's"));
     var search =
         new SearchRun(
             SwarmSchedule.Mode.BOTH,

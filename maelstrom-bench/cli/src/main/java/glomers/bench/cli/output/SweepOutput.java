@@ -95,9 +95,10 @@ public final class SweepOutput implements Runner.Listener {
     try (Writer _ = open(path);
         var _ = ShutdownHook.of(() -> printFailures(Validity.INVALID))) {
       return runner.get();
-    } catch (IOException | UncheckedIOException e) {
-      throw new UsageException(
-          "Cannot write " + path.orElseThrow(() -> new IllegalStateException(e)) + " (" + e + ").");
+    } catch (IOException e) {
+      throw new UsageException("Cannot write the results: %s.", e);
+    } catch (UncheckedIOException e) {
+      throw path.isEmpty() ? e : new UsageException("Cannot write the results: %s.", e.getCause());
     }
   }
 

@@ -5,8 +5,10 @@ import static glomers.bench.terminal.UsageException.require;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.exchange.UserText;
+import glomers.bench.json.Json;
 import glomers.bench.run.Validity;
 import glomers.bench.runner.Tally;
+import glomers.bench.suite.ReleasedSearch;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.suite.SweepResults;
@@ -42,18 +44,24 @@ public final class MergeCommand extends Subcommand {
   public Integer call() {
     SweepResults results = new SweepResults();
     Tally tally = new Tally();
+    ReleasedSearch released = new ReleasedSearch();
     files.forEach(file ->
         read(
             file,
-            line -> {
+            text -> {
+              SeedLine line = SeedLine.read(text);
               if (results.add(line)) {
                 tally.add(line.outcome(), line.isWithinLimits(), line.isSampled());
+                released.add(Json.parse(text));
               }
             }));
     require(tally.seeds() > 0, "The files contain no results.");
     int missing = results.missing();
     Validity validity =
-        tally.validity() == Validity.VALID && missing > 0 ? Validity.UNKNOWN : tally.validity();
+        released.decide(
+            tally.validity() == Validity.VALID && missing > 0
+                ? Validity.UNKNOWN
+                : tally.validity());
     print(results.failures(tally.validity() == Validity.UNKNOWN, terminal.hasColor()));
     if (!results.isSwarm()) {
       print(SuiteTable.lines(results.rows(), terminal.hasColor()));
@@ -66,8 +74,9 @@ public final class MergeCommand extends Subcommand {
     }
     String suffix =
         (missing == 0 ? "" : ", %,d missing".formatted(missing))
-            + ", in %,d files".formatted(files.size());
+            + ", in %,d file%s".formatted(files.size(), files.size() == 1 ? "" : "s");
     print(results.verdict(validity, tally, Optional.empty(), suffix, terminal.hasColor()));
+    released.note().ifPresent(terminal::println);
     return exitStatusOfMany(validity);
   }
 
@@ -75,13 +84,13 @@ public final class MergeCommand extends Subcommand {
    * Reads a results file. An incomplete last line, which a killed shard may leave behind, is
    * ignored.
    */
-  private static void read(Path file, Consumer<SeedLine> onLine) {
+  private static void read(Path file, Consumer<String> onLine) {
     try (BufferedReader reader = UserText.reader(Files.newInputStream(file))) {
       List<String> lines = reader.readAllLines();
       for (int number = 1; number <= lines.size(); number++) {
         try {
           if (!lines.get(number - 1).isBlank()) {
-            onLine.accept(SeedLine.read(lines.get(number - 1)));
+            onLine.accept(lines.get(number - 1));
           }
         } catch (IllegalArgumentException e) {
           String sentence = "%s, line %d is not a valid result: %s.";

@@ -1,0 +1,62 @@
+package glomers.bench.run;
+
+import glomers.bench.network.Network;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Notices messages between servers that the clients' requests did not cause, such as periodic
+ * gossip or a retry after a timeout. Without them, a second read can succeed only because the first
+ * one repaired the node, or by luck. It would hide a node that has no retry timer, or a stale read
+ * from {@code seq-kv}.
+ */
+final class BackgroundTraffic implements Network.Observer {
+
+  /** A message that a server sends this soon after a delivery counts as a reaction to it. */
+  private static final long REACTION_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** The reactions to a request end after this time, even if the cluster is always busy. */
+  private static final long CHAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final Set<Packet> reactions = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<String, Long> reactsUntilNanosByServer = new HashMap<>();
+  private long chainsEndNanos;
+  private boolean wasSeen;
+
+  /** Starts a new observation, just before the clients send their requests. */
+  void reset() {
+    reactions.clear();
+    wasSeen = false;
+  }
+
+  boolean wasSeen() {
+    return wasSeen;
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {
+    if (wasSeen || Packet.isClient(packet.dest())) {
+      return;
+    }
+    if (fate == Fate.PENDING
+        && nowNanos <= reactsUntilNanosByServer.getOrDefault(packet.src(), Long.MIN_VALUE)) {
+      reactions.add(packet);
+    } else if (fate == Fate.DELIVERED) {
+      if (Packet.isClient(packet.src())) {
+        chainsEndNanos = nowNanos + CHAIN_NANOS;
+      }
+      if (Packet.isClient(packet.src()) || reactions.contains(packet)) {
+        reactsUntilNanosByServer.put(
+            packet.dest(), Math.min(nowNanos + REACTION_NANOS, chainsEndNanos));
+      } else {
+        wasSeen = true;
+      }
+    }
+  }
+}
