@@ -47,7 +47,7 @@ final class LimitsTest {
       cluster.heal();
       cluster.run(Duration.ofSeconds(8));
 
-      if (step.equals("list") || step.equals("flood")) { // these never resend, so they have room
+      if (step.equals("list") || step.equals("flood")) { // these never resend an old value
         broadcast(cluster, "n1", -1);
         cluster.run(Duration.ofSeconds(1));
         accepted = List.of(IntNode.valueOf(-1));

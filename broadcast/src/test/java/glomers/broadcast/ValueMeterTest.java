@@ -24,7 +24,7 @@ final class ValueMeterTest {
   private final ValueMeter meter = new ValueMeter(values, options);
 
   @Test
-  void a_value_that_would_make_reads_too_long_is_refused_but_a_retry_is_not() {
+  void a_value_that_would_make_reads_too_long_exceeds_the_limit_but_a_retry_takes_no_room() {
     JsonNode first = StringNode.valueOf("a".repeat(9_000_000));
     JsonNode second = StringNode.valueOf("b".repeat(9_000_000));
     values.add(first);

@@ -43,23 +43,25 @@ import tools.jackson.databind.JsonNode;
  * <p>Guarantees, under message loss, duplication and reordering: an acknowledged message stays at
  * its offset on every node, and is stored once.
  *
- * <p>Breaks: no write succeeds while the leader is unreachable. A crashed leader restarts with an
- * empty log, and assigns the same offsets again.
+ * <p>A crashed follower loses nothing: it restarts with an empty log, and the leader refills it.
+ *
+ * <p>Breaks: no write succeeds while the leader or a quorum is unreachable. A crashed leader
+ * restarts with an empty log. It assigns the same offsets again, or exits when it notices its loss.
  */
 public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
 
-  /** The content of a {@code send}. */
+  /** The content of a {@code send}, without its message type, so that an entry can embed it. */
   public record Published(String key, JsonNode message) {}
 
   /** A write: a {@code send} has a message, and a {@code commit_offsets} has consumer offsets. */
   public record Entry(RequestId id, Optional<Published> published, Map<String, Long> consumed) {}
 
   /** The messages between nodes. */
-  sealed interface Protocol extends PeerMessage {}
+  public sealed interface Protocol extends PeerMessage {}
 
   /** Passes a write to the leader, which replies once the entry is committed. */
   @JsonTypeName("forward")
-  record Forward(Entry entry) implements Protocol {}
+  public record Forward(Entry entry) implements Protocol {}
 
   @JsonTypeName("forward_ok")
   record ForwardOk(int offset) implements Reply {}
@@ -71,16 +73,13 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
   @JsonTypeName("replicate_ok")
   record ReplicateOk(int logSize) implements Reply {}
 
-  /** A reply that the leader holds back until the entry at an offset is committed. */
+  /** A reply that is held back until this node has applied the entry at an offset. */
   private record HeldReply(int offset, Message<?> request, Reply reply) {}
 
   /** Slightly less than the 5 s that Maelstrom's clients wait. */
   private static final Duration TIMEOUT = Duration.ofMillis(4_500);
 
-  private static final RetryPolicy UNTIL_TIMEOUT =
-      new RetryPolicy(Duration.ofMillis(500), Duration.ofSeconds(1), TIMEOUT);
-  private static final RetryPolicy UNTIL_ACKNOWLEDGED =
-      RetryPolicy.forever(Duration.ofMillis(300), Duration.ofSeconds(1));
+  private static final Duration FOREVER = Duration.ofDays(36_500);
   private static final ErrorReply NO_QUORUM =
       new ErrorReply(ErrorCode.TIMEOUT, "timed out waiting for a quorum");
 
@@ -97,20 +96,21 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
   private final MemoryLog<Send> messages;
   private final Map<String, Long> consumerOffsets = new HashMap<>();
 
-  /** The writes that may be in the leader's log. Only the memory limit reads this set. */
+  /** The writes that this node has seen. The memory limit never refuses a retry of one. */
   final Set<RequestId> accepted = new HashSet<>();
 
-  // These three fields are used only on the leader.
-  private final Map<RequestId, Integer> offsetByRequest = new HashMap<>();
-  private final Map<String, Integer> followerLogSizes = new HashMap<>();
   private final PriorityQueue<HeldReply> heldReplies =
       new PriorityQueue<>(Comparator.comparingInt(HeldReply::offset));
+
+  // These two fields are used only on the leader.
+  private final Map<RequestId, Integer> offsetByRequest = new HashMap<>();
+  private final Map<String, Integer> followerLogSizes = new HashMap<>();
 
   LeaderNode(Context context, int maxPollRecords, Duration linger) {
     this.context = context;
     this.linger = linger;
     leader = context.members().getFirst();
-    messages = new MemoryLog<>(Optional::of, maxPollRecords);
+    messages = new MemoryLog<>(Optional::of, maxPollRecords); // indexes the messages by key
     if (isLeader()) {
       context.peers().forEach(follower -> followerLogSizes.put(follower, 0));
       context.peers().forEach(follower -> replicate(follower, 0));
@@ -149,7 +149,7 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
     Entry entry = new Entry(id, published, consumed);
     if (isLeader()) {
       int offset = append(entry);
-      replyWhenCommitted(new HeldReply(offset, request, acknowledgement(entry, offset)));
+      replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
     } else {
       forward(request, entry);
     }
@@ -164,13 +164,13 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
     switch (message.body()) {
       case Forward(Entry entry) -> {
         int offset = append(entry);
-        replyWhenCommitted(new HeldReply(offset, message, new ForwardOk(offset)));
+        replyWhenApplied(new HeldReply(offset, message, new ForwardOk(offset)));
       }
       case Replicate replicate -> context.reply(message, store(replicate));
     }
   }
 
-  /** Raises the high-water mark, as far as this copy reaches, and applies the entries it passes. */
+  /** Raises the high-water mark as far as this copy reaches, applies the entries, and replies. */
   private void applyUpTo(int mark) {
     for (; highWaterMark < Math.min(mark, log.size()); highWaterMark++) {
       Entry entry = log.get(highWaterMark);
@@ -179,6 +179,31 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
           .ifPresent(sent -> messages.append(highWaterMark, new Send(sent.key(), sent.message())));
       entry.consumed().forEach((key, offset) -> consumerOffsets.merge(key, offset, Math::max));
     }
+    while (!heldReplies.isEmpty() && heldReplies.peek().offset() < highWaterMark) {
+      HeldReply held = heldReplies.poll();
+      context.reply(held.request(), held.reply());
+    }
+  }
+
+  private void replyWhenApplied(HeldReply held) {
+    if (held.offset() < highWaterMark) {
+      context.reply(held.request(), held.reply());
+      return;
+    }
+    heldReplies.add(held);
+    context.after(
+        TIMEOUT,
+        () -> {
+          if (heldReplies.remove(held)) {
+            context.reply(held.request(), NO_QUORUM); // the entry stays, and may be committed later
+          }
+        });
+  }
+
+  /** Returns a retry schedule that allows a large message the time that its transfer takes. */
+  private RetryPolicy retries(Protocol message, Duration giveUpAfter) {
+    Duration transfer = WireSize.travelTime(2 * context.wireBytes(message));
+    return new RetryPolicy(transfer.plusMillis(200), transfer.plusMillis(400), giveUpAfter);
   }
 
   // ------------------------------------------------------------------------------- the leader
@@ -188,36 +213,26 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
     if (!offsetByRequest.containsKey(entry.id())) {
       offsetByRequest.put(entry.id(), log.size());
       log.add(entry);
+      commit(); // a lone node is its own quorum
     }
     return offsetByRequest.get(entry.id());
   }
 
-  private void replyWhenCommitted(HeldReply held) {
-    heldReplies.add(held);
-    context.after(
-        TIMEOUT,
-        () -> {
-          if (heldReplies.remove(held)) {
-            context.reply(held.request(), NO_QUORUM); // the entry stays, and may be committed later
-          }
-        });
-    commit(); // a lone node is its own quorum, and a retry may be committed already
-  }
-
-  /** Commits the entries that a quorum has stored, and sends the replies that waited for them. */
+  /** Commits the entries that a quorum has stored. */
   private void commit() {
     List<Integer> sizes = new ArrayList<>(followerLogSizes.values());
     sizes.add(log.size());
     sizes.sort(Comparator.reverseOrder());
     int quorum = sizes.size() / 2 + 1;
-    applyUpTo(sizes.get(quorum - 1)); // the shortest of the quorum's longest logs
-    while (!heldReplies.isEmpty() && heldReplies.peek().offset() < highWaterMark) {
-      HeldReply held = heldReplies.poll();
-      context.reply(held.request(), held.reply());
-    }
+    applyUpTo(sizes.get(quorum - 1)); // the largest size that a quorum has reached
   }
 
-  /** Sends a follower the entries and the mark that it lacks, and lingers before the next batch. */
+  /**
+   * Runs one round of an endless loop: sends a follower what it lacks, waits for its reply, and
+   * lingers. So at most one batch is in flight to each follower.
+   *
+   * @param sentMark the high-water mark that the follower has already received
+   */
   private void replicate(String follower, int sentMark) {
     int from = followerLogSizes.get(follower);
     int mark = highWaterMark;
@@ -231,13 +246,15 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
             log.subList(from, log.size()),
             WireSize.MAX_MESSAGE_BYTES,
             entry -> context.wireBytes(new Forward(entry)));
+    Replicate replicate = new Replicate(from, batch, mark);
     context.call(
         follower,
-        new Replicate(from, batch, mark),
+        replicate,
         ReplicateOk.class,
-        UNTIL_ACKNOWLEDGED,
+        retries(replicate, FOREVER),
         result ->
             result.ifAnswered(ok -> {
+              // The follower has more than it was sent, so this leader has restarted. It exits.
               if (ok.logSize() > from + batch.size()) {
                 throw new IllegalStateException(follower + " has entries that the leader has lost");
               }
@@ -250,23 +267,30 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
   // ------------------------------------------------------------------------------- followers
 
   private void forward(Message<Request> request, Entry entry) {
+    Forward forward = new Forward(entry);
     context.call(
         leader,
-        new Forward(entry),
+        forward,
         ForwardOk.class,
-        UNTIL_TIMEOUT,
+        retries(forward, TIMEOUT),
         result -> {
           switch (result) {
             case CallResult.Answered<ForwardOk>(ForwardOk(int offset)) -> {
-              applyUpTo(offset + 1); // the reply proves that the entry is committed
-              context.reply(request, acknowledgement(entry, offset));
+              applyUpTo(offset + 1); // the leader's reply proves that the entry is committed
+              // If this copy lacks the entry, waiting for it lets the client read its own write.
+              replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
             }
-            case CallResult.Failed<ForwardOk> _ -> context.reply(request, NO_QUORUM);
+            // The error is indefinite, because another attempt may have reached the leader's log.
+            case CallResult.Failed<ForwardOk>(ErrorReply error) ->
+                context.reply(request, new ErrorReply(ErrorCode.TIMEOUT, error.text()));
           }
         });
   }
 
-  /** Appends a batch's new entries. After a gap it appends none, and the leader goes back. */
+  /**
+   * Appends a batch's new entries. A restarted follower would have a gap, so it appends none, and
+   * the size in its reply makes the leader start from the beginning.
+   */
   private ReplicateOk store(Replicate batch) {
     if (batch.from() <= log.size()) {
       int alreadyStored = log.size() - batch.from(); // a resent batch overlaps the log

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.junit.Seeds;
 import glomers.bench.script.Call;
 import glomers.core.message.ErrorCode;
+import glomers.core.message.KafkaVerbs.CommitOffsets;
+import glomers.core.message.KafkaVerbs.CommitOffsetsOk;
 import glomers.core.message.KafkaVerbs.OffsetMessage;
 import glomers.core.message.KafkaVerbs.Poll;
 import glomers.core.message.KafkaVerbs.PollOk;
@@ -141,18 +143,52 @@ class LongRunTest {
       log.run(4_000);
 
       for (String writer : names) {
-        assertThat(sends.get(writer)).as("seed %d", seed).isNotEmpty().allMatch(Call::isOk);
-        List<Long> offsets = sends.get(writer).stream().map(send -> send.reply().offset()).toList();
+        // A full leader refuses forwarded writes. Every other step completes all that it accepted.
+        boolean mayRefuse = step.equals("leader") && !writer.equals("n0");
+        assertThat(sends.get(writer))
+            .as("seed %d", seed)
+            .isNotEmpty()
+            .allMatch(send ->
+                send.isOk() || mayRefuse && send.error().text().contains("--max-memory-mib"));
+        List<Long> offsets =
+            sends.get(writer).stream()
+                .filter(Call::isOk)
+                .map(send -> send.reply().offset())
+                .toList();
         for (String reader : step.equals("list") ? List.of(writer) : names) {
           var poll =
               log.cluster().ask(reader, new Poll(Map.of(keyOf(writer, nodes), 0L)), PollOk.class);
           log.runUntil(poll::isDone, 1_000);
           assertThat(
-                  poll.reply().msgs().get(keyOf(writer, nodes)).stream().map(OffsetMessage::offset))
+                  poll.reply().msgs().getOrDefault(keyOf(writer, nodes), List.of()).stream()
+                      .map(OffsetMessage::offset))
               .as("%s's messages at %s, seed %d", writer, reader, seed)
               .containsExactlyInAnyOrderElementsOf(offsets);
         }
       }
+    }
+  }
+
+  @Test
+  void a_follower_that_receives_nothing_cannot_fill_the_leader_beyond_its_limit() {
+    Scenario log = Scenario.of(Scenario.step("leader"), 3, 1, "--max-memory-mib", "1");
+    log.cluster().isolateInbound("n1");
+    Send send = new Send("k", StringNode.valueOf("x".repeat(100_000)));
+    for (int i = 0; i < 8; i++) {
+      log.runUntil(log.cluster().ask("n1", send, SendOk.class)::isDone, 5_000);
+    }
+    assertThat(log.poll("n0", "k").size()).as("a fifth of the limit is in flight").isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"owner", "clocks"})
+  void the_duplicate_of_a_refused_commit_has_no_effect(String step) {
+    Scenario log = Scenario.of(Scenario.step(step), 1, 1, "--max-memory-mib", "1");
+    fill(log, "n0", "k", new SplittableRandom(1));
+    CommitOffsets commit = new CommitOffsets(Map.of("k".repeat(45_000), 1L));
+    for (int attempt = 0; attempt < 2; attempt++) {
+      var call = log.cluster().ask("c1", 9, "n0", commit, CommitOffsetsOk.class);
+      assertThat(call.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
     }
   }
 

@@ -38,6 +38,15 @@ class RestoredJournalTest {
     assertThat(runAndSend(30, 30)).contains(WARNING, "Recovering from damage");
   }
 
+  @Test
+  void a_node_notices_a_single_archived_entry_that_its_journal_lacks() throws IOException {
+    runAndSend(0, 5); // with two entries of the leader, the second segment lacks one entry
+    byte[] backup = Files.readAllBytes(folder.resolve("n0.journal"));
+    runAndSend(5, 5); // the next leader's no-op fills it
+    Files.write(folder.resolve("n0.journal"), backup);
+    assertThat(runAndSend(5, 5)).contains(WARNING, "It has 7 entries, and the archive at least 8");
+  }
+
   /** Starts a node, sends it a range of numbers, and returns its log. */
   private String runAndSend(int from, int to) {
     StringBuilder input = new StringBuilder(line("'type':'init','node_id':'n0','node_ids':['n0']"));

@@ -111,6 +111,18 @@ class StepsTest {
   }
 
   @Test
+  void a_follower_acknowledges_a_send_only_when_its_own_polls_return_it() {
+    Scenario log = Scenario.of(Scenario.step("leader"), 3);
+    log.cluster().isolate("n1");
+    log.send("n0", "k", 1);
+    log.run(20); // n1 has lost this batch, and gets no other until the leader resends it
+    log.cluster().heal();
+    var send = log.send("n1", "k", 2);
+    log.runUntil(send::isDone, 1_000);
+    assertThat(log.poll("n1", "k")).containsExactly("0:1", "1:2");
+  }
+
+  @Test
   void a_leader_without_a_majority_commits_nothing_but_still_serves_polls() {
     Scenario log = Scenario.of(Scenario.step("leader"), 3);
     log.send("n0", "k", 1);

@@ -31,8 +31,9 @@ import tools.jackson.databind.JsonNode;
  * records the versions that it reads, buffers its writes, and validates its reads before it
  * commits.
  *
- * <p>Guarantees: a single node is strictly serializable. A cluster is read committed and totally
- * available, because it replicates write sets as {@link ReadCommittedNode} does.
+ * <p>Guarantees, with {@link OnConflict#RESTART}: a single node is strictly serializable. A cluster
+ * is read committed and totally available, because it replicates write sets as {@link
+ * ReadCommittedNode} does.
  *
  * <p>Breaks: validation sees only the writes that have reached this node, so transactions at
  * different nodes can still lose an update. A restarted node does not recover its registers.
@@ -135,6 +136,7 @@ final class OptimisticNode implements Node<Request, OptimisticNode.Committed> {
     if (attempt.writeSet().containsKey(key)) { // reading its own write cannot conflict
       return new Operation(Function.READ, key, attempt.writeSet().get(key));
     }
+    // A second read may return a newer value than the first. Validation then fails.
     attempt.readSet().putIfAbsent(key, registers.get(key));
     return new Operation(Function.READ, key, registers.read(key));
   }
@@ -162,9 +164,9 @@ final class OptimisticNode implements Node<Request, OptimisticNode.Committed> {
     if (writeSet.isEmpty()) {
       return;
     }
+    long time = ++clock;
     List<Version> versions = new ArrayList<>();
-    writeSet.forEach(
-        (key, value) -> versions.add(new Version(key, value, clock + 1, context.self())));
+    writeSet.forEach((key, value) -> versions.add(new Version(key, value, time, context.self())));
     versions.forEach(this::install);
     Committed committed = new Committed(versions);
     for (String peer : context.peers()) {

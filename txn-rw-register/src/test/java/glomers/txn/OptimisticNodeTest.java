@@ -36,7 +36,7 @@ final class OptimisticNodeTest {
 
   /** Returns one node with enough clients that their transactions overlap. */
   private static Seeds contended() {
-    return alone("strict-serializable").with("--concurrency 8 --rate 1000 --time-limit 0.5");
+    return alone("strict-serializable").with("--concurrency 8 --rate 1000 --time-limit 1");
   }
 
   /** Returns the step with a fixed value of {@code --on-conflict}. */

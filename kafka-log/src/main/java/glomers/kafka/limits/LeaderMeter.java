@@ -3,10 +3,12 @@ package glomers.kafka.limits;
 import glomers.core.message.HeapSize;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
 import glomers.core.node.Context;
 import glomers.core.node.MemoryLimit;
 import glomers.core.node.RequestId;
 import glomers.kafka.LeaderNode.Entry;
+import glomers.kafka.LeaderNode.Forward;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -31,12 +33,7 @@ public final class LeaderMeter implements MemoryLimit.Meter<Request> {
   public long heapBytes() {
     for (Entry entry : log.subList(measuredCount, log.size())) {
       accepted.add(entry.id()); // a client may retry at another node
-      logBytes += LogMeter.bytesOf(entry.id().client());
-      logBytes += entry.consumed().keySet().stream().mapToLong(LogMeter::bytesOf).sum();
-      entry
-          .published()
-          .ifPresent(
-              sent -> logBytes += LogMeter.bytesOf(sent.key()) + HeapSize.of(sent.message()));
+      logBytes += bytesOf(entry);
     }
     measuredCount = log.size();
     return logBytes + (long) HeapSize.VALUE_BYTES * accepted.size() + context.backlogBytes();
@@ -45,6 +42,22 @@ public final class LeaderMeter implements MemoryLimit.Meter<Request> {
   @Override
   public OptionalLong growthBytes(Request request) {
     return LogMeter.entryBytes(request);
+  }
+
+  @Override
+  public OptionalLong forwardedBytes(PeerMessage message) {
+    return message instanceof Forward(Entry entry) && !accepted.contains(entry.id())
+        ? OptionalLong.of(bytesOf(entry))
+        : OptionalLong.empty();
+  }
+
+  private static long bytesOf(Entry entry) {
+    return LogMeter.bytesOf(entry.id().client())
+        + entry.consumed().keySet().stream().mapToLong(LogMeter::bytesOf).sum()
+        + entry
+            .published()
+            .map(sent -> LogMeter.bytesOf(sent.key()) + HeapSize.of(sent.message()))
+            .orElse(0L);
   }
 
   @Override

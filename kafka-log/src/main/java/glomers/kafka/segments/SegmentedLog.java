@@ -197,8 +197,7 @@ public final class SegmentedLog implements MessageLog<Entry> {
   // ------------------------------------------------------------------------------- the archive
 
   /**
-   * Returns how many entries the archive held when this incarnation opened it. The result is a
-   * lower bound: it counts only the first entry of the last page.
+   * Returns how many entries the indexed segments held when this incarnation opened the archive.
    */
   public long archivedAtStart() {
     open();
@@ -217,7 +216,12 @@ public final class SegmentedLog implements MessageLog<Entry> {
         .findLast(KeyTable.MAX_PAGES + 2, block -> block.pageBounds() != null)
         .ifPresent(index -> {
           int lastPage = index.pageBounds().size() - 2;
-          archivedAtStart = Segment.of(index).firstOffsetOf(lastPage) + 1;
+          archivedAtStart =
+              Segment.of(index).firstOffsetOf(lastPage)
+                  + pages
+                      .findLast(2, page -> page.entries() != null)
+                      .map(page -> page.entries().size())
+                      .orElse(1);
         });
   }
 

@@ -44,6 +44,14 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
      */
     default void checkOtherLimits(R request) {}
 
+    /**
+     * Returns how much a peer's message would add if it only forwards a client's new write. No node
+     * has acknowledged that write, so a full node refuses it as it would refuse the client.
+     */
+    default OptionalLong forwardedBytes(PeerMessage message) {
+      return OptionalLong.empty();
+    }
+
     /** Returns whether every node acknowledges and replicates writes without a quorum. */
     default boolean hasIndependentWriters() {
       return false;
@@ -146,8 +154,10 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
     if (growthBytes > 0 && (stateBytes + growthBytes > maxBytes || exceedsShare(growthBytes))) {
       throw new RequestFailed(
           ErrorCode.TEMPORARILY_UNAVAILABLE,
-          "the node has filled its share of the memory limit of %d MiB; raise --max-memory-mib and the heap size"
-              .formatted(maxBytes >> 20));
+          "the node has reached %s memory limit of %d MiB; raise --max-memory-mib and the heap size"
+              .formatted(
+                  stateBytes + growthBytes > maxBytes ? "its" : "its share of the",
+                  maxBytes >> 20));
     }
     if (context.backlogBytes() > maxBytes * 2 / 3) {
       throw new RequestFailed(
@@ -165,6 +175,7 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
   @Override
   public void onPeerMessage(Message<P> message) {
     ownBytes = Math.max(0, ownBytes + measureChange());
+    meter.forwardedBytes(message.body()).ifPresent(this::requireRoomFor);
     node.onPeerMessage(message);
     // A peer's write never uses this node's share, but it frees the share if it shrinks the state.
     ownBytes = Math.max(0, ownBytes + Math.min(0, measureChange()));
