@@ -148,7 +148,7 @@ record FileProgram(Path path, String kind, Optional<String> interpreter) impleme
   @Override
   public Optional<String> simulationObstacle() {
     return SourceTree.extension(path).equals("java") && !usesCore(path)
-        ? Optional.of("A Java source file can be simulated only if it uses maelstrom-core.")
+        ? Optional.of("A Java source file can be simulated only if it uses maelstrom-core")
         : Optional.empty();
   }
 

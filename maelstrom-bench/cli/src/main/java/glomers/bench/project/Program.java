@@ -29,7 +29,7 @@ public sealed interface Program permits GoProgram, CargoProgram, FileProgram {
   }
 
   /**
-   * Returns a sentence that explains why the program cannot be simulated, if that is known without
+   * Returns a sentence, without its full stop, that explains why the program cannot be simulated, if that is known without
    * loading it.
    */
   default Optional<String> simulationObstacle() {

@@ -146,7 +146,7 @@ final class SolutionCheck {
             .run()
             .map(SeedRun::record)
             .filter(record ->
-                record.beganNanos() == record.elapsedNanos()
+                record.history().isEmpty()
                     && record.failure().filter(RunRecord.Failure::isCrash).isPresent())
             .isPresent();
     if (hasNotStarted && solution.flags.arguments.isEmpty()) {
@@ -377,7 +377,9 @@ final class SolutionCheck {
   private ProgramSource load(Solution solution) {
     try {
       Optional<String> obstacle = solution.program.simulationObstacle();
-      require(obstacle.isEmpty(), obstacle.orElse(""));
+      if (obstacle.isPresent()) {
+        throw new Guest.Unsupported(obstacle.get(), "To run it as processes, leave out --simulate.");
+      }
       return Programs.load(
           solution.flags.bin, solution.flags.arguments, solution.flags.nodeOptions);
     } catch (Guest.Unsupported | UsageException e) {
