@@ -43,7 +43,7 @@ import tools.jackson.databind.JsonNode;
  * <p>Guarantees, under message loss, duplication and reordering: an acknowledged message stays at
  * its offset on every node, and is stored once.
  *
- * <p>A crashed follower loses nothing: it restarts with an empty log, and the leader refills it.
+ * <p>A crashed follower restarts with an empty log, which the leader refills with the next write.
  *
  * <p>Breaks: no write succeeds while the leader or a quorum is unreachable. A crashed leader
  * restarts with an empty log. It assigns the same offsets again, or exits when it notices its loss.
