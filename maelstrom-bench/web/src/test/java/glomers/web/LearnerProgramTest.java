@@ -185,11 +185,10 @@ final class LearnerProgramTest {
   }
 
   @Test
-  void a_failure_shrinks_to_the_same_run_as_on_the_command_line() throws IOException {
+  void a_failure_shrinks_to_the_same_run_as_on_the_command_line(@TempDir Path own)
+      throws IOException {
     Path program = program(GOSSIP.replace("values.size > 0", "false"));
-    ProgramSource source =
-        LockstepProgram.start(
-            program, List.of(), Files.createDirectory(folder.resolve("own")), false);
+    ProgramSource source = LockstepProgram.start(program, List.of(), own, false);
     Series seed =
         Series.of(new SeedTest(TestOptions.read(BROADCAST).withSeed(1), source, List.of()));
     List<String> expected =

@@ -29,8 +29,8 @@ public sealed interface Program permits GoProgram, CargoProgram, FileProgram {
   }
 
   /**
-   * Returns a sentence, without its full stop, that explains why the program cannot be simulated, if that is known without
-   * loading it.
+   * Returns a sentence, without its full stop, that explains why the program cannot be simulated,
+   * if that is known without loading it.
    */
   default Optional<String> simulationObstacle() {
     return Optional.empty();

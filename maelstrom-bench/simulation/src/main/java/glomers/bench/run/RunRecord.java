@@ -227,6 +227,13 @@ public record RunRecord(
   }
 
   /**
+   * Returns whether clients sent requests. The history is empty if a crash interrupted them all.
+   */
+  public boolean haveClientsBegun() {
+    return !history.isEmpty() || isRepeatable() && beganNanos < elapsedNanos;
+  }
+
+  /**
    * A violation of the bench's own rules that no checker can derive from the record. Either a
    * second run of the seed diverged, or an earlier release stored an anomaly without its supporting
    * data.

@@ -103,8 +103,7 @@ public final class Result {
           && finished
               .run()
               .map(SeedRun::record)
-              .filter(
-                  run -> run.isRepeatable() && !run.isAbortedStorm() && !run.history().isEmpty())
+              .filter(run -> run.isRepeatable() && !run.isAbortedStorm() && run.haveClientsBegun())
               .isPresent();
     }
 

@@ -146,7 +146,7 @@ final class SolutionCheck {
             .run()
             .map(SeedRun::record)
             .filter(record ->
-                record.history().isEmpty()
+                !record.haveClientsBegun()
                     && record.failure().filter(RunRecord.Failure::isCrash).isPresent())
             .isPresent();
     if (hasNotStarted && solution.flags.arguments.isEmpty()) {
@@ -378,7 +378,8 @@ final class SolutionCheck {
     try {
       Optional<String> obstacle = solution.program.simulationObstacle();
       if (obstacle.isPresent()) {
-        throw new Guest.Unsupported(obstacle.get(), "To run it as processes, leave out --simulate.");
+        throw new Guest.Unsupported(
+            obstacle.get(), "To run it as processes, leave out --simulate.");
       }
       return Programs.load(
           solution.flags.bin, solution.flags.arguments, solution.flags.nodeOptions);
