@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices messages between servers that the clients' requests did not cause, such as periodic
- * gossip or a retry after a timeout. Without them, a second read can succeed only because the first
- * one repaired the node, or by luck. It would hide a node that has no retry timer, or a stale read
- * from {@code seq-kv}.
+ * Separates the messages between servers that the clients' reads caused from the others, such as
+ * periodic gossip or a retry after a timeout. If the reads caused all of them, a second read could
+ * succeed because the first one repaired the node, or by luck. It would hide a node that has no
+ * retry timer, or a stale read from {@code seq-kv}.
  */
 final class BackgroundTraffic implements Network.Observer {
 
@@ -35,8 +35,9 @@ final class BackgroundTraffic implements Network.Observer {
     wasSeen = false;
   }
 
-  boolean wasSeen() {
-    return wasSeen;
+  /** Returns whether the reads caused messages between servers, and no others were delivered. */
+  boolean isOnlyReactions() {
+    return !wasSeen && !reactions.isEmpty();
   }
 
   @Override

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * converged, and then retry each type of operation until it succeeds. The reads come first, because
  * a new write could repair a replica that would otherwise stay stale.
  *
- * <p>The history keeps only the last attempt at the final reads. A wrong read is repeated only
- * after {@link BackgroundTraffic}, because nothing else shows that waiting can help.
+ * <p>The history keeps only the last attempt at the final reads. A wrong read is not repeated if
+ * that could hide a bug; see {@link BackgroundTraffic}.
  */
 final class RecoveryPhase {
 
@@ -90,7 +90,7 @@ final class RecoveryPhase {
           if (kind == WorkloadKind.KAFKA) {
             // Polls stay in the history, because they commit offsets, and later polls add to them.
             read(reads);
-          } else if (obstacle == Obstacle.UNANSWERED || traffic.wasSeen()) {
+          } else if (obstacle == Obstacle.UNANSWERED || !traffic.isOnlyReactions()) {
             run.keepOperations(first);
             read(reads);
           } else {
