@@ -148,6 +148,7 @@ final class ReplicationHints {
     boolean hasOtherProtocol =
         run.peerMessages()
             .filter(one -> one.dest().equals(last.dest()) && one.sentNanos() > last.sentNanos())
+            .filter(one -> one.sentNanos() < read.completedNanos()) // later ones test recovery
             .anyMatch(one -> !one.isReply() && !one.type().equals(message.type()));
     String facts =
         format(
