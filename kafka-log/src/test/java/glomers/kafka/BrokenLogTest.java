@@ -119,9 +119,9 @@ final class BrokenLogTest {
   }
 
   @Test
-  void committed_offsets_that_are_not_replicated_are_reported_as_stale() {
-    CALM.areValid(COMMITS_STAY_AT_HOME);
-    CALM.withBoundedStaleness().allShowOnly("stale-read", COMMITS_STAY_AT_HOME);
+  void committed_offsets_that_are_not_replicated_are_reported_as_lost_and_as_stale() {
+    CALM.show("lost-commit", COMMITS_STAY_AT_HOME);
+    CALM.withBoundedStaleness().allShow("stale-read", COMMITS_STAY_AT_HOME);
   }
 
   /** Returns empty polls while clients are sending, and correct ones afterwards. */
