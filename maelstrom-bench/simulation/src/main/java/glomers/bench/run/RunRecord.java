@@ -230,7 +230,7 @@ public record RunRecord(
    * Returns whether clients sent requests. The history is empty if a crash interrupted them all.
    */
   public boolean haveClientsBegun() {
-    return !history.isEmpty() || isRepeatable() && beganNanos < elapsedNanos;
+    return !history.isEmpty() || beganNanos < elapsedNanos;
   }
 
   /**

@@ -151,7 +151,8 @@ public final class TestRun {
     } finally {
       cluster.stop();
     }
-    long beganNanos = loop.nowNanos() - elapsedNanos();
+    long nowNanos = loop.nowNanos();
+    long beganNanos = Math.min(startNanos, nowNanos);
     return new RunRecord(
         options,
         history(),
@@ -165,7 +166,7 @@ public final class TestRun {
         network.statistics().toTraffic(),
         failure,
         beganNanos,
-        loop.nowNanos(),
+        nowNanos,
         exceptions,
         busyPart,
         isRecorded ? Optional.of(plan()) : test.plan(),
