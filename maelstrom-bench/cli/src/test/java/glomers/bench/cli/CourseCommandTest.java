@@ -126,7 +126,7 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .contains(
             "\nINVALID  4 fails in the course's scenario",
-            "Maelstrom shows this bug only now and then");
+            "Maelstrom shows this bug only intermittently");
   }
 
   @Test

@@ -9,7 +9,6 @@ import glomers.bench.run.Validity;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedPool;
 import glomers.bench.search.SeedRun.Detail;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -81,20 +79,19 @@ public final class Runner {
     return runner.result();
   }
 
-  /** Performs the runs that a search samples, until the search is over. */
+  /** Performs the runs that a search samples, until the search is over or the policy stops it. */
   public static Result search(Search search, Policy policy, Listener listener) {
     return new Runner(policy, listener).addAll(search.tasks(policy.shard()));
   }
 
   /**
-   * Simulates as many runs of a series as end within the given time, to estimate a failure rate.
+   * Simulates the runs of a series to estimate a failure rate, and stops at the first run that
+   * needs more than the given processor time.
    */
-  public static Tally sample(Series series, Duration time) {
-    long startNanos = System.nanoTime();
-    BooleanSupplier isTimeUp = () -> System.nanoTime() - startNanos >= time.toNanos();
+  public static Tally sample(Series series, int seconds) {
+    Policy policy = Policy.SWEEP.stopping((last, _) -> last.outcome().isOutOfTime());
     Stream<Supplier<Optional<Finished>>> tasks =
         IntStream.range(0, series.size())
-            .takeWhile(_ -> !isTimeUp.getAsBoolean())
             .mapToObj(index -> new Trial(series, index, series.tests().apply(index)))
             .map(trial ->
                 () ->
@@ -102,14 +99,16 @@ public final class Runner {
                         trial,
                         () ->
                             trial.performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE),
-                        () -> MAX_SIMULATION_SECONDS,
-                        isTimeUp));
-    return new Runner(Policy.SWEEP, Listener.NONE).addAll(tasks.iterator()).tally();
+                        () -> seconds,
+                        () -> false));
+    return new Runner(policy, Listener.NONE).addAll(tasks.iterator()).tally();
   }
 
   private Result addAll(Iterator<Supplier<Optional<Finished>>> tasks) {
     try (Stream<Optional<Finished>> runs = SeedPool.inOrder(tasks)) {
-      runs.flatMap(Optional::stream).forEach(this::add);
+      for (Iterator<Optional<Finished>> next = runs.iterator(); !isStopped && next.hasNext(); ) {
+        next.next().ifPresent(this::add);
+      }
     }
     return result();
   }

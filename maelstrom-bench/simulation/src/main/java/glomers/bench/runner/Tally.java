@@ -166,9 +166,10 @@ public final class Tally {
         && (valid < FEW_SEEDS || valid <= unfinished)) {
       lines.add(
           format(
-              "  evidence      %,d valid seed%s little evidence. %s",
-              valid,
-              valid == 1 ? " is" : "s are",
+              "  evidence      %s. %s",
+              valid == 0
+                  ? "no seed reached a verdict"
+                  : format("%,d valid seed%s little evidence", valid, valid == 1 ? " is" : "s are"),
               unfinished > 0
                   ? "Allow more time with --time and --seed-time, or lower --rate"
                   : "Search longer with --time or --runs"));

@@ -23,7 +23,6 @@ import glomers.bench.suite.Challenge;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +34,8 @@ final class ChallengeRun implements Runner.Listener {
   /** How many seeds of the scenario measure how often a failure occurs. */
   private static final int FREQUENCY_SEEDS = 6;
 
-  /** The time limit of that measurement. */
-  private static final Duration FREQUENCY_TIME = Duration.ofSeconds(3);
+  /** The measurement ends at the first seed that needs more processor time than this. */
+  private static final int FREQUENCY_SEED_SECONDS = 2;
 
   private final Challenge challenge;
   private final Terminal terminal;
@@ -188,14 +187,14 @@ final class ChallengeRun implements Runner.Listener {
         (failed.series().isExploratory() ? stages.getLast() : failed.series()).tests().apply(0);
     Series seeds =
         Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
-    Tally tally = Runner.sample(seeds, FREQUENCY_TIME);
+    Tally tally = Runner.sample(seeds, FREQUENCY_SEED_SECONDS);
     String sentence =
         tally.failed() == 0
             ? format(
                 "the course's own test passed %s, so Maelstrom may show this bug only rarely",
                 tally.valid() == 1 ? "once" : tally.valid() + " times")
             : format(
-                "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only now and then",
+                "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only intermittently",
                 tally.failed(), tally.failed() + tally.valid());
     return Optional.of(sentence).filter(_ -> tally.valid() > 0);
   }
