@@ -86,7 +86,8 @@ public interface KafkaVerbs {
 
   /** Reads the committed offsets of the given keys. */
   @JsonTypeName("list_committed_offsets")
-  record ListCommittedOffsets(@JsonProperty(required = true) List<String> keys)
+  record ListCommittedOffsets(
+      @JsonProperty(required = true) @JsonSetter(contentNulls = Nulls.FAIL) List<String> keys)
       implements Request {}
 
   /** The committed offset of each requested key. Keys without one are omitted. */

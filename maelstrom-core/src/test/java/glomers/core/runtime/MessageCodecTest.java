@@ -170,6 +170,7 @@ class MessageCodecTest {
           {"type":"poll","offsets":{"a":null}}
           {"type":"commit_offsets","offsets":{"a":5,"b":null}}
           {"type":"list_committed_offsets","keys":"a"}
+          {"type":"list_committed_offsets","keys":[null]}
           """)
   void a_value_of_the_wrong_type_is_not_coerced(String body) {
     Inbound inbound = decode(kafka, "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":" + body + "}");
