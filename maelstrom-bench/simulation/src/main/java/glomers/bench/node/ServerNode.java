@@ -55,6 +55,11 @@ public final class ServerNode implements Receiver {
   private final SimulatedClock clock;
 
   private long latestActionNanos;
+  private long lastReceiveNanos;
+
+  /** When the program's next timer was due, just before it last received a message. */
+  private long timerBeforeReceiveNanos;
+
   private int starts;
   private Incarnation incarnation;
 
@@ -179,6 +184,18 @@ public final class ServerNode implements Receiver {
     }
   }
 
+  /**
+   * Returns whether the program's current activity results from the last message that it received.
+   * That is doubtful once a timer that it had set earlier is due. Only a simulation knows the
+   * timers.
+   *
+   * @param maxNanos how long ago the program may have received the message
+   */
+  public boolean isReacting(long maxNanos) {
+    long nowNanos = loop.nowNanos();
+    return nowNanos - lastReceiveNanos <= maxNanos && nowNanos < timerBeforeReceiveNanos;
+  }
+
   private long idleNanos(long timeNanos) {
     return Math.max(0, timeNanos - latestActionNanos);
   }
@@ -273,7 +290,14 @@ public final class ServerNode implements Receiver {
       Decisions.Draw draw = random -> reactionTime.drawNanos(random, idleNanos);
       long reactionNanos = packet.decide(Kind.REACTION, reactionTime.usualNanos(), draw);
       latestActionNanos = Math.max(latestActionNanos, loop.nowNanos() + reactionNanos);
-      at(latestActionNanos, unread, () -> run(() -> guest.receive(packet)));
+      at(
+          latestActionNanos,
+          unread,
+          () -> {
+            lastReceiveNanos = loop.nowNanos();
+            timerBeforeReceiveNanos = wakeUpNanos;
+            run(() -> guest.receive(packet));
+          });
     }
 
     private void whenSafe(Runnable action) {

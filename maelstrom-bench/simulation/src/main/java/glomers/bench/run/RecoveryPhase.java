@@ -51,7 +51,7 @@ final class RecoveryPhase {
   private final List<Worker> workers;
   private final long spanNanos;
   private final long startNanos;
-  private final BackgroundTraffic traffic = new BackgroundTraffic();
+  private final BackgroundTraffic traffic;
 
   private Optional<Operation> unresolved = Optional.empty();
 
@@ -66,6 +66,7 @@ final class RecoveryPhase {
     this.workers = workers;
     this.spanNanos = (long) (1e9 * run.options.load().recoveryDeadlineSeconds().orElseThrow());
     this.startNanos = run.elapsedNanos() + READ_OFFSET_NANOS;
+    this.traffic = new BackgroundTraffic(run.nodes(), run.test.isSimulated());
     run.network.observe(traffic);
   }
 

@@ -110,6 +110,9 @@ public final class RunChecker {
     check("stats", new StatisticsChecker(functionsThatMayAlwaysFail(), isMaelstroms));
     if (run.unresolved().filter(RunRecord.Unresolved::hasEverSucceeded).isPresent()) {
       check("recovery", _ -> missedRecovery());
+    } else if (options.load().recoveryDeadlineSeconds().isPresent()
+        && workload.recoveryProbes(0).isEmpty()) {
+      check("recovery", this::untestedRecovery);
     }
 
     check("availability", new AvailabilityChecker(demands.okFraction(), isMaelstroms));
@@ -183,6 +186,26 @@ public final class RunChecker {
             Flags.text(options.load().recoveryDeadlineSeconds().orElseThrow()),
             last.failure())
         .shownBy(last);
+    return found.toVerdict(Map.of());
+  }
+
+  /**
+   * Leaves a run undecided if a function never succeeded, and the workload has no operations with
+   * which to retry it. The faults alone could explain such failures.
+   */
+  private Verdict untestedRecovery(List<Operation> history) {
+    Set<String> settled = new HashSet<>(workload.functionsThatMayAlwaysFail());
+    history.stream().filter(Operation::isOk).map(Operation::function).forEach(settled::add);
+    AnomalyList found = new AnomalyList();
+    history.stream()
+        .map(Operation::function)
+        .filter(function -> !settled.contains(function))
+        .findFirst()
+        .ifPresent(function ->
+            found.addUndecided(
+                "no %s operation succeeded, and the workload has no recoveryProbes() to retry it"
+                    .formatted(function),
+                Rule.MAELSTROM));
     return found.toVerdict(Map.of());
   }
 

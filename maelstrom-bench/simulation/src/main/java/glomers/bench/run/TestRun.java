@@ -313,6 +313,10 @@ public final class TestRun {
     new FinalPhaseDriver(this, reads, workers, recoveryNanos(), onDone).start();
   }
 
+  Map<String, ServerNode> nodes() {
+    return cluster.ask(Optional::of);
+  }
+
   List<MemoryLoss> memoryLosses() {
     return cluster.memoryLosses;
   }

@@ -2,9 +2,14 @@ package glomers.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.checker.Checker;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.Verdict;
+import glomers.bench.client.Attempt;
+import glomers.bench.client.Invocation;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
@@ -25,6 +30,8 @@ import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.swarm.SwarmSchedule.Mode;
+import glomers.bench.workload.Workload;
+import glomers.bench.workload.Workloads;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,10 +44,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -87,6 +97,35 @@ final class SearchVerdictTest {
 
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
     assertThat(findings(result)).containsExactly("never-ok");
+  }
+
+  @Test
+  void a_workload_without_recovery_probes_is_not_valid_if_no_request_succeeds() {
+    Workloads.register("without-probes", _ -> new WithoutProbes(), "read");
+    String options = "-w without-probes --node-count 1 --time-limit 1";
+
+    assertThat(withDeadline(options, SearchVerdictTest::refuseEverything))
+        .isEqualTo(Validity.UNKNOWN);
+    assertThat(withDeadline(options, node -> node.on("read", request -> request.reply())))
+        .isEqualTo(Validity.VALID);
+  }
+
+  private static final class WithoutProbes implements Workload {
+
+    @Override
+    public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
+      return new Invocation("read", Json.nothing());
+    }
+
+    @Override
+    public void invoke(Invocation invocation, Attempt attempt) {
+      attempt.call(Json.request("read"), Map.of(), attempt::ok);
+    }
+
+    @Override
+    public Checker checker(Deaths excuses) {
+      return _ -> Verdict.ofFigures(Map.of());
+    }
   }
 
   /** Generates IDs, but handles only the requests whose numbers match a predicate. */
@@ -193,8 +232,11 @@ final class SearchVerdictTest {
     return Runs.outcome(new SeedTest(parsed, SmallNode.program(rules), List.of())).validity();
   }
 
-  @Test
-  void reading_again_does_not_hide_a_node_that_resends_only_when_a_request_arrives() {
+  /** The nodes of a larger cluster take longer to react, and a node may also batch its messages. */
+  @ParameterizedTest
+  @CsvSource({"3, 0", "12, 0", "3, 20"})
+  void reading_again_does_not_hide_a_node_that_resends_only_when_a_request_arrives(
+      int nodes, int batchMillis) {
     Consumer<SmallNode> lazy =
         node -> {
           Set<JsonNode> values = new LinkedHashSet<>();
@@ -211,15 +253,56 @@ final class SearchVerdictTest {
               "read",
               request -> {
                 request.reply("messages", List.copyOf(values));
-                if (isIdle.get()) {
-                  node.others.forEach(
-                      other -> node.send(other, "gossip", "values", List.copyOf(values)));
+                Runnable resend =
+                    () ->
+                        node.others.forEach(
+                            other -> node.send(other, "gossip", "values", List.copyOf(values)));
+                if (isIdle.get() && batchMillis == 0) {
+                  resend.run();
+                } else if (isIdle.get()) {
+                  node.after(batchMillis, resend);
                 }
               });
         };
 
-    assertThat(withDeadline("-w broadcast --node-count 3 --time-limit 2 --latency 100", lazy))
+    assertThat(
+            withDeadline("-w broadcast --time-limit 2 --latency 100 --node-count " + nodes, lazy))
         .isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void a_timer_that_fires_just_after_the_final_read_is_no_reaction_to_it() {
+    var lastReadMillis = new AtomicInteger();
+    IntFunction<Consumer<SmallNode>> gossipingOnceAt =
+        millis ->
+            node -> {
+              long startMillis = node.millis();
+              Set<JsonNode> values = new LinkedHashSet<>();
+              node.on(
+                  "broadcast",
+                  request -> {
+                    values.add(request.get("message"));
+                    request.reply();
+                  });
+              node.on("gossip", message -> message.get("values").forEach(values::add));
+              node.on(
+                  "read",
+                  request -> {
+                    lastReadMillis.set((int) (node.millis() - startMillis));
+                    request.reply("messages", List.copyOf(values));
+                  });
+              node.after(
+                  millis,
+                  () ->
+                      node.others.forEach(
+                          other -> node.send(other, "gossip", "values", List.copyOf(values))));
+            };
+    String options = "-w broadcast --node-count 2 --time-limit 2 --latency 100";
+
+    // The first run converges in time, and shows when the final reads arrive.
+    assertThat(withDeadline(options, gossipingOnceAt.apply(5_000))).isEqualTo(Validity.VALID);
+    assertThat(withDeadline(options, gossipingOnceAt.apply(lastReadMillis.get() + 2)))
+        .isEqualTo(Validity.VALID);
   }
 
   @Test
