@@ -8,6 +8,7 @@ import glomers.bench.json.Json;
 import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.program.Launch;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Runner;
@@ -161,7 +162,8 @@ final class LearnerProgramTest {
     SeedTest test =
         new SeedTest(
             TestOptions.read(BROADCAST),
-            LockstepProgram.start(program, List.of(), own, false),
+            LockstepProgram.start(
+                Launch.of(program, "/usr/bin/env", "node"), List.of(), own, false),
             List.of());
     assertThat(found).hasSize(SEEDS);
     for (int seed = 1; seed <= SEEDS; seed++) {

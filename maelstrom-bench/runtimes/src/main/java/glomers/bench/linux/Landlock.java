@@ -8,11 +8,13 @@ import java.util.List;
 
 /**
  * Makes the kernel enforce that a node writes only to its own folder and signals only its own
- * processes, as a second line of defense against bugs in the bench's emulation; see landlock(7).
+ * processes, as a second line of defense against bugs in the bench's emulation and gaps in its
+ * preludes; see landlock(7).
  */
 final class Landlock {
 
   private static final int QUERY_VERSION = 1;
+  private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int RULE_PATH_BENEATH = 1;
   private static final int O_PATH = 0x20_0000;
 
@@ -35,12 +37,25 @@ final class Landlock {
 
   private Landlock() {}
 
+  static boolean protectsFiles(Kernel kernel) {
+    return version(kernel) >= FIRST_USABLE_VERSION;
+  }
+
+  static boolean protectsProcesses(Kernel kernel) {
+    return version(kernel) >= FIRST_VERSION_WITH_SCOPES;
+  }
+
+  private static long version(Kernel kernel) {
+    return kernel.call(Syscall.LANDLOCK_CREATE_RULESET, 0, 0, QUERY_VERSION);
+  }
+
   /**
    * Permanently restricts the calling thread and its future children. Does nothing if the kernel
    * lacks a usable version of Landlock.
    */
-  static void restrictThread(Kernel kernel, Path folder) {
-    long version = kernel.call(Syscall.LANDLOCK_CREATE_RULESET, 0, 0, QUERY_VERSION);
+  static void restrictThread(Kernel kernel, List<Path> folders) {
+    kernel.call(Syscall.PRCTL, PR_SET_NO_NEW_PRIVS, 1, 0); // seccomp filters need this too
+    long version = version(kernel);
     if (version < FIRST_USABLE_VERSION) {
       return;
     }
@@ -57,7 +72,9 @@ final class Landlock {
                 Syscall.LANDLOCK_CREATE_RULESET, kernel.buffer.address(), 3 * Long.BYTES, 0),
             action);
     try {
-      Kernel.require(allow(kernel, rules, folder.toString(), write | CHANGE_DIRECTORY), action);
+      for (Path folder : folders) {
+        Kernel.require(allow(kernel, rules, folder.toString(), write | CHANGE_DIRECTORY), action);
+      }
       WRITABLE_DEVICES.forEach(
           device -> allow(kernel, rules, device, write)); // some devices may be missing
       Kernel.require(kernel.call(Syscall.LANDLOCK_RESTRICT_SELF, rules, 0, 0), action);

@@ -53,7 +53,6 @@ final class Launcher {
 
   private static final int ADDR_NO_RANDOMIZE = 0x4_0000;
   private static final long QUERY_PERSONALITY = 0xffff_ffffL;
-  private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int OPAQUE_STRUCT_BYTES = 512;
 
   /**
@@ -67,7 +66,7 @@ final class Launcher {
               + "|JOURNAL_STREAM|SESSION_MANAGER|XAUTHORITY|WSL_INTEROP|(TERM|TMUX|MAKE).*"
               + "|(SSH|XDG_SESSION|DBUS|GNOME|KONSOLE|KITTY|ALACRITTY|WEZTERM|VTE|WAYLAND|VSCODE|WT|SYSTEMD|GITHUB|RUNNER|ACTIONS)_.*");
 
-  private static final List<String> ENVIRONMENT = environment();
+  private static final Map<String, String> ENVIRONMENT = environment();
 
   private final Kernel kernel;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -79,14 +78,12 @@ final class Launcher {
     this.kernel = kernel;
   }
 
-  private static List<String> environment() {
+  private static Map<String, String> environment() {
     Map<String, String> variables = new TreeMap<>(System.getenv());
     variables.keySet().removeIf(SESSION_VARIABLES.asMatchPredicate());
     variables.put("PYTHONDONTWRITEBYTECODE", "1"); // the cache would not survive anyway
     variables.put("DOTNET_EnableDiagnostics", "0"); // .NET would listen on a socket for debuggers
-    return variables.entrySet().stream()
-        .map(each -> each.getKey() + "=" + each.getValue())
-        .toList();
+    return variables;
   }
 
   /** Returns whether the system allows disabling address space randomization. */
@@ -135,8 +132,7 @@ final class Launcher {
                     + kernel.call(Syscall.GETTID, 0, 0, 0);
             long personality = kernel.call(Syscall.PERSONALITY, QUERY_PERSONALITY, 0, 0);
             kernel.call(Syscall.PERSONALITY, personality | ADDR_NO_RANDOMIZE, 0, 0);
-            kernel.call(Syscall.PRCTL, PR_SET_NO_NEW_PRIVS, 1, 0);
-            Landlock.restrictThread(kernel, folder);
+            Landlock.restrictThread(kernel, List.of(folder));
             pid.complete(spawnGate(kernel, command, streams));
             closed.join();
           } catch (RuntimeException | Error e) {
@@ -196,31 +192,38 @@ final class Launcher {
   }
 
   private static int spawnGate(Kernel kernel, List<String> command, StandardStreams streams) {
+    List<String> arguments = new ArrayList<>(List.of("-c", GATE));
+    arguments.addAll(command);
+    List<Integer> descriptors =
+        List.of(streams.stdin.readFd(), streams.stdout.writeFd(), streams.stderr.writeFd());
+    return spawnShell(kernel, arguments, ENVIRONMENT, descriptors);
+  }
+
+  /**
+   * Starts {@code sh} as a child of the calling thread, and returns its process ID.
+   *
+   * @param descriptors the bench's descriptors that become the child's descriptors 0, 1 and so on
+   */
+  static int spawnShell(
+      Kernel kernel,
+      List<String> arguments,
+      Map<String, String> environment,
+      List<Integer> descriptors) {
     try (Arena arena = Arena.ofConfined()) {
       long actions = arena.allocate(OPAQUE_STRUCT_BYTES, Long.BYTES).address();
       kernel.libc("posix_spawn_file_actions_init", actions);
-      kernel.libc(
-          "posix_spawn_file_actions_adddup2",
-          actions,
-          streams.stdin.readFd(),
-          StandardStreams.STDIN);
-      kernel.libc(
-          "posix_spawn_file_actions_adddup2",
-          actions,
-          streams.stdout.writeFd(),
-          StandardStreams.STDOUT);
-      kernel.libc(
-          "posix_spawn_file_actions_adddup2",
-          actions,
-          streams.stderr.writeFd(),
-          StandardStreams.STDERR);
+      for (int target = 0; target < descriptors.size(); target++) {
+        kernel.libc("posix_spawn_file_actions_adddup2", actions, descriptors.get(target), target);
+      }
       long attributes = arena.allocate(OPAQUE_STRUCT_BYTES, Long.BYTES).address();
       long allSignals = arena.allocate(OPAQUE_STRUCT_BYTES, Long.BYTES).fill((byte) -1).address();
       kernel.libc("posix_spawnattr_init", attributes);
       kernel.libc("posix_spawnattr_setsigdefault", attributes, allSignals);
       kernel.libc("posix_spawnattr_setflags", attributes, OWN_GROUP_AND_DEFAULT_SIGNALS);
-      List<String> words = new ArrayList<>(List.of("sh", "-c", GATE));
-      words.addAll(command);
+      List<String> words = new ArrayList<>(List.of("sh"));
+      words.addAll(arguments);
+      List<String> variables =
+          environment.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList();
       MemorySegment pid = arena.allocate(JAVA_INT);
       long shell = arena.allocateFrom("/bin/sh").address();
       int error =
@@ -231,7 +234,7 @@ final class Launcher {
               actions,
               attributes,
               strings(arena, words),
-              strings(arena, ENVIRONMENT));
+              strings(arena, variables));
       kernel.libc("posix_spawn_file_actions_destroy", actions);
       Kernel.require(-error, "start /bin/sh");
       return pid.get(JAVA_INT, 0);

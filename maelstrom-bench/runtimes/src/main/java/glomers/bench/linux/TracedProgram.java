@@ -6,6 +6,7 @@ import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
+import glomers.bench.program.Launch;
 import glomers.bench.run.SeedTest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,15 +34,15 @@ public final class TracedProgram implements ProgramSource {
 
   private static final String SHELL = "/bin/sh";
 
-  private final Path file;
+  private final Launch launch;
   private final Path folder;
   private final boolean keepsFiles;
   private final PreemptionPolicy policy;
   private final Map<Path, Executable> executables = new ConcurrentHashMap<>();
 
-  private TracedProgram(Path file, Path folder, boolean keepsFiles, PreemptionPolicy policy) {
+  private TracedProgram(Launch launch, Path folder, boolean keepsFiles, PreemptionPolicy policy) {
     this.policy = policy;
-    this.file = file;
+    this.launch = launch;
     this.folder = folder;
     this.keepsFiles = keepsFiles;
   }
@@ -71,12 +72,21 @@ public final class TracedProgram implements ProgramSource {
    * @throws Guest.Unsupported if the machine cannot trace programs
    */
   public static TracedProgram load(
-      Path file, Path folder, boolean keepsFiles, PreemptionPolicy policy) throws IOException {
+      Launch launch, Path folder, boolean keepsFiles, PreemptionPolicy policy) throws IOException {
+    requireTracing(folder);
+    return new TracedProgram(launch, folder.toRealPath(), keepsFiles, policy);
+  }
+
+  /**
+   * Traces a shell, to check that this machine can trace programs.
+   *
+   * @param folder a directory for the shell's files
+   * @throws Guest.Unsupported if the machine cannot trace programs
+   */
+  public static void requireTracing(Path folder) throws IOException {
     requireSupportedSystem(System.getProperty("os.name"), System.getProperty("os.arch"));
-    Path realFolder = folder.toRealPath();
-    new TracedProgram(Path.of(SHELL), realFolder, false, PreemptionPolicy.NEVER)
+    new TracedProgram(Launch.of(Path.of(SHELL)), folder.toRealPath(), false, PreemptionPolicy.NEVER)
         .probe(List.of("-c", ":"), _ -> false);
-    return new TracedProgram(file.toRealPath(), realFolder, keepsFiles, policy);
   }
 
   /** Returns whether this is a system on which programs can be traced. */
@@ -131,12 +141,13 @@ public final class TracedProgram implements ProgramSource {
           "This system does not let the bench turn off address randomization (in Docker, add --security-opt"
               + " seccomp=unconfined). Runs are still reproducible unless the program's behavior depends on addresses.");
     }
-    executable(file); // for a script, the probe has already read the programs that it starts
+    executable(
+        launch.file()); // for a script, the probe has already read the programs that it starts
     if (policy != PreemptionPolicy.NEVER
         && executables.values().stream().allMatch(each -> each.lines().isEmpty())) {
       notices.add(
           "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races."
-                  .formatted(file.getFileName())
+                  .formatted(launch.file().getFileName())
               + " If it is written in C, C++ or Rust, build it with debug information and without remapped paths.");
     }
     return notices.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", notices));
@@ -166,7 +177,7 @@ public final class TracedProgram implements ProgramSource {
   }
 
   private TracedCluster cluster(List<String> arguments, Consumer<TracedNode> beforeTurn) {
-    List<String> command = Stream.concat(Stream.of(file.toString()), arguments.stream()).toList();
+    List<String> command = Stream.concat(launch.words().stream(), arguments.stream()).toList();
     return new TracedCluster(
         command, policy, this::executable, () -> new NodeFiles(folder, keepsFiles), beforeTurn);
   }

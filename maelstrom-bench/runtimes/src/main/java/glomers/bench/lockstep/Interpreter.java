@@ -1,5 +1,7 @@
 package glomers.bench.lockstep;
 
+import glomers.bench.linux.ConfinedProcess;
+import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
@@ -8,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * An interpreter process that has loaded a program, and creates a node for each connection. It is
  * started with the program's normal command, plus environment variables that make it load the
- * prelude first. Thread-safe.
+ * prelude first. On Linux, Landlock confines it to the folder of the preludes. Thread-safe.
  */
 final class Interpreter implements AutoCloseable {
 
@@ -27,11 +30,20 @@ final class Interpreter implements AutoCloseable {
   private static final long ASLEEP_MILLIS = 50;
 
   private static final long LOOK_MILLIS = 2;
-  private static final int COMMAND_NOT_FOUND = 127;
 
-  /** Disables address randomization on Linux, because some programs order objects by address. */
-  private static final String WITH_SAME_ADDRESSES =
-      "setarch -R true 2>/dev/null && exec setarch -R \"$@\"; exec \"$@\"";
+  /** The exit status of a prelude in an untested interpreter, whose version it has printed. */
+  private static final int UNTESTED_VERSION = 78;
+
+  /**
+   * A shell script that takes a directory, an output file and a command. It disables address
+   * randomization on Linux, because some programs order objects by address.
+   */
+  private static final String GATE =
+      """
+      cd "$1" && exec < /dev/null > "$2" 2>&1 && shift 2 || exit
+      setarch -R true 2> /dev/null && exec setarch -R "$@"
+      exec "$@"
+      """;
 
   private final Path folder;
   private final UnixDomainSocketAddress address;
@@ -43,67 +55,60 @@ final class Interpreter implements AutoCloseable {
    * How to start a program.
    *
    * @param arguments the program's arguments
-   * @param launchers how many launcher processes precede the node's own interpreter
    * @param salt the seed for Python's string hashes
    */
-  record Start(List<String> arguments, int launchers, int salt) {}
+  record Start(List<String> arguments, int salt) {}
 
   /**
    * Starts an interpreter.
    *
-   * @param command the command that starts the program
    * @param preludes the folder that contains the preludes
    * @param folder an empty folder for the socket and the interpreter's startup output
    * @param isKnownToStart whether the program has started before, in which case a slow start means
    *     a busy machine rather than a hang
    * @throws IOException if the process exits without connecting; the message includes its output
    */
-  Interpreter(
-      List<String> command,
-      Start start,
-      Path program,
-      Path preludes,
-      Path folder,
-      boolean isKnownToStart)
+  Interpreter(Launch launch, Start start, Path preludes, Path folder, boolean isKnownToStart)
       throws IOException {
     this.folder = folder;
     address = UnixDomainSocketAddress.of(folder.resolve("socket"));
-    Process process = start(command, start, program, preludes);
+    Process process = start(launch, start, preludes);
     bond = bond(process, isKnownToStart);
     if (bond == null) {
       String words = Files.readString(folder.resolve("output")).strip();
+      if (process.exitValue() == UNTESTED_VERSION) {
+        throw new NeedsTracing("runs on " + words + ", with which the prelude has not been tested");
+      }
       throw new IOException(
-          process.exitValue() == COMMAND_NOT_FOUND
-              ? named(command) + " is not installed"
-              : "it starts neither Python nor Node.js, or replaces PYTHONPATH or NODE_OPTIONS"
-                  + (words.isEmpty() ? "" : ". Its output: " + words));
+          "it starts neither Python nor Node.js, or replaces PYTHONPATH or NODE_OPTIONS"
+              + (words.isEmpty() ? "" : ". Its output: " + words));
     }
   }
 
-  /**
-   * Returns the name of the program that a command starts, skipping wrappers that only locate it.
-   */
-  private static String named(List<String> command) {
-    return command.stream()
-        .filter(word -> !word.endsWith("/env") && !word.startsWith("-"))
-        .findFirst()
-        .orElseThrow();
+  private Process start(Launch launch, Start start, Path preludes) throws IOException {
+    Path directory = Files.createDirectories(preludes.resolve("start"));
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("-c", GATE, "sh", directory.toString(), folder.resolve("output").toString()));
+    arguments.addAll(launch.words());
+    arguments.addAll(start.arguments);
+    Map<String, String> environment = environment(start, preludes);
+    if (!LockstepProgram.supports(launch)) {
+      // Shells and package managers need temporary files, and may not write them anywhere else.
+      environment.put("TMPDIR", folder.toString());
+    }
+    if (ConfinedProcess.isAvailable()) {
+      return ConfinedProcess.start(arguments, environment, preludes);
+    }
+    arguments.addFirst("/bin/sh");
+    var builder = new ProcessBuilder(arguments);
+    builder.environment().putAll(environment);
+    return builder.start();
   }
 
-  private Process start(List<String> command, Start start, Path program, Path preludes)
-      throws IOException {
-    List<String> words = new ArrayList<>(List.of("sh", "-c", WITH_SAME_ADDRESSES, "sh"));
-    words.addAll(command);
-    words.addAll(start.arguments);
-    var builder =
-        new ProcessBuilder(words)
-            .directory(Files.createDirectories(preludes.resolve("start")).toFile())
-            .redirectInput(Path.of("/dev/null").toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("output").toFile());
-    Map<String, String> environment = builder.environment();
+  private Map<String, String> environment(Start start, Path preludes) {
+    Map<String, String> environment = new HashMap<>(System.getenv());
     environment.put("LOCKSTEP", address.getPath().toString());
-    environment.put("LOCKSTEP_LAUNCHERS", "" + start.launchers);
     environment.merge(
         "PYTHONPATH", preludes.resolve("python").toString(), (old, own) -> own + ":" + old);
     environment.put("LOCKSTEP_USERBASE", environment.getOrDefault("PYTHONUSERBASE", ""));
@@ -112,28 +117,11 @@ final class Interpreter implements AutoCloseable {
         "NODE_OPTIONS",
         "--require=\"" + preludes.resolve("javascript/lockstep.js") + "\"",
         (old, own) -> old + " " + own);
-    environment.merge("PATH", projectPrograms(program), (old, own) -> own + old);
     environment.put("PYTHONHASHSEED", "" + start.salt);
     environment.put("UV_THREADPOOL_SIZE", "1");
     environment.put("PYTHONDONTWRITEBYTECODE", "1");
     environment.put("TZ", "UTC");
-    return builder.start();
-  }
-
-  /**
-   * Returns a {@code PATH} prefix that lists the folders in which the project has installed its own
-   * interpreters.
-   */
-  private static String projectPrograms(Path program) {
-    var folders = new StringBuilder();
-    for (Path folder = program.getParent(); folder != null; folder = folder.getParent()) {
-      for (String name : List.of(".venv/bin", "node_modules/.bin")) {
-        if (Files.isDirectory(folder.resolve(name))) {
-          folders.append(folder.resolve(name)).append(':');
-        }
-      }
-    }
-    return folders.toString();
+    return environment;
   }
 
   /** Opens the control connection. Returns null if the process exits first. */
@@ -180,8 +168,8 @@ final class Interpreter implements AutoCloseable {
     return SocketChannel.open(address);
   }
 
-  /** Returns whether the program is just a launcher for another program, like {@code npm start}. */
-  boolean isLauncher() throws IOException {
+  /** Returns whether a node cannot start up without starting another process. */
+  boolean needsChildProcess() throws IOException {
     try (SocketChannel socket = connect()) {
       return LockstepGuest.endsForWantOfProcess(socket, folder.resolve("files"));
     }

@@ -4,8 +4,9 @@
  *
  * <h2>Connections</h2>
  *
- * <p>If the environment variable {@code LOCKSTEP_LAUNCHERS} is greater than 0, the program is a
- * launcher. The prelude decrements the variable and lets the program run normally.
+ * <p>A prelude leaves known package managers alone, such as npm and Poetry, because they only start
+ * the node. In an untested version of its interpreter, it prints the version and exits with status
+ * 78.
  *
  * <p>Otherwise, the prelude listens on the Unix socket whose path is in {@code LOCKSTEP}. The first
  * connection is a control connection: the process exits when the bench closes it. Every later

@@ -104,7 +104,7 @@ final class ContainmentTest {
     NativePrograms.inNewThread(
         new FutureTask<>(() -> {
           Kernel.ofThread().call(Syscall.PRCTL, 38, 1, 0); // PR_SET_NO_NEW_PRIVS
-          Landlock.restrictThread(Kernel.ofThread(), own);
+          Landlock.restrictThread(Kernel.ofThread(), List.of(own));
           assertThatThrownBy(() -> Files.writeString(other, ""))
               .isInstanceOf(AccessDeniedException.class);
           assertThatThrownBy(() -> Files.delete(other)).isInstanceOf(AccessDeniedException.class);

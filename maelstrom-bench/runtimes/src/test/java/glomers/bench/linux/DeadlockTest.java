@@ -7,6 +7,7 @@ import glomers.bench.explain.Summary;
 import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.program.Launch;
 import glomers.bench.run.SeedTest;
 import glomers.bench.search.SeedRun;
 import java.io.IOException;
@@ -107,7 +108,10 @@ final class DeadlockTest {
     assertThat(
             report(
                 LockstepProgram.start(
-                    NativePrograms.source("deadlock.py"), List.of(), folder, false)))
+                    Launch.of(NativePrograms.source("deadlock.py"), "/usr/bin/env", "python3"),
+                    List.of(),
+                    folder,
+                    false)))
         .contains("n0 fell silent", lockOrderInversion("deadlock.py", "threads"));
   }
 }

@@ -8,6 +8,7 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
 import glomers.bench.options.TestOptions;
+import glomers.bench.program.Launch;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import java.io.IOException;
@@ -61,7 +62,7 @@ final class NativePrograms {
 
   static TracedProgram load(Path program) throws IOException {
     Path nodes = Files.createTempDirectory(program.getParent(), "nodes");
-    return TracedProgram.load(program, nodes, false, PreemptionPolicy.SOMETIMES);
+    return TracedProgram.load(Launch.of(program), nodes, false, PreemptionPolicy.SOMETIMES);
   }
 
   /** Simulates one node until it exits, and returns its log without timestamps. */

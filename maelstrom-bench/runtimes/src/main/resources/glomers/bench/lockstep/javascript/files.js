@@ -8,7 +8,7 @@ const clock = require('./clock');
 const { own, instead } = require('./own');
 const { answer } = require('./pool');
 
-const { O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
+const { O_WRONLY, O_RDWR, O_CREAT, O_TRUNC } = fs.constants;
 const calls = process.binding('fs');
 const start = process.cwd();
 let folder, keepsFiles;
@@ -73,6 +73,7 @@ function change(real, words, ...places) {
 }
 
 instead(calls, 'access existsSync stat lstat statfs readlink realpath', (real, file, ...more) => real(seen(file), ...more));
+instead(calls, 'internalModuleStat', (real, ...words) => real(...words.map(word => (typeof word === 'string' ? seen(word) : word))));
 instead(calls, 'readdir', (real, file, encoding, hasTypes, ...more) => {
   const all = merged(file);
   if (!Array.isArray(all)) return real(seen(file), encoding, hasTypes, ...more);
@@ -88,7 +89,7 @@ instead(calls, 'copyFile cpSyncCheckPaths cpSyncOverrideFile', (real, ...words) 
 instead(fs, 'cpSync', (real, from, to, options) => real(from, to, { filter: () => true, ...options })); // or it copies in C
 instead(calls, 'writeBuffer writeBuffers writeString ftruncate', (real, ...words) => change(real, words));
 instead(calls, 'open openFileHandle', (real, file, flags, ...more) =>
-  flags & (O_WRONLY | O_RDWR | O_CREAT) ? change(real, [file, flags, ...more], changed) : real(seen(file), flags, ...more),
+  flags & (O_WRONLY | O_RDWR | O_CREAT | O_TRUNC) ? change(real, [file, flags, ...more], changed) : real(seen(file), flags, ...more),
 );
 for (const module of [fs, fs.promises]) instead(module, 'opendir opendirSync', (real, file, ...more) => real(seen(file), ...more));
 
@@ -106,6 +107,7 @@ if (require('module').isBuiltin('node:sqlite')) {
   process.emitWarning = () => {}; // that the module is new
   const sqlite = require('node:sqlite');
   process.emitWarning = emitWarning;
+  instead(sqlite, 'backup', (real, database, file, ...more) => real(database, changed(file), ...more));
   sqlite.DatabaseSync = class DatabaseSync extends sqlite.DatabaseSync {
     constructor(file, ...more) {
       if (keepsFiles) bench.refuse('databases with --keep-files');

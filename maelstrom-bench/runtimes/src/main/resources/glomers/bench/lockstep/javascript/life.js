@@ -8,8 +8,6 @@ const { program } = workerData;
 const { errno, signals } = require('os').constants;
 const argv = process.argv.slice(2);
 const realImmediate = setImmediate;
-const isTypeScript = /\.[mc]?ts$/.test(program) && !process.features.typescript;
-if (isTypeScript) require('./types').register(program);
 const bench = require('./bench');
 const clock = require('./clock');
 const chance = require('./chance');
@@ -17,6 +15,7 @@ const pool = require('./pool');
 const files = require('./files');
 const streams = require('./streams');
 const { own, instead } = require('./own');
+require('./jobs').replace(process.binding('fs'), pool.answer);
 
 const refuse = (what, object, names) => instead(object, names, () => bench.refuse(what));
 refuse('sockets', require('net').Socket.prototype, 'connect');
@@ -26,8 +25,15 @@ for (const dns of [require('dns'), require('dns').promises]) {
   const questions = Object.keys(dns).filter(name => /^(lookup|resolve|reverse)/.test(name));
   for (const object of [dns, dns.Resolver.prototype]) refuse('sockets', object, questions.join(' '));
 }
-refuse('other processes', require('child_process'), 'spawn exec execFile fork spawnSync execSync execFileSync');
-refuse('other processes', process, 'execve');
+refuse('other processes', require('child_process'), 'spawn exec execFile fork spawnSync execSync');
+refuse('other processes', require('child_process').ChildProcess.prototype, 'spawn');
+// The loader of tsx compiles each module in a process of esbuild.
+instead(require('child_process'), 'execFileSync', (real, file, ...more) =>
+  /\/@?esbuild.*\/bin\/esbuild$/.test(file) ? real(file, ...more) : bench.refuse('other processes'),
+);
+refuse('other processes', process, 'execve _debugProcess');
+refuse('diagnostic files', require('v8'), 'writeHeapSnapshot');
+refuse('diagnostic files', process.report, 'writeReport');
 refuse('other threads', threads, 'Worker');
 for (const module of [require('fs'), require('fs').promises]) refuse('watches on files', module, 'watch watchFile');
 own(threads, { isMainThread: true, parentPort: null, workerData: null, threadId: 0 });

@@ -6,11 +6,16 @@ const Module = require('module');
 const { inspect } = require('util');
 const { Worker, isMainThread, workerData } = require('worker_threads');
 const MAX_STEP_SECONDS = 5;
+const UNTESTED_VERSION = 78;
+const LAUNCHERS = /\/(npm-cli\.js|npx-cli\.js|(yarn|pnpm)[^/]*\/(bin\/)?(yarn|pnpm)[^/]*js|corepack\/dist\/\w+\.js|tsx\/dist\/cli\.[cm]?js)$/;
 
 if (!isMainThread) {
   if (workerData?.steps) require('./life');
-} else if (process.env.LOCKSTEP_LAUNCHERS > 0) {
-  process.env.LOCKSTEP_LAUNCHERS--; // it only starts the node, and is left alone
+} else if (fs.existsSync(process.argv[1]) && LAUNCHERS.test(fs.realpathSync(process.argv[1]))) {
+  // A package manager only starts the node, and is left alone.
+} else if (!require('./version').isTested(process.binding('fs'))) {
+  fs.writeSync(2, `Node.js ${process.versions.node}`);
+  process.exit(UNTESTED_VERSION);
 } else {
   serve();
 }

@@ -4,11 +4,16 @@ import os
 import stat
 import sys
 
-launchers = int(os.environ["LOCKSTEP_LAUNCHERS"])
+UNTESTED_VERSION = 78
+
+is_launcher = os.path.basename(getattr(sys, "argv", [""])[0]) in ("poetry", "pipenv", "pdm", "hatch")
 is_asked_by_launcher = "LOCKSTEP_LAUNCHED" in os.environ and stat.S_ISFIFO(os.fstat(1).st_mode)
-if launchers:
-    os.environ.update(LOCKSTEP_LAUNCHERS=str(launchers - 1), LOCKSTEP_LAUNCHED="1")  # it only starts the node, and is left alone
+if is_launcher:
+    os.environ.update(LOCKSTEP_LAUNCHED="1")  # it only starts the node, and is left alone
 elif not is_asked_by_launcher:
+    if not (3, 8) <= sys.version_info[:2] <= (3, 15):
+        os.write(2, ("Python %d.%d" % sys.version_info[:2]).encode())
+        os._exit(UNTESTED_VERSION)
     sys.dont_write_bytecode = False  # the next interpreter need not compile it again
     import lockstep
 

@@ -3,7 +3,7 @@
 Each part leaves Python's own functions in place, and replaces only what they wait for, or where they get the time,
 chance and files from. Modules that are imported later, and the program, find only that."""
 
-from lockstep import bench, threads, clock, chance, files
+from lockstep import bench, threads, clock, chance, files, guard
 import sys
 
 for name in "random", "selectors", "pathlib", "tempfile", "shutil", "socket":

@@ -148,7 +148,7 @@ def symlink(real, src, dst, target_is_directory=False, *, dir_fd=None):
 def open_descriptor(real, path, flags, mode=0o777, *, dir_fd=None):
     path = _within(dir_fd, path)
     may_switch()
-    descriptor = real((changed if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT) else seen)(path), flags, mode)
+    descriptor = real((changed if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC) else seen)(path), flags, mode)
     _opened[descriptor] = os.fsdecode(os.path.abspath(path))
     return descriptor
 
@@ -353,7 +353,7 @@ for number, name in enumerate(("stdin", "stdout", "stderr")):
     setattr(sys, "__" + name + "__", stream)
 
 instead(os, "stat lstat statvfs access readlink getxattr listxattr", mapped(seen))
-instead(os, "mkdir remove unlink link chmod chown fchmod fchown utime truncate mkfifo setxattr removexattr", mapped(changed))
+instead(os, "mkdir remove unlink link chmod chown lchown fchmod fchown utime truncate mkfifo mknod setxattr removexattr", mapped(changed))
 instead(os, "symlink", symlink)
 instead(os, "rmdir rename replace", mapped(whole))
 instead(os, "listdir scandir", listed)
