@@ -4,13 +4,19 @@ import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.exchange.UserText;
-import glomers.bench.linux.ScriptProbe;
 import glomers.bench.linux.TracedProgram;
-import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramFile;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.program.Launch;
+import glomers.bench.project.Builder;
+import glomers.bench.project.Jars;
+import glomers.bench.project.JavaSource;
+import glomers.bench.project.ProjectException;
+import glomers.bench.project.Script;
+import glomers.bench.project.Staleness;
+import glomers.bench.project.WasmSource;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.PlanFormatException;
@@ -18,7 +24,6 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -27,9 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.jar.JarFile;
-import java.util.jar.Manifest;
-import java.util.zip.ZipException;
 
 /** Validates, starts or loads a node's program. Every problem becomes a {@link UsageException}. */
 public final class Programs {
@@ -39,11 +41,16 @@ public final class Programs {
   /** Returns the bench's cache folder, or a temporary folder if the user has no home directory. */
   public static Path cacheFolder() {
     String wanted = System.getenv("XDG_CACHE_HOME");
+    // The XDG specification says to ignore a relative path.
     Path caches =
-        wanted == null || wanted.isBlank()
+        wanted == null || !wanted.startsWith("/")
             ? Path.of(System.getProperty("user.home"), ".cache")
             : Path.of(wanted);
     return caches.startsWith("?") ? TemporaryFolder.create() : caches.resolve("maelstrom-bench");
+  }
+
+  private static Builder builder() {
+    return new Builder(cacheFolder().resolve("programs"), _ -> {});
   }
 
   public static Plan plan(Path file) {
@@ -94,10 +101,55 @@ public final class Programs {
    */
   public static ProgramSource processes(Path bin) throws IOException {
     requireRunnable(bin);
-    return ProgramSource.ofProcesses(
-        SourceProgram.isSource(bin)
-            ? LauncherLine.command(bin).orElseGet(() -> SourceProgram.compile(bin).command())
-            : List.of(bin.toRealPath().toString())); // resolve links, as Maelstrom does
+    warnIfStale(bin);
+    try {
+      return ProgramSource.ofProcesses(describe(bin).words());
+    } catch (ProjectException e) {
+      throw new UsageException(e.getMessage());
+    }
+  }
+
+  /**
+   * Describes how to start a file. Processes, tracing and the preludes all use this description.
+   */
+  private static Launch describe(Path bin) throws IOException {
+    Path file = bin.toRealPath(); // resolve links, as Maelstrom does
+    if (JavaSource.isSource(bin)) {
+      // A traced run depends on the path of its classes, so that path must not change.
+      return JavaSource.launch(
+          file,
+          JavaSource.usesCore(file)
+              ? TemporaryFolder.create()
+              : builder().directoryFor(file).resolve("classes"));
+    }
+    if (Jars.isJar(file) && !TracedProgram.isNative(file)) {
+      return Jars.launch(file);
+    }
+    return Script.isScript(file) ? Script.launch(file, builder()) : Launch.of(file);
+  }
+
+  /** Warns if a reproduce line names a build of the bench that lacks the latest changes. */
+  private static void warnIfStale(Path bin) {
+    Staleness.changedSinceBuild(bin, builder())
+        .ifPresent(source ->
+            System.err.printf(
+                "%s is older than %s. To rebuild it, check the challenge again.%n", bin, source));
+  }
+
+  /**
+   * Allows a program that the simulator has refused to run as processes, but only if this machine
+   * has no tracing. Processes can change the user's files, so elsewhere the user must ask for them.
+   *
+   * @throws UsageException with the reason for the refusal, if the machine can trace programs
+   */
+  public static void requireProcessesAreOnlyWay(RuntimeException refusal) {
+    try {
+      TracedProgram.requireTracing(TemporaryFolder.create());
+    } catch (Guest.Unsupported | IOException e) {
+      return;
+    }
+    String advice = "add --processes. The nodes can then change your files.";
+    throw new UsageException(refusal.getMessage().replace("leave out --simulate.", advice));
   }
 
   /** Throws a {@link UsageException} unless the file can be executed. */
@@ -117,9 +169,11 @@ public final class Programs {
     require(Files.isExecutable(bin), bin + " is not executable. Run: chmod +x " + bin);
   }
 
-  /** Throws a {@link UsageException} unless the file is executable or a Java source file. */
+  /** Throws a {@link UsageException} unless the file can be started as a process. */
   public static void requireRunnable(Path bin) {
-    if (SourceProgram.isSource(bin)) {
+    if (JavaSource.isSource(bin)
+        || Script.startsItself(bin)
+        || Files.isRegularFile(bin) && Jars.mainClass(bin).isPresent()) {
       requireExists(bin);
     } else {
       requireExecutable(bin);
@@ -149,18 +203,24 @@ public final class Programs {
       if (loaded.containsKey(bin)) {
         return loaded.get(bin).with(arguments);
       }
-      if (node.trace || TracedProgram.isNative(bin)) {
+      requireExists(bin);
+      warnIfStale(bin);
+      boolean isJava = JavaSource.isSource(bin);
+      if (!isJava && Script.isScript(bin)) {
+        return new ScriptSimulation(bin, describe(bin), arguments, node).load();
+      }
+      if (node.trace
+          || TracedProgram.isNative(bin)
+          || (isJava ? !JavaSource.usesCore(bin) : Jars.needsOwnJvm(bin))) {
         return trace(bin, arguments, node);
       }
-      if (SourceProgram.isSource(bin)) {
-        SourceProgram compiled = SourceProgram.compile(bin);
+      if (isJava) {
+        JavaSource compiled = JavaSource.compile(bin, TemporaryFolder.create());
         return LoadedProgram.load(compiled.classes(), compiled.className(), arguments);
       }
-      if (LockstepProgram.isScript(bin)) {
-        return script(bin, arguments, node);
-      }
       if (WasmSource.of(bin).isPresent() || isWasm(bin)) {
-        Path module = WasmSource.of(bin).map(language -> language.compile(bin)).orElse(bin);
+        Builder builder = new Builder(TemporaryFolder.create(), _ -> {});
+        Path module = WasmSource.of(bin).map(it -> it.compile(bin, builder)).orElse(bin);
         int megabytes = node.memoryMegabytes();
         Path folder = TemporaryFolder.create();
         Path cache = cacheFolder().resolve("wasm");
@@ -168,11 +228,12 @@ public final class Programs {
       }
       loaded.put(bin, LoadedProgram.load(bin, mainClass(bin), arguments));
       return loaded.get(bin);
+    } catch (ProjectException e) {
+      throw new UsageException(e.getMessage());
     } catch (IOException e) {
       throw new Guest.Unsupported(
-          "Cannot simulate %s: %s"
-              .formatted(bin, e instanceof ZipException ? "it is not a jar" : e.getMessage()),
-          "It must be an executable, a script with a #! line, a program built on maelstrom-core, or WebAssembly. To run it as a process, leave out --simulate.");
+          "Cannot simulate %s: %s".formatted(bin, e.getMessage()),
+          "It must be an executable, a script with a #! line, a jar, a Java source file, or WebAssembly. To run it as a process, leave out --simulate.");
     } catch (IllegalArgumentException e) {
       throw new UsageException(bin + ": " + e.getMessage() + ".");
     } catch (InvocationTargetException e) {
@@ -190,62 +251,16 @@ public final class Programs {
         !isWasm(bin) && WasmSource.of(bin).isEmpty(),
         "--trace needs an executable. Build %s for this machine, or leave out --trace.",
         bin);
-    requireExecutable(bin);
-    TracedProgram traced =
-        TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
+    requireRunnable(bin);
+    TracedProgram traced = traced(describe(bin), node);
     if (!TracedProgram.isNative(bin)) {
       traced.probe(arguments, _ -> false);
     }
     return traced;
   }
 
-  /**
-   * Loads a script. Python and Node.js programs are simulated through their preludes, even if a
-   * wrapper script starts them, so that a seed gives the same run on every system. A wrapper that
-   * changes files is traced instead, because a prelude cannot protect the user's files from the
-   * wrapper.
-   */
-  private static ProgramSource script(Path bin, List<String> arguments, NodeOptions node)
-      throws IOException {
-    if (LockstepProgram.namesKnownInterpreter(bin)) {
-      return LockstepProgram.start(bin, arguments, TemporaryFolder.create(), node.keepFiles);
-    }
-    TracedProgram traced;
-    try {
-      traced = TracedProgram.load(bin, TemporaryFolder.create(), node.keepFiles, node.preemption);
-    } catch (Guest.Unsupported noTracing) {
-      try {
-        return untracedWrapper(bin, arguments, node, "cannot be traced on this system");
-      } catch (IOException e) {
-        throw noTracing;
-      }
-    }
-    requireExecutable(bin);
-    ScriptProbe probe = traced.probe(arguments, LockstepProgram::isKnownInterpreter);
-    if (!probe.runsInterpreter()) {
-      return traced;
-    }
-    if (probe.changesFiles()) {
-      System.err.println(
-          bin
-              + " changes files before it starts its interpreter. To protect them, the bench traces it, as with --trace. Seeds and plans from runs without tracing will differ.");
-      return traced;
-    }
-    try {
-      return untracedWrapper(
-          bin, arguments, node, "starts Python or Node.js, and --trace was not given");
-    } catch (IOException e) {
-      return traced; // the script prevents the prelude from loading
-    }
-  }
-
-  /** Warns that a wrapper script will run without tracing, and starts it. */
-  private static ProgramSource untracedWrapper(
-      Path bin, List<String> arguments, NodeOptions node, String reason) throws IOException {
-    System.err.printf(
-        "%s %s. Its own commands therefore run as ordinary processes, and can change your files.%n",
-        bin, reason);
-    return LockstepProgram.start(bin, arguments, TemporaryFolder.create(), node.keepFiles);
+  static TracedProgram traced(Launch launch, NodeOptions node) throws IOException {
+    return TracedProgram.load(launch, TemporaryFolder.create(), node.keepFiles, node.preemption);
   }
 
   private static boolean isWasm(Path bin) {
@@ -253,19 +268,9 @@ public final class Programs {
   }
 
   private static String mainClass(Path bin) throws IOException {
-    return Optional.ofNullable(manifest(bin))
-        .map(manifest -> manifest.getMainAttributes().getValue("Main-Class"))
-        .orElseThrow(() -> new IOException("its manifest names no Main-Class"));
-  }
-
-  private static Manifest manifest(Path bin) throws IOException {
-    if (Files.isDirectory(bin)) {
-      try (InputStream in = Files.newInputStream(bin.resolve(JarFile.MANIFEST_NAME))) {
-        return new Manifest(in);
-      }
-    }
-    try (JarFile jar = new JarFile(bin.toFile())) {
-      return jar.getManifest();
-    }
+    boolean hasClasses = Files.isDirectory(bin) || Jars.isJar(bin);
+    return Jars.mainClass(bin)
+        .orElseThrow(() ->
+            new IOException(hasClasses ? "its manifest names no Main-Class" : "it is not a jar"));
   }
 }

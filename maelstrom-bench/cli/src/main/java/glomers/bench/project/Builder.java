@@ -1,10 +1,14 @@
 package glomers.bench.project;
 
+import glomers.bench.program.Launch;
 import glomers.bench.text.PlainText;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -20,22 +24,70 @@ import java.util.stream.Collectors;
  */
 public record Builder(Path cache, Consumer<String> progress) {
 
-  private static final String PROGRESS = "\\s*(Compiling|Downloading|Blocking|go: downloading) .*";
+  private static final String PROGRESS =
+      "\\s*(Compiling|Download|Downloading|Blocking|go: downloading) .*";
 
   /**
    * Returns the file for a program's executable. The path is the same in every build, so that the
    * printed commands that reproduce a failure keep working.
    */
   Path output(Path program) {
-    byte[] path = program.toString().getBytes(StandardCharsets.UTF_8);
-    Path directory = cache.resolve(UUID.nameUUIDFromBytes(path).toString().substring(0, 8));
+    Path directory = directoryFor(program);
     try {
       Files.createDirectories(directory);
     } catch (IOException e) {
-      throw new ProjectException(
-          "Cannot create %s (%s). Set XDG_CACHE_HOME to a writable directory.", directory, e);
+      throw cannotWrite(directory, e);
     }
-    return directory.resolve(program.getFileName().toString().replaceFirst("\\.\\w+$", ""));
+    return directory.resolve(SourceTree.stem(program));
+  }
+
+  /** Returns the directory in the cache that belongs to a path or a command. */
+  public Path directoryFor(Object key) {
+    byte[] name = key.toString().getBytes(StandardCharsets.UTF_8);
+    return cache.resolve(UUID.nameUUIDFromBytes(name).toString().substring(0, 8));
+  }
+
+  /** Writes a script that starts a program, and returns its path. */
+  Path launcher(Path file, Launch launch) {
+    return launcher(file, launch, new byte[0]);
+  }
+
+  /** Writes a script that is followed by a jar. Java reads a jar from its end. */
+  Path launcher(Path file, Launch launch, byte[] jar) {
+    var content = new ByteArrayOutputStream();
+    content.writeBytes(launch.script().getBytes(StandardCharsets.UTF_8));
+    content.writeBytes(jar);
+    write(file, content.toByteArray()).toFile().setExecutable(true);
+    return file;
+  }
+
+  /** Copies one of this package's resources into the cache, and returns the copy. */
+  Path resource(String name) {
+    try (InputStream in = Builder.class.getResourceAsStream(name)) {
+      return write(cache.resolve(name), in.readAllBytes());
+    } catch (IOException e) {
+      throw cannotWrite(cache, e);
+    }
+  }
+
+  /** Replaces a file atomically, because another check may be using it. */
+  Path write(Path file, byte[] content) {
+    try {
+      Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), "draft", "");
+      return Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw cannotWrite(file, e);
+    }
+  }
+
+  private static ProjectException cannotWrite(Path path, IOException cause) {
+    return new ProjectException(
+        "Cannot create %s (%s). Set XDG_CACHE_HOME to a writable directory.", path, cause);
+  }
+
+  /** Runs a shell command that the user has recorded. */
+  void runShell(Path directory, String command) {
+    run(directory, command, List.of("/bin/sh", "-c", command), Map.of(), "your system's packages");
   }
 
   /**
@@ -46,6 +98,18 @@ public record Builder(Path cache, Consumer<String> progress) {
    */
   String run(
       Path directory, List<String> command, Map<String, String> environment, String installation) {
+    String name =
+        Path.of(command.getFirst()).getFileName()
+            + (command.get(1).startsWith("-") ? "" : " " + command.get(1));
+    return run(directory, name, command, environment, installation);
+  }
+
+  private String run(
+      Path directory,
+      String name,
+      List<String> command,
+      Map<String, String> environment,
+      String installation) {
     Process process;
     try {
       ProcessBuilder tool = new ProcessBuilder(command).directory(directory.toFile());
@@ -77,8 +141,13 @@ public record Builder(Path cache, Consumer<String> progress) {
           }
         });
     if (process.onExit().join().exitValue() != 0) {
-      throw new ProjectException(
-          "%s %s failed in %s:%s", command.getFirst(), command.get(1), directory, messages);
+      // Maven and Make report errors on standard output, where Cargo writes JSON.
+      output
+          .join()
+          .lines()
+          .filter(line -> !line.startsWith("{"))
+          .forEach(line -> messages.append('\n').append(line));
+      throw new ProjectException("%s failed in %s:%s", name, directory, messages);
     }
     return output.join();
   }

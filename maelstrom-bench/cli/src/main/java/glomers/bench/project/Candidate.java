@@ -3,9 +3,10 @@ package glomers.bench.project;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /**
  * A program, with the evidence about which challenges it solves.
@@ -15,6 +16,9 @@ import java.util.stream.Collectors;
  * @param isRetired whether its name marks it as superseded
  */
 record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boolean isRetired) {
+
+  private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
+  private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
 
   /** How well a program matches a challenge, from worst to best. */
   enum Match {
@@ -48,9 +52,13 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   }
 
   private static Set<Topic> handledIn(List<Path> files) {
-    String source = files.stream().map(SourceTree::text).collect(Collectors.joining("\n"));
+    String source = SourceTree.text(files).toLowerCase(Locale.ROOT);
     Set<Topic> topics = EnumSet.allOf(Topic.class);
     topics.removeIf(topic -> !topic.isHandledBy(source));
+    // Maelstrom's list-append workload has the same messages as challenge 6, but never writes.
+    if (LIST_APPEND.matcher(source).find() && !REGISTER_WRITE.matcher(source).find()) {
+      topics.remove(Topic.TRANSACTIONS);
+    }
     return topics;
   }
 

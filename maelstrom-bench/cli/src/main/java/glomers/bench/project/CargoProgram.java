@@ -1,6 +1,7 @@
 package glomers.bench.project;
 
 import glomers.bench.json.Json;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,8 +18,11 @@ import tools.jackson.databind.JsonNode;
  * @param directory the package's directory
  * @param targetKind {@code bin} or {@code example}
  * @param main the file with the {@code main} function
+ * @param features the features that the target requires
  */
-record CargoProgram(Path directory, String targetKind, String name, Path main) implements Program {
+record CargoProgram(
+    Path directory, String targetKind, String name, Path main, List<String> features)
+    implements Program {
 
   private static final String INSTALLATION = "https://rustup.rs";
 
@@ -62,7 +66,10 @@ record CargoProgram(Path directory, String targetKind, String name, Path main) i
       String kind = target.path("kind").path(0).asString();
       if (kind.equals("bin") || kind.equals("example")) {
         Path main = Path.of(target.path("src_path").asString()).normalize();
-        programs.add(new CargoProgram(directory, kind, target.path("name").asString(), main));
+        List<String> features =
+            target.path("required-features").valueStream().map(JsonNode::asString).toList();
+        programs.add(
+            new CargoProgram(directory, kind, target.path("name").asString(), main, features));
       }
     }
     return programs;
@@ -107,7 +114,7 @@ record CargoProgram(Path directory, String targetKind, String name, Path main) i
   /** Builds with the debug profile, whose symbols let the simulator find races. */
   @Override
   public Path build(Builder builder) {
-    return build(builder, List.of());
+    return Staleness.recordBuild(this, build(builder, List.of()), builder);
   }
 
   @Override
@@ -118,7 +125,7 @@ record CargoProgram(Path directory, String targetKind, String name, Path main) i
   @Override
   public Path buildWebAssembly(Builder builder) {
     try {
-      return build(builder, List.of("--release", "--target", "wasm32-wasip1"));
+      return buildForWasi(builder);
     } catch (ProjectException e) {
       throw new ProjectException(
           "%s\nOn this system, simulation needs WebAssembly (rustup target add wasm32-wasip1), which has no threads and no tokio. To run the nodes as processes, leave out --simulate and --deep.",
@@ -126,9 +133,23 @@ record CargoProgram(Path directory, String targetKind, String name, Path main) i
     }
   }
 
+  Path buildForWasi(Builder builder) {
+    return build(builder, List.of("--release", "--target", wasiTarget(directory, builder)));
+  }
+
+  /** Returns the installed Rust target for WASI preview 1, preferring the newer name. */
+  static String wasiTarget(Path directory, Builder builder) {
+    List<String> command = List.of("rustc", "--print", "sysroot");
+    Path targets = Path.of(builder.run(directory, command, Map.of(), INSTALLATION), "lib/rustlib");
+    boolean isOld = Files.isDirectory(targets.resolve("wasm32-wasi"));
+    boolean isNew = Files.isDirectory(targets.resolve("wasm32-wasip1"));
+    return isOld && !isNew ? "wasm32-wasi" : "wasm32-wasip1";
+  }
+
   private Path build(Builder builder, List<String> options) {
     List<String> command = new ArrayList<>(List.of("cargo", "build", "--" + targetKind, name));
     command.add("--message-format=json-render-diagnostics");
+    features.forEach(feature -> command.add("--features=" + feature));
     command.addAll(options);
     return builder
         .run(directory, command, Map.of(), INSTALLATION)

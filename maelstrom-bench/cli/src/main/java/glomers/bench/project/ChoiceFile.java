@@ -2,7 +2,6 @@ package glomers.bench.project;
 
 import glomers.bench.exchange.UserText;
 import glomers.bench.suite.Course;
-import glomers.bench.suite.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The file in which a learner records the program for a challenge. It has the same syntax as a
- * suite file: {@code 3c | cmd/x -- arguments}. A number without a letter, such as 3, applies to all
- * parts of that challenge.
+ * The file in which a learner records the program for a challenge, one {@link ChoiceLine} for each.
+ * A number without a letter, such as 3, applies to all parts of that challenge.
  */
 record ChoiceFile(Path path) {
 
@@ -22,35 +21,52 @@ record ChoiceFile(Path path) {
 
   private static final String HEADER = "# challenge | program [options of test] [-- arguments]";
 
-  /** Returns the recorded words for a challenge. The first word is the program's path. */
-  Optional<List<String>> words(String challenge) {
-    List<Scenario> entries = entries();
-    return List.of(challenge, challenge.substring(0, 1)).stream()
-        .flatMap(name -> entries.stream().filter(entry -> entry.name().equals(name)))
-        .map(Scenario::arguments)
+  /** Returns a directory's file, whose name may be in another letter case. */
+  static ChoiceFile in(Path directory) {
+    Path usual = directory.resolve(NAME);
+    return new ChoiceFile(
+        Files.exists(usual) ? usual : SourceTree.ignoringCase(usual).orElse(usual));
+  }
+
+  /** Returns the sentence that asks for the commands of a program. */
+  static String adviceOnCommands(String challenge, String usualBuild) {
+    return "Record how to build and start your program in %s, with a line like this:\n  %s | build: %s | run: PATH/TO/EXECUTABLE"
+        .formatted(NAME, challenge, usualBuild);
+  }
+
+  /** Returns the line that applies to a challenge. */
+  Optional<ChoiceLine> line(String challenge) {
+    List<ChoiceLine> entries = entries();
+    return Stream.of(challenge, challenge.substring(0, 1))
+        .flatMap(name -> entries.stream().filter(entry -> entry.challenge().equals(name)))
         .findFirst();
   }
 
-  private List<Scenario> entries() {
+  List<ChoiceLine> entries() {
     List<String> lines = lines();
-    if (lines.stream().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
-      return List.of();
-    }
-    List<Scenario> entries;
-    try {
-      entries = Scenario.list(lines);
-    } catch (IllegalArgumentException e) {
-      throw new ProjectException(
-          "Cannot read %s. %s A valid line is: 3c | cmd/broadcast", path, e.getMessage());
-    }
-    for (Scenario entry : entries) {
-      if (!entry.name().matches("[1-6]") && !Course.challenges().contains(entry.name())) {
+    List<ChoiceLine> entries = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      try {
+        ChoiceLine.parse(i + 1, lines.get(i)).ifPresent(entry -> add(entry, entries));
+      } catch (IllegalArgumentException e) {
         throw new ProjectException(
-            "%s names the challenge '%s'. Use one of: %s.",
-            path, entry.name(), String.join(", ", Course.challenges()));
+            "Line %d of %s %s:\n  %s\nValid lines look like these:\n  3c | cmd/broadcast -- --batch 100\n  4  | build: make | run: build/counter",
+            i + 1, path, e.getMessage(), lines.get(i).strip());
       }
     }
     return entries;
+  }
+
+  private static void add(ChoiceLine entry, List<ChoiceLine> entries) {
+    String challenge = entry.challenge();
+    ChoiceLine.require(
+        challenge.matches("[1-6]") || Course.challenges().contains(challenge),
+        "names the challenge '%s', which is not one of %s"
+            .formatted(challenge, String.join(", ", Course.challenges())));
+    ChoiceLine.require(
+        entries.stream().noneMatch(other -> other.challenge().equals(challenge)),
+        "repeats the challenge " + challenge);
+    entries.add(entry);
   }
 
   private List<String> lines() {
@@ -61,12 +77,21 @@ record ChoiceFile(Path path) {
     }
   }
 
-  /** Adds or replaces the line of a challenge, and keeps all other lines. */
-  void record(String challenge, List<String> words) {
+  /**
+   * Adds or replaces the line of a challenge, and keeps all other lines.
+   *
+   * @param commands the line whose commands are kept
+   */
+  void record(String challenge, List<String> words, Optional<ChoiceLine> commands) {
     List<String> lines = new ArrayList<>(lines());
-    lines.removeIf(line -> line.split("\\|", -1)[0].strip().equals(challenge));
-    lines.add(
-        challenge + " | " + words.stream().map(ChoiceFile::quote).collect(Collectors.joining(" ")));
+    lines.removeIf(line -> line.matches("(?i)\\h*" + challenge + "\\h*\\|.*"));
+    List<String> columns = new ArrayList<>(List.of(challenge));
+    commands.flatMap(ChoiceLine::build).ifPresent(command -> columns.add("build: " + command));
+    commands.flatMap(ChoiceLine::run).ifPresent(command -> columns.add("run: " + command));
+    if (!words.isEmpty()) {
+      columns.add(words.stream().map(ChoiceFile::quote).collect(Collectors.joining(" ")));
+    }
+    lines.add(String.join(" | ", columns));
     try {
       Files.write(path, lines);
     } catch (IOException e) {
@@ -75,6 +100,8 @@ record ChoiceFile(Path path) {
   }
 
   private static String quote(String word) {
-    return word.matches("[^\\s|'\"]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'";
+    return word.matches("[\\w./=,@%+-][\\w./:=,@%+-]*") && !word.matches("(?i)(build|run):.*")
+        ? word
+        : "'" + word.replace("'", "'\"'\"'") + "'";
   }
 }

@@ -1,189 +1,146 @@
 package glomers.bench.project;
 
-import glomers.bench.lockstep.LockstepProgram;
-import java.io.IOException;
-import java.nio.file.Files;
+import glomers.bench.program.Launch;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.jar.JarFile;
-import java.util.jar.Manifest;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A program that needs no build tool: a script, a Java source file, a jar or an executable.
  *
- * @param interpreter the shell words that start the file; empty if the bench can start it directly
+ * @param librarySources the files that it imports
  */
-record FileProgram(Path path, String kind, Optional<String> interpreter) implements Program {
+record FileProgram(Path path, List<Path> librarySources) implements Program {
 
-  private static final Map<String, String> INTERPRETERS =
-      Map.of(
-          "py", "python3", "js", "node", "mjs", "node", "cjs", "node", "ts", "node", "mts", "node",
-          "cts", "node", "rb", "ruby");
-
-  private static final Pattern JAVA_MAIN = Pattern.compile("\\bvoid\\s+main\\s*\\(");
-
-  /** Distinguishes a script that starts a node from a module that other scripts import. */
+  /** Matches the code with which a script starts a node, and which a mere module lacks. */
   private static final Pattern ENTRY_POINT =
       Pattern.compile(
-          "(?m)__main__|^(for|while|main|await)\\b|^\\S.*\\.(run|main|main!|start)\\b|^\\S.*\\bstdin\\b");
+          "(?m)^(for|while|main|await)\\b|^\\S.*\\.(run|main|main!|start)\\b|^\\S.*\\bstdin\\b|^[\\w.(]+(\\(.*\\))?[\\w.]*\\(");
+
+  /** Matches the test with which a module checks whether it has been started as a program. */
+  private static final Pattern MAIN_GUARD =
+      Pattern.compile(
+          "__main__|require\\.main\\b|import\\.meta\\.main\\b|__FILE__ *==|== *__FILE__");
 
   /** Distinguishes a node from a script that builds or tests it. */
   private static final Pattern RUNS_TESTS =
-      Pattern.compile("(?m)^(?!\\s*(#|//)).*(--bin\\b|\\b(go|cargo) (build|install)\\b)");
+      Pattern.compile("--bin\\b|\\b(go|cargo) (build|install)\\b");
+
+  private static final Pattern TEST_NAME =
+      Pattern.compile("test_.*|.*[._-](test|spec|config|d)\\.\\w+|conftest\\.py");
 
   /** Returns the program in a file that the user named. */
   static FileProgram named(Path file) {
-    String extension = SourceTree.extension(file);
-    if (extension.equals("java")) {
-      return new FileProgram(file, "Java", Optional.empty());
-    }
-    if (extension.equals("jar")) {
-      boolean startsItself = Files.isExecutable(file) && usesCore(file);
-      Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-      return new FileProgram(
-          file,
-          "jar, not rebuilt",
-          startsItself ? Optional.empty() : Optional.of(quote(java) + " -jar"));
-    }
-    if (hasShebang(file)) {
-      String line = SourceTree.text(file).lines().findFirst().orElseThrow().substring(2);
-      return new FileProgram(
-          file, "script", Optional.of(line).filter(_ -> !Files.isExecutable(file)));
-    }
-    return INTERPRETERS.containsKey(extension)
-        ? new FileProgram(file, "script", Optional.of(INTERPRETERS.get(extension)))
-        : new FileProgram(file, "not rebuilt", Optional.empty());
+    return new FileProgram(file, List.of());
   }
 
   /** Finds the files that look like nodes. Executables are left out, because they may be stale. */
   static List<Program> findAll(List<Path> files) {
-    return files.stream()
-        .filter(file -> looksLikeNode(file) && (isJar(file) || speaksProtocol(file, files)))
-        .<Program>map(FileProgram::named)
+    List<Path> sources =
+        files.stream()
+            .filter(file -> !TEST_NAME.matcher(file.getFileName().toString()).matches())
+            .toList();
+    Map<Path, List<Path>> known = new HashMap<>();
+    Function<Path, List<Path>> imports =
+        file -> known.computeIfAbsent(file, _ -> Imports.of(file, sources));
+    Function<Path, List<Path>> reached = file -> Imports.reached(List.of(file), imports);
+    Function<List<Path>, List<Path>> javaReferences = JvmProgram.references(sources);
+    List<Path> entryPoints = sources.stream().filter(FileProgram::looksLikeNode).toList();
+    // A module may look like a program. It is one only if no other program imports it, or if it
+    // checks how it was started.
+    Set<Path> modules =
+        entryPoints.stream()
+            .filter(Script::isScript)
+            .flatMap(file ->
+                reached.apply(file).stream().filter(it -> !reached.apply(it).contains(file)))
+            .filter(module -> !SourceTree.hasCode(module, MAIN_GUARD))
+            .collect(Collectors.toSet());
+    return entryPoints.stream()
+        .filter(file -> !modules.contains(file))
+        .map(file ->
+            new FileProgram(
+                file,
+                JavaSource.isSource(file)
+                    ? javaReferences.apply(List.of(file))
+                    : reached.apply(file)))
+        // A matching name is not enough to execute a file. For example, clean-logs.sh is not a
+        // solution of the log challenge.
+        .filter(
+            it -> it.isJar() || it.librarySources.stream().anyMatch(SourceTree::mentionsProtocol))
+        .map(Program.class::cast)
         .toList();
-  }
-
-  private static boolean isJar(Path file) {
-    return SourceTree.extension(file).equals("jar");
-  }
-
-  /**
-   * Returns whether a file, or a module that it imports from the same directory, uses Maelstrom's
-   * protocol. A matching name is not enough to execute a file. For example, {@code clean-logs.sh}
-   * is not a solution of the log challenge.
-   */
-  private static boolean speaksProtocol(Path file, List<Path> files) {
-    String extension = SourceTree.extension(file);
-    String text = SourceTree.text(file);
-    return SourceTree.mentionsProtocol(file)
-        || INTERPRETERS.containsKey(extension)
-            && files.stream()
-                .filter(other ->
-                    other.getParent().equals(file.getParent())
-                        && SourceTree.extension(other).equals(extension))
-                .filter(other ->
-                    text.contains(other.getFileName().toString().replace("." + extension, "")))
-                .anyMatch(SourceTree::mentionsProtocol);
   }
 
   private static boolean looksLikeNode(Path file) {
     String extension = SourceTree.extension(file);
     if (extension.equals("jar")) {
-      return !file.getFileName().toString().matches("original-.*|maelstrom(-bench)?\\.jar")
-          && hasMainClass(file);
+      return !file.getFileName()
+              .toString()
+              .matches("original-.*|maelstrom(-bench)?\\.jar|.*-wrapper\\.jar")
+          && Jars.mainClass(file).isPresent();
     }
     if (extension.equals("java")) {
-      // Skip files in Maven and Gradle projects, which cannot run without the project's class path.
-      return !file.toString().contains("/src/main/")
-          && JAVA_MAIN.matcher(SourceTree.text(file)).find();
+      return JvmProgram.moduleOf(file).isEmpty() && JvmProgram.hasMain(file);
     }
-    boolean isScript =
-        hasShebang(file)
-            || INTERPRETERS.containsKey(extension)
-                && ENTRY_POINT.matcher(SourceTree.text(file)).find();
-    return isScript && !RUNS_TESTS.matcher(SourceTree.text(file)).find();
-  }
-
-  private static boolean hasShebang(Path file) {
-    try (var in = Files.newInputStream(file)) {
-      return in.read() == '#'
-          && in.read() == '!'
-          && in.read() != '['
-          && !SourceTree.text(file).isEmpty();
-    } catch (IOException e) {
+    if (!Script.isScript(file)) {
       return false;
     }
+    boolean isEntryPoint =
+        Script.shebang(file).isPresent()
+            || ENTRY_POINT.matcher(SourceTree.text(file)).find()
+            || SourceTree.hasCode(file, MAIN_GUARD);
+    return isEntryPoint && !SourceTree.hasCode(file, RUNS_TESTS);
   }
 
-  private static boolean hasMainClass(Path jar) {
-    try (JarFile archive = new JarFile(jar.toFile())) {
-      Manifest manifest = archive.getManifest();
-      return manifest != null && manifest.getMainAttributes().getValue("Main-Class") != null;
-    } catch (IOException e) {
-      return false;
+  private boolean isJar() {
+    return SourceTree.extension(path).equals("jar");
+  }
+
+  @Override
+  public String kind() {
+    if (JavaSource.isSource(path)) {
+      return "Java";
     }
+    if (Script.isScript(path)) {
+      return "script";
+    }
+    return (isJar() ? "jar, not rebuilt" : "not rebuilt")
+        + Staleness.newerSourceInProject(path)
+            .map(source -> ", although it is older than " + source.getFileName())
+            .orElse("");
   }
 
   @Override
   public List<Path> sources() {
-    return isJar(path) ? List.of() : List.of(path);
-  }
-
-  /** Returns whether a jar or a Java source file is built on {@code maelstrom-core}. */
-  private static boolean usesCore(Path file) {
-    if (SourceTree.extension(file).equals("java")) {
-      return SourceTree.text(file).contains("glomers.");
-    }
-    try (JarFile archive = new JarFile(file.toFile())) {
-      return archive.getEntry("glomers/core/runtime/Nodes.class") != null;
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  @Override
-  public Optional<String> simulationObstacle() {
-    return SourceTree.extension(path).equals("java") && !usesCore(path)
-        ? Optional.of("A Java source file can be simulated only if it uses maelstrom-core")
-        : Optional.empty();
+    return isJar() ? List.of() : List.of(path);
   }
 
   @Override
   public Optional<Path> simulatedDirectly() {
-    return Optional.of(path).filter(it -> !isJar(it) && LockstepProgram.namesKnownInterpreter(it));
+    return Optional.of(path).filter(Script::hasExtension);
   }
 
   /**
-   * Writes a launcher script if the file is not directly executable. The file's own permissions are
+   * Writes a launcher for a script that is not directly executable. The file's own permissions are
    * never changed.
    */
   @Override
   public Path build(Builder builder) {
-    if (interpreter.isEmpty()) {
+    if (JavaSource.isSource(path) || !Script.isScript(path)) {
       return path;
     }
-    // The simulator loads the classes of a jar built on maelstrom-core directly, so append the jar
-    // to its launcher.
-    boolean appendsJar = usesCore(path);
-    Path launcher = Path.of(builder.output(path) + (appendsJar ? ".jar" : ""));
-    try {
-      Files.writeString(
-          launcher, "#!/bin/sh\nexec %s %s \"$@\"\n".formatted(interpreter.get(), quote(path)));
-      if (appendsJar) {
-        Files.write(launcher, Files.readAllBytes(path), StandardOpenOption.APPEND);
-      }
-    } catch (IOException e) {
-      throw new ProjectException("Cannot write %s: %s.", launcher, e);
+    Launch launch = Script.launch(path, builder);
+    if (launch.executableName().equals("deno")) {
+      // A simulated node cannot download its imports.
+      List<String> command = List.of(launch.command().getFirst(), "cache", path.toString());
+      builder.run(path.getParent(), command, Map.of(), "https://deno.com");
     }
-    launcher.toFile().setExecutable(true);
-    return launcher;
-  }
-
-  private static String quote(Path file) {
-    return "'" + file.toString().replace("'", "'\\''") + "'";
+    return Script.startsItself(path) ? path : builder.launcher(builder.output(path), launch);
   }
 }

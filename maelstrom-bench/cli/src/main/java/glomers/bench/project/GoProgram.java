@@ -20,30 +20,89 @@ record GoProgram(Path path, List<Path> sources) implements Program {
 
   private static final Pattern MAIN_PACKAGE = Pattern.compile("(?m)^\\uFEFF?package main\\b");
   private static final Pattern MAIN_FUNCTION = Pattern.compile("(?m)^func main\\s*\\(");
-  private static final Pattern IGNORED = Pattern.compile("(?m)^//go:build ignore\\b");
+  private static final Pattern CONSTRAINT = Pattern.compile("(?m)^//(?:go:build| \\+build) (.*)");
+  private static final Pattern PLATFORM =
+      Pattern.compile("\\b(linux|darwin|windows|unix|\\w+bsd|js|wasm|wasip1|amd64|arm64)\\b");
+
+  private static final String INSTALLATION = "https://go.dev/dl";
 
   /** Finds the Go programs among the given files. */
-  static List<Program> findAll(List<Path> files) {
+  static List<Program> findAll(List<Path> files, Builder builder) {
     Map<Path, List<Path>> packages =
         files.stream()
             .filter(file -> isSource(file) && contains(file, MAIN_PACKAGE))
             .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()));
     List<Program> programs = new ArrayList<>();
-    packages.forEach((directory, sources) -> {
-      List<Path> mains = sources.stream().filter(file -> contains(file, MAIN_FUNCTION)).toList();
-      if (mains.size() == 1 && !contains(mains.getFirst(), IGNORED)) {
-        programs.add(new GoProgram(directory, sources));
-      } else {
-        for (Path main : mains) {
-          Stream<Path> helpers = sources.stream().filter(file -> !mains.contains(file));
-          programs.add(new GoProgram(main, Stream.concat(Stream.of(main), helpers).toList()));
-        }
-      }
-    });
+    packages.forEach(
+        (directory, sources) -> programs.addAll(inDirectory(directory, sources, builder)));
     return programs;
   }
 
-  private static boolean isSource(Path file) {
+  /**
+   * Returns the package itself if Go builds exactly one of its {@code main} functions. Every other
+   * {@code main} is a program of its own, unless it is meant for another platform.
+   */
+  private static List<Program> inDirectory(Path directory, List<Path> sources, Builder builder) {
+    List<Path> mains = sources.stream().filter(file -> contains(file, MAIN_FUNCTION)).toList();
+    boolean isPlain = mains.size() < 2 && sources.stream().allMatch(it -> constraint(it).isEmpty());
+    List<Path> built = isPlain ? sources : builtByDefault(directory, sources, builder);
+    boolean isPackage = mains.stream().filter(built::contains).count() == 1;
+    List<Program> programs = new ArrayList<>();
+    for (Path main : mains) {
+      String constraint = constraint(main);
+      if (built.contains(main) && isPackage) {
+        programs.add(new GoProgram(directory, built));
+      } else if (built.contains(main)
+          || !constraint.isEmpty() && !PLATFORM.matcher(constraint).find()) {
+        Stream<Path> helpers =
+            sources.stream()
+                .filter(file -> !mains.contains(file))
+                .filter(file ->
+                    built.contains(file)
+                        || constraint(file).equals(constraint) && !constraint.isEmpty());
+        programs.add(new GoProgram(main, Stream.concat(Stream.of(main), helpers).toList()));
+      }
+    }
+    return programs;
+  }
+
+  /** Asks Go which files satisfy their build constraints on this machine. */
+  private static List<Path> builtByDefault(Path directory, List<Path> sources, Builder builder) {
+    List<String> command =
+        List.of("go", "list", "-e", "-find", "-f", "{{join .IgnoredGoFiles \"\\n\"}}", ".");
+    try {
+      // Without modules, Go needs neither a go.mod nor the network.
+      List<String> ignored =
+          builder
+              .run(directory, command, Map.of("GO111MODULE", "off"), INSTALLATION)
+              .lines()
+              .toList();
+      return sources.stream().filter(it -> !ignored.contains(it.getFileName().toString())).toList();
+    } catch (ProjectException e) {
+      return sources; // building the program reports the problem
+    }
+  }
+
+  private static String constraint(Path file) {
+    return CONSTRAINT
+        .matcher(SourceTree.text(file))
+        .results()
+        .map(it -> it.group(1).strip())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns the program for a directory or a file, without inspecting the source code. */
+  static GoProgram at(Path path) {
+    boolean isPackage = Files.isDirectory(path) || module(path.getParent()).isPresent();
+    Path directory = Files.isDirectory(path) ? path : path.getParent();
+    return isPackage
+        ? new GoProgram(
+            directory, SourceTree.entries(directory).stream().filter(GoProgram::isSource).toList())
+        : new GoProgram(path, List.of(path));
+  }
+
+  static boolean isSource(Path file) {
     return file.toString().endsWith(".go") && !file.toString().endsWith("_test.go");
   }
 
@@ -59,20 +118,19 @@ record GoProgram(Path path, List<Path> sources) implements Program {
   /** Returns the files of the module's packages that this program imports, directly or not. */
   @Override
   public List<Path> librarySources() {
-    List<Path> reached = new ArrayList<>(sources);
-    module()
-        .ifPresent(module -> {
+    return module()
+        .map(module -> {
           List<Path> files = SourceTree.files(module).stream().filter(GoProgram::isSource).toList();
-          for (int i = 0; i < reached.size(); i++) {
-            String importer = SourceTree.text(reached.get(i));
-            files.stream()
-                .filter(file -> !reached.contains(file))
-                .filter(file -> importer.contains(importSuffix(module, file.getParent())))
-                .toList()
-                .forEach(reached::add);
-          }
-        });
-    return reached;
+          return Imports.reached(
+              sources,
+              importer -> {
+                String text = SourceTree.text(importer);
+                return files.stream()
+                    .filter(file -> text.contains(importSuffix(module, file.getParent())))
+                    .toList();
+              });
+        })
+        .orElse(sources);
   }
 
   /** Returns the suffix of a package's import path, including the closing quote. */
@@ -87,14 +145,16 @@ record GoProgram(Path path, List<Path> sources) implements Program {
   }
 
   private Optional<Path> module() {
-    return Stream.iterate(directory(), parent -> parent != null, Path::getParent)
-        .filter(parent -> Files.exists(parent.resolve("go.mod")))
-        .findFirst();
+    return module(directory());
+  }
+
+  private static Optional<Path> module(Path directory) {
+    return SourceTree.nearestFile(directory, List.of("go.mod")).map(Path::getParent);
   }
 
   @Override
   public Path build(Builder builder) {
-    return build(builder, builder.output(path), Map.of());
+    return Staleness.recordBuild(this, build(builder, builder.output(path), Map.of()), builder);
   }
 
   @Override
@@ -117,7 +177,7 @@ record GoProgram(Path path, List<Path> sources) implements Program {
     List<String> command =
         new ArrayList<>(List.of("go", "build", "-buildvcs=false", "-o", executable.toString()));
     targets.forEach(target -> command.add("./" + start.relativize(target)));
-    builder.run(start, command, environment, "https://go.dev/dl");
+    builder.run(start, command, environment, INSTALLATION);
     return executable;
   }
 }

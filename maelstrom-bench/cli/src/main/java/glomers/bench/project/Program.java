@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A node program in a learner's repository. */
-public sealed interface Program permits GoProgram, CargoProgram, FileProgram {
+public sealed interface Program
+    permits GoProgram, CargoProgram, JvmProgram, FileProgram, RecordedProgram, UnbuiltProgram {
 
   /** Returns the absolute path of the directory or file by which a user selects this program. */
   Path path();
@@ -25,14 +26,6 @@ public sealed interface Program permits GoProgram, CargoProgram, FileProgram {
    * Returns the source file to simulate, if the simulator runs this program without building it.
    */
   default Optional<Path> simulatedDirectly() {
-    return Optional.empty();
-  }
-
-  /**
-   * Returns a sentence, without its full stop, that explains why the program cannot be simulated,
-   * if that is known without loading it.
-   */
-  default Optional<String> simulationObstacle() {
     return Optional.empty();
   }
 

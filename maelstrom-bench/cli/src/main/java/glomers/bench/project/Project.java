@@ -1,8 +1,8 @@
 package glomers.bench.project;
 
+import static glomers.bench.project.SourceTree.real;
+
 import glomers.bench.project.Candidate.Match;
-import glomers.bench.suite.Course;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,20 +17,22 @@ import java.util.stream.Stream;
 /** A learner's repository, seen from the directory in which the command runs. */
 public final class Project {
 
-  private static final List<String> MANIFESTS = List.of("go.mod", "Cargo.toml");
+  private static final List<String> MANIFESTS =
+      List.of("go.mod", "Cargo.toml", "settings.gradle", "settings.gradle.kts", "pom.xml");
 
   private final Path workingDirectory;
   private final Path root;
   private final ChoiceFile choiceFile;
   private final Builder builder;
   private final Map<Path, List<Candidate>> candidatesByDirectory = new HashMap<>();
+  private final Map<List<Candidate>, Evidence> evidence = new HashMap<>();
   private final List<ProjectException> problems = new ArrayList<>();
 
   /** Opens the repository that contains a directory. */
   public Project(Path workingDirectory, Builder builder) {
     this.workingDirectory = real(workingDirectory);
     this.root = rootOf(this.workingDirectory);
-    this.choiceFile = new ChoiceFile(root.resolve(ChoiceFile.NAME));
+    this.choiceFile = ChoiceFile.in(root);
     this.builder = builder;
   }
 
@@ -48,9 +50,7 @@ public final class Project {
    * {@code directory}.
    */
   private static Optional<Path> nearest(Path directory, List<String> names) {
-    return Stream.iterate(directory, parent -> parent != null, Path::getParent)
-        .filter(parent -> names.stream().anyMatch(name -> Files.exists(parent.resolve(name))))
-        .findFirst();
+    return SourceTree.nearestFile(directory, names).map(Path::getParent);
   }
 
   /**
@@ -58,18 +58,11 @@ public final class Project {
    * choice is ambiguous. Programs below the working directory are preferred.
    */
   public List<Choice> find(String challenge) {
-    Optional<List<String>> recorded = choiceFile.words(challenge);
+    Optional<ChoiceLine> recorded = choiceFile.line(challenge);
     if (recorded.isPresent()) {
-      List<String> words = recorded.get();
-      Path path = root.resolve(words.getFirst());
-      if (!Files.exists(path)) {
-        throw new ProjectException(
-            "%s names %s for %s, but there is no such file or directory. Correct that line.",
-            display(choiceFile.path()), words.getFirst(), challenge);
-      }
-      Program program = choose(challenge, path, true).program();
+      Program program = recordedProgram(challenge, recorded.get());
       return List.of(
-          new Choice(program, "recorded in " + ChoiceFile.NAME, words.subList(1, words.size())));
+          new Choice(program, "recorded in " + ChoiceFile.NAME, recorded.get().options()));
     }
     List<Choice> near = best(challenge, candidatesIn(workingDirectory));
     if (!near.isEmpty() || root.equals(workingDirectory)) {
@@ -82,6 +75,25 @@ public final class Project {
         candidatesIn(root).stream()
             .filter(it -> it.match(challenge) != Match.NONE && it.speaksProtocol())
             .toList());
+  }
+
+  private Program recordedProgram(String challenge, ChoiceLine line) {
+    Path path = line.program().map(root::resolve).orElse(choiceFile.path()).normalize();
+    if (line.build().isPresent() || line.run().isPresent()) {
+      return new RecordedProgram(path, root, line.build(), line.run());
+    }
+    if (!Files.exists(path)) {
+      throw new ProjectException(
+          "Line %d of %s names %s for %s, but there is no such file or directory. %s",
+          line.number(),
+          display(choiceFile.path()),
+          line.program().orElseThrow(),
+          challenge,
+          SourceTree.ignoringCase(path)
+              .map(similar -> "Did you mean " + root.relativize(similar) + "?")
+              .orElse("Correct that line."));
+    }
+    return choose(challenge, path, true).program();
   }
 
   /**
@@ -141,11 +153,17 @@ public final class Project {
   private Choice choose(String challenge, Path given, boolean isExact) {
     Path path = real(workingDirectory.resolve(given));
     boolean isDirectory = Files.isDirectory(path);
-    if (!isDirectory && !SourceTree.extension(path).matches("go|rs|toml|mod")) {
+    boolean isSource =
+        !isDirectory
+            && (SourceTree.extension(path).matches("go|rs")
+                || JvmProgram.moduleOf(path).isPresent());
+    if (!isDirectory
+        && !isSource
+        && !SourceTree.extension(path).matches("toml|mod|xml|gradle|kts")) {
       return new Choice(FileProgram.named(path), "", List.of());
     }
     List<Candidate> candidates = candidatesIn(isDirectory ? path : path.getParent());
-    if (!isDirectory && SourceTree.extension(path).matches("go|rs")) {
+    if (isSource) {
       candidates = candidates.stream().filter(it -> it.program().sources().contains(path)).toList();
     }
     // If the directory is itself a program, prefer it to the programs in its subdirectories.
@@ -158,27 +176,8 @@ public final class Project {
     return only(challenge, best, isDirectory ? path : path.getParent());
   }
 
-  private static List<Choice> best(String challenge, List<Candidate> candidates) {
-    List<Choice> current =
-        bestMatches(challenge, candidates.stream().filter(it -> !it.isRetired()).toList());
-    return current.isEmpty() ? bestMatches(challenge, candidates) : current;
-  }
-
-  private static List<Choice> bestMatches(String challenge, List<Candidate> candidates) {
-    Match best =
-        candidates.stream()
-            .map(candidate -> candidate.match(challenge))
-            .max(Comparator.naturalOrder())
-            .orElse(Match.NONE);
-    if (best.compareTo(Match.MESSAGES) < 0) {
-      return List.of();
-    }
-    String reason =
-        best == Match.MESSAGES ? "chosen by the messages that it handles" : "chosen by its name";
-    return candidates.stream()
-        .filter(candidate -> candidate.match(challenge) == best)
-        .map(candidate -> new Choice(candidate.program(), reason, List.of()))
-        .toList();
+  private List<Choice> best(String challenge, List<Candidate> candidates) {
+    return evidence.computeIfAbsent(candidates, _ -> Evidence.in(root, candidates)).best(challenge);
   }
 
   private Choice only(String challenge, List<Choice> choices, Path directory) {
@@ -188,25 +187,28 @@ public final class Project {
     if (choices.isEmpty() && !problems.isEmpty()) {
       throw problems.getFirst();
     }
-    List<Program> programs =
+    List<String> programs =
         choices.isEmpty()
-            ? candidatesIn(directory).stream().map(Candidate::program).toList()
-            : choices.stream().map(Choice::program).toList();
+            ? candidatesIn(directory).stream().map(it -> display(it.program().path())).toList()
+            : choices.stream().map(this::describe).toList();
     if (programs.isEmpty()) {
       throw new ProjectException(
-          "Found no Go main package, Cargo binary, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH",
-          directory, challenge);
+          "Found no Go main package, Cargo binary, Maven or Gradle module, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH\nDo you use another toolchain? %s",
+          directory, challenge, ChoiceFile.adviceOnCommands(challenge, "make"));
     }
     throw new ProjectException(
         "%s\n%s\nName your program, and add --save to record the choice in %s:\n  maelstrom-bench %s PATH --save",
         choices.isEmpty()
             ? "None of these programs looks like a solution of " + challenge + ":"
             : "Several programs could be the solution of " + challenge + ":",
-        programs.stream()
-            .map(program -> "  " + display(program.path()))
-            .collect(Collectors.joining("\n")),
+        programs.stream().map("  "::concat).collect(Collectors.joining("\n")),
         ChoiceFile.NAME,
         challenge);
+  }
+
+  private String describe(Choice choice) {
+    return "%s (%s, %s)"
+        .formatted(display(choice.program().path()), choice.program().kind(), choice.reason());
   }
 
   private List<Candidate> candidatesIn(Path directory) {
@@ -222,8 +224,18 @@ public final class Project {
           .filter(it -> !files.contains(it))
           .ifPresent(files::add);
     }
+    // Inside a Maven or Gradle module, the whole module is needed to tell its programs apart.
+    List<Path> moduleFiles =
+        files.stream()
+            .flatMap(file -> JvmProgram.moduleOf(file).stream())
+            .findFirst()
+            .filter(module -> !module.startsWith(directory))
+            .map(SourceTree::files)
+            .orElse(files);
     return Stream.of(
-            GoProgram.findAll(files),
+            JvmProgram.findAll(moduleFiles),
+            UnbuiltProgram.findAll(files),
+            GoProgram.findAll(files, builder),
             CargoProgram.findAll(files, builder, problems),
             FileProgram.findAll(files))
         .flatMap(List::stream)
@@ -260,10 +272,23 @@ public final class Project {
    * @return the file that holds the choice
    */
   public Path record(String challenge, Path program, List<String> options) {
-    String path = root.relativize(real(workingDirectory.resolve(program))).toString();
-    choiceFile.record(
-        challenge,
-        Stream.concat(Stream.of(path.isEmpty() ? "." : path), options.stream()).toList());
+    Path file = workingDirectory.resolve(program).normalize();
+    // Keep the recorded commands, unless the user has named another program.
+    Optional<ChoiceLine> commands =
+        choiceFile
+            .line(challenge)
+            .filter(line ->
+                line.program()
+                    .map(root::resolve)
+                    .orElse(choiceFile.path())
+                    .normalize()
+                    .equals(file));
+    List<String> words = new ArrayList<>(options);
+    if (commands.flatMap(ChoiceLine::run).isEmpty()) {
+      String path = root.relativize(commands.isPresent() ? file : real(file)).toString();
+      words.addFirst(path.isEmpty() ? "." : path);
+    }
+    choiceFile.record(challenge, words, commands);
     return choiceFile.path();
   }
 
@@ -271,10 +296,12 @@ public final class Project {
   public SourceWatcher watch(Optional<Path> program) {
     List<Path> others = new ArrayList<>(List.of(choiceFile.path()));
     program.map(workingDirectory::resolve).ifPresent(others::add);
-    for (String challenge : Course.challenges()) {
-      choiceFile.words(challenge).ifPresent(words -> others.add(root.resolve(words.getFirst())));
-    }
-    return new SourceWatcher(root, others.stream().distinct().toList());
+    List<ChoiceLine> lines = choiceFile.entries();
+    lines.stream()
+        .filter(line -> line.build().isEmpty())
+        .forEach(line -> line.program().map(root::resolve).ifPresent(others::add));
+    boolean hasBuildCommand = lines.stream().anyMatch(line -> line.build().isPresent());
+    return new SourceWatcher(root, others.stream().distinct().toList(), hasBuildCommand);
   }
 
   /** Formats a path as the user would type it. */
@@ -284,14 +311,5 @@ public final class Project {
     }
     String relative = workingDirectory.relativize(path).toString();
     return relative.isEmpty() ? "." : relative.startsWith("..") ? relative : "./" + relative;
-  }
-
-  private static Path real(Path path) {
-    try {
-      return path.toRealPath();
-    } catch (IOException e) {
-      throw new ProjectException(
-          "There is no file or directory %s. Correct the path.", path.normalize());
-    }
   }
 }

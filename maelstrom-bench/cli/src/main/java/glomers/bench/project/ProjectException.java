@@ -7,4 +7,10 @@ public final class ProjectException extends RuntimeException {
   ProjectException(String format, Object... values) {
     super(format.formatted(values));
   }
+
+  static void require(boolean condition, String format, Object... values) {
+    if (!condition) {
+      throw new ProjectException(format, values);
+    }
+  }
 }

@@ -7,8 +7,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class SourceTree {
 
-  private static final int MAX_DEPTH = 8;
+  private static final int MAX_DEPTH = 16;
   private static final int MAX_FILES = 50_000;
   private static final int MAX_SOURCE_BYTES = 1_000_000;
 
@@ -27,16 +29,27 @@ final class SourceTree {
       Pattern.compile(
           "(?i)in_reply_to|(init|echo|generate|broadcast|add|poll|txn)_?ok\\b|\\bglomers\\.\\w+\\.|maelstrom/demo/go");
 
+  private static final Pattern COMMENT = Pattern.compile("^\\s*(//|/?\\*|-- |[#%;])");
+
   private SourceTree() {}
 
   /**
-   * Returns the files below a directory, sorted by path. In the output directories of Maven and
-   * Gradle, only jars are included.
+   * Returns the files below a directory, sorted by path. In an output directory, only jars are
+   * included, and only if the bench cannot rebuild them with Maven or Gradle.
    */
   static List<Path> files(Path directory) {
     List<Path> files = new ArrayList<>();
     collect(directory, 0, files);
     return files;
+  }
+
+  /** Returns the files below a directory, or none if there are too many to search. */
+  static List<Path> filesIfFew(Path directory) {
+    try {
+      return files(directory);
+    } catch (ProjectException e) {
+      return List.of();
+    }
   }
 
   private static void collect(Path directory, int depth, List<Path> files) {
@@ -51,7 +64,7 @@ final class SourceTree {
       } else if (entry.endsWith("target") || entry.endsWith("build")) {
         Stream.of(entry, entry.resolve("libs"))
             .flatMap(output -> entries(output).stream())
-            .filter(file -> extension(file).equals("jar"))
+            .filter(file -> extension(file).equals("jar") && JvmBuildTool.of(directory).isEmpty())
             .forEach(files::add);
       } else if (depth < MAX_DEPTH && holdsSources(entry)) {
         collect(entry, depth + 1, files);
@@ -63,15 +76,20 @@ final class SourceTree {
     boolean isStore = Files.isSymbolicLink(directory.resolve("latest"));
     // Skip Maelstrom's demo nodes, because many learners unpack Maelstrom into their repository.
     boolean isMaelstrom =
-        directory.endsWith("demo") && Files.isDirectory(directory.resolve("ruby"));
+        (directory.endsWith("demo") || directory.endsWith("doc"))
+            && Files.isDirectory(directory.resolveSibling("demo/ruby"));
+    boolean isCompiledTypeScript =
+        (directory.endsWith("dist") || directory.endsWith("out"))
+            && Files.exists(directory.resolveSibling("tsconfig.json"));
     return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
         && !SKIPPED.contains(directory.getFileName().toString())
         && !isStore
-        && !isMaelstrom;
+        && !isMaelstrom
+        && !isCompiledTypeScript;
   }
 
   /** Returns a directory's visible entries; none if it cannot be read. */
-  private static List<Path> entries(Path directory) {
+  static List<Path> entries(Path directory) {
     return Stream.ofNullable(directory.toFile().list())
         .flatMap(Stream::of)
         .filter(name -> !name.startsWith("."))
@@ -89,6 +107,62 @@ final class SourceTree {
     } catch (IOException e) {
       return "";
     }
+  }
+
+  /** Returns whether a pattern occurs in a line of a file that is not a comment. */
+  static boolean hasCode(Path file, Pattern pattern) {
+    return text(file)
+        .lines()
+        .filter(COMMENT.asPredicate().negate())
+        .anyMatch(pattern.asPredicate());
+  }
+
+  /** Returns the concatenated text of several files. */
+  static String text(List<Path> files) {
+    return files.stream().map(SourceTree::text).collect(Collectors.joining("\n"));
+  }
+
+  /** Returns a path, followed by the directories that contain it. */
+  static Stream<Path> ancestors(Path path) {
+    return Stream.iterate(path, parent -> parent != null, Path::getParent);
+  }
+
+  /** Returns the nearest file with one of the given names, searching upwards from a directory. */
+  static Optional<Path> nearestFile(Path directory, List<String> names) {
+    return ancestors(directory)
+        .flatMap(parent -> names.stream().map(parent::resolve))
+        .filter(Files::exists)
+        .findFirst();
+  }
+
+  /** Returns the existing path that differs from an absolute path only in letter case. */
+  static Optional<Path> ignoringCase(Path path) {
+    if (Files.exists(path)) {
+      return Optional.of(path);
+    }
+    return ignoringCase(path.getParent()).stream()
+        .flatMap(parent -> entries(parent).stream())
+        .filter(it -> it.getFileName().toString().equalsIgnoreCase(path.getFileName().toString()))
+        .findFirst();
+  }
+
+  static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      throw new ProjectException(
+          "There is no file or directory %s. Correct the path.", path.normalize());
+    }
+  }
+
+  /** Returns whether a file is source code in a language that needs a build. */
+  static boolean isCompiledSource(Path file) {
+    return extension(file).matches("go|rs|java|h|hpp") || UnbuiltProgram.isSource(file);
+  }
+
+  /** Returns a file's name without its extension. */
+  static String stem(Path file) {
+    return String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
   }
 
   /** Returns whether a file mentions Maelstrom's protocol, or a library that implements it. */

@@ -1,10 +1,11 @@
 package glomers.bench.project;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,19 +15,25 @@ import java.util.stream.Stream;
 public final class SourceWatcher {
 
   /** Logs and lock files are left out, because a check or a build may write them. */
-  private static final Set<String> EXTENSIONS =
-      Set.of(
-          "go", "mod", "work", "rs", "toml", "py", "js", "mjs", "cjs", "ts", "rb", "sh", "java",
-          "jar");
+  private static final Pattern OTHER_INPUTS =
+      Pattern.compile(
+          ".*\\.(mod|work|toml|gradle|kts|sh|cabal|sbt|[cf]sproj)|pom\\.xml|Makefile|CMakeLists\\.txt|(package|tsconfig|deno)\\.json");
 
   private final Path directory;
   private final List<Path> others;
+  private final boolean comparesContents;
   private Map<Path, Stamp> stamps;
 
-  private record Stamp(long modifiedMillis, long bytes) {}
+  private record Stamp(long version, long bytes) {}
 
-  /** Watches the source files below a directory, and some other files or directories. */
-  SourceWatcher(Path directory, List<Path> others) {
+  /**
+   * Watches the source files below a directory, and some other files or directories.
+   *
+   * @param comparesContents whether to ignore a file that is written again without a change, as a
+   *     recorded build command may do in every check
+   */
+  SourceWatcher(Path directory, List<Path> others, boolean comparesContents) {
+    this.comparesContents = comparesContents;
     this.directory = directory;
     this.others = others;
     this.stamps = read();
@@ -43,12 +50,27 @@ public final class SourceWatcher {
     Stream<Path> sources =
         Stream.concat(Stream.of(directory), others.stream())
             .flatMap(each -> SourceTree.files(each).stream())
-            .filter(file -> EXTENSIONS.contains(SourceTree.extension(file)));
+            .filter(this::isInput);
     Map<Path, Stamp> current = new HashMap<>();
     Stream.concat(sources, others.stream())
-        .map(Path::toFile)
-        .filter(file -> file.isFile())
-        .forEach(file -> current.put(file.toPath(), new Stamp(file.lastModified(), file.length())));
+        .filter(Files::isRegularFile)
+        .forEach(file -> current.put(file, stamp(file)));
     return current;
+  }
+
+  private boolean isInput(Path file) {
+    if (SourceTree.extension(file).equals("jar")) {
+      return !comparesContents; // a rebuilt jar differs in its timestamps
+    }
+    return SourceTree.isCompiledSource(file)
+        || Script.hasExtension(file)
+        || OTHER_INPUTS.matcher(file.getFileName().toString()).matches()
+        || Script.shebang(file).isPresent();
+  }
+
+  private Stamp stamp(Path file) {
+    long version =
+        comparesContents ? SourceTree.text(file).hashCode() : file.toFile().lastModified();
+    return new Stamp(version, file.toFile().length());
   }
 }

@@ -26,8 +26,7 @@ enum Topic {
    */
   Topic(String word, String... protocol) {
     this.word = Pattern.compile(word);
-    this.protocol =
-        Stream.of(protocol).map(each -> Pattern.compile(each, Pattern.CASE_INSENSITIVE)).toList();
+    this.protocol = Stream.of(protocol).map(Pattern::compile).toList();
   }
 
   /** Returns the topic of a challenge such as {@code 3c}, or of a number such as {@code 3}. */
@@ -44,7 +43,7 @@ enum Topic {
     return word.matcher(lowerCaseWord).matches();
   }
 
-  boolean isHandledBy(String source) {
-    return protocol.stream().allMatch(identifier -> identifier.matcher(source).find());
+  boolean isHandledBy(String lowerCaseSource) {
+    return protocol.stream().allMatch(identifier -> identifier.matcher(lowerCaseSource).find());
   }
 }

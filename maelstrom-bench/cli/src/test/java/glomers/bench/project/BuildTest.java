@@ -51,6 +51,30 @@ final class BuildTest {
   }
 
   @Test
+  void go_decides_which_files_satisfy_their_build_constraints() throws IOException {
+    assumeInstalled("go");
+    String main =
+        "//go:build %s\n\npackage main\n\nimport \"fmt\"\n\nfunc main() { fmt.Print(\"%1$s\") }\n";
+    repository.write("go.mod", "module solutions\n\ngo 1.18\n");
+    repository.write("echo/here.go", main.formatted("!windows"));
+    repository.write("echo/there.go", main.formatted("windows"));
+    repository.write("nodes/kafka.go", main.formatted("kafka"));
+    repository.write("nodes/counter.go", main.formatted("counter"));
+    assertThat(buildAndRun("1")).isEqualTo("!windows");
+    assertThat(buildAndRun("5a")).isEqualTo("kafka");
+  }
+
+  @Test
+  void a_built_program_is_known_to_be_stale_after_its_source_has_changed() {
+    assumeInstalled("go");
+    Path main = repository.goMain("echo/main.go", "1");
+    Path executable = build("1");
+    assertThat(Staleness.changedSinceBuild(executable, repository.builder())).isEmpty();
+    assertThat(main.toFile().setLastModified(System.currentTimeMillis() + 1_000)).isTrue();
+    assertThat(Staleness.changedSinceBuild(executable, repository.builder())).contains(main);
+  }
+
+  @Test
   void a_go_compile_error_is_shown_verbatim() {
     assumeInstalled("go");
     repository.write("go.mod", "module solutions\n");

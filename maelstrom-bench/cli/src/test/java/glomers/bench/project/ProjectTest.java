@@ -110,6 +110,75 @@ final class ProjectTest {
   }
 
   @Test
+  void a_script_whose_library_is_in_another_directory_wins_over_a_draft() {
+    repository.write("lib/wire.js", "#!/usr/bin/env node\nserve('in_reply_to');\n");
+    repository.write("lib/log.ts", "import { Entry } from '../solutions/kafka'; // poll_ok");
+    repository.write("solutions/kafka.ts", "import { log } from '../lib/log';\nlog.serve();\n");
+    repository.write("solutions/echo.js", "require('../lib/wire.js').serve({});\n");
+    repository.write("solutions/echo.test.js", "test('echo_ok');\n");
+    repository.write("first-try.js", "process.stdin.on('data', () => 'echo_ok');\n");
+    assertThat(repository.find("1")).containsExactly("./solutions/echo.js");
+    assertThat(repository.find("5a")).containsExactly("./solutions/kafka.ts");
+  }
+
+  @Test
+  void the_programs_of_maven_and_gradle_are_found_but_their_old_jars_are_not() throws IOException {
+    String main = "class Main { public static void main(String[] a) { %s } }";
+    repository.write("one/pom.xml", "");
+    repository.write("one/src/main/java/Main.java", main.formatted(ECHO));
+    Path jar = repository.write("one/target/echo.jar", "");
+    Files.write(jar, Jars.referringTo(List.of(), "Main"));
+    repository.write("many/settings.gradle.kts", "");
+    repository.write("many/app/src/main/kotlin/A.kt", "fun main() = Gossip()");
+    repository.write("many/app/src/main/kotlin/Kafka.kt", "fun main() = Unit");
+    repository.write("many/app/src/main/kotlin/Gossip.kt", BROADCAST);
+    assertThat(repository.find("1")).containsExactly("./one");
+    assertThat(repository.find("3b")).containsExactly("./many/app/src/main/kotlin/A.kt");
+    assertThat(repository.open("many/app/src/main").choose("5a").program().kind())
+        .isEqualTo("Gradle");
+
+    assertThat(jar.toFile().setLastModified(0)).isTrue();
+    assertThat(repository.open("").choose("1", jar).program().kind())
+        .isEqualTo("jar, not rebuilt, although it is older than Main.java");
+  }
+
+  @Test
+  void for_another_toolchain_the_bench_asks_for_commands_instead_of_checking_a_draft() {
+    repository.write("src/echo.c", "int main(void) { puts(\"echo_ok\"); }");
+    repository.write("draft.py", "print('echo_ok')");
+    Program program = repository.open("").choose("1").program();
+    assertThatThrownBy(() -> program.build(repository.builder()))
+        .hasMessageContainingAll("C programs", "\n  1 | build: make | run: ");
+  }
+
+  @Test
+  void a_missing_interpreter_is_reported_instead_of_replaced() {
+    repository.write("echo.js", "#!/usr/bin/env -S no-such-engine run\n// echo_ok\n");
+    Program program = repository.open("").choose("1").program();
+    assertThatThrownBy(() -> program.build(repository.builder()))
+        .hasMessageContaining("needs no-such-engine, which is not installed");
+  }
+
+  @Test
+  void the_watcher_detects_a_change_to_a_script_without_a_known_extension() {
+    repository.write("echo-node", "#!/usr/bin/env bb\n");
+    SourceWatcher watcher = repository.open("").watch(Optional.empty());
+    repository.write("echo-node", "#!/usr/bin/env bb\n; saved\n");
+    assertThat(watcher.hasChanged()).isTrue();
+  }
+
+  @Test
+  void the_watcher_ignores_the_unchanged_output_of_a_recorded_build() {
+    repository.write(ChoiceFile.NAME, "1 | build: tsc | run: node echo.js\n");
+    Path output = repository.write("echo.js", "compiled");
+    SourceWatcher watcher = repository.open("").watch(Optional.empty());
+    assertThat(output.toFile().setLastModified(0)).isTrue();
+    assertThat(watcher.hasChanged()).isFalse();
+    repository.write("echo.ts", "saved");
+    assertThat(watcher.hasChanged()).isTrue();
+  }
+
+  @Test
   void a_helper_script_is_never_chosen_by_its_name() {
     repository.write("scripts/clean-logs.sh", "#!/bin/sh\nrm -rf store logs\n");
     repository.write("scripts/3c.py", "if __name__ == '__main__':\n  plot()\n");
@@ -145,7 +214,9 @@ final class ProjectTest {
     repository.goMain("counter-crdt/main.go", COUNTER);
     repository.goMain("echo/main.go", ECHO);
     assertThatThrownBy(() -> repository.open("").choose("4"))
-        .hasMessageContainingAll(":\n  ./counter-cas\n  ./counter-crdt\n", "4 PATH --save");
+        .hasMessageContainingAll(
+            ":\n  ./counter-cas (Go, chosen by its name)\n  ./counter-crdt (Go, chosen by its name)\n",
+            "4 PATH --save");
     Project inside = repository.open("counter-cas");
     assertThat(inside.display(inside.choose("4").program().path())).isEqualTo(".");
     assertThat(inside.display(inside.choose("1").program().path())).isEqualTo("../echo");

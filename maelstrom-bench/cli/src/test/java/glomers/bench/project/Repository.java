@@ -1,6 +1,6 @@
 package glomers.bench.project;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,27 +10,33 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A learner's repository in a temporary directory. */
-record Repository(Path root, Builder builder) {
+public record Repository(Path root, Builder builder) {
 
   static final String ECHO = "\"echo_ok\"";
   static final String BROADCAST = "\"broadcast_ok\" + \"topology\"";
   static final String COUNTER = "\"add_ok\" + \"delta\"";
 
-  static Repository in(Path directory) throws IOException {
+  public static Repository in(Path directory) throws IOException {
     Path root = directory.toRealPath().resolve("solutions");
     Files.createDirectories(root.resolve(".git"));
     return new Repository(root, new Builder(directory.resolve("cache"), _ -> {}));
   }
 
-  /** Skips the test unless a tool is on the PATH. */
-  static void assumeInstalled(String tool) {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(":"))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool))),
-        "there is no " + tool);
+  /** Returns a tool's path, or skips the test unless the tool is on the PATH. */
+  public static Path assumeInstalled(String tool) {
+    return Script.onPath(tool).orElseGet(() -> abort("there is no " + tool));
   }
 
-  Path write(String path, String text) {
+  public void link(String path, Path target) throws IOException {
+    Files.createDirectories(root.resolve(path).getParent());
+    Files.createSymbolicLink(root.resolve(path), target);
+  }
+
+  public void writeExecutable(String path, String text) {
+    write(path, text).toFile().setExecutable(true);
+  }
+
+  public Path write(String path, String text) {
     try {
       Files.createDirectories(root.resolve(path).getParent());
       return Files.writeString(root.resolve(path), text);
@@ -57,7 +63,7 @@ record Repository(Path root, Builder builder) {
         .toList();
   }
 
-  List<String> files() throws IOException {
+  public List<String> files() throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
       return files
           .filter(Files::isRegularFile)

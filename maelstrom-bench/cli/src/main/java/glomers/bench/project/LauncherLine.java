@@ -1,11 +1,10 @@
-package glomers.bench.launch;
+package glomers.bench.project;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -60,8 +59,7 @@ final class LauncherLine {
   }
 
   private static boolean isInstalled(String launcher) {
-    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder).resolve(launcher)));
+    return Script.onPath(launcher).isPresent();
   }
 
   private static String firstLine(Path source) {

@@ -1,0 +1,125 @@
+package glomers.bench.project;
+
+import glomers.bench.project.Candidate.Match;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Weighs the names and messages of programs against the repository's own test commands.
+ *
+ * @param tested the programs that each command may test
+ */
+record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Program>> tested) {
+
+  /** Matches the test commands of a repository to the candidates. */
+  static Evidence in(Path root, List<Candidate> candidates) {
+    List<Program> programs = candidates.stream().map(Candidate::program).toList();
+    Map<TestLine, List<Program>> tested = new LinkedHashMap<>();
+    TestLine.findAll(SourceTree.filesIfFew(root))
+        .forEach(line -> tested.put(line, line.programsAmong(programs, root)));
+    return new Evidence(root, candidates, tested);
+  }
+
+  /**
+   * Returns the best matches for a challenge. If a test command and a name point to different
+   * programs, it returns both, so that the user decides.
+   */
+  List<Choice> best(String challenge) {
+    List<Choice> current =
+        bestOf(challenge, candidates.stream().filter(it -> !it.isRetired()).toList());
+    return current.isEmpty() ? bestOf(challenge, candidates) : current;
+  }
+
+  private List<Choice> bestOf(String challenge, List<Candidate> candidates) {
+    Match best =
+        candidates.stream()
+            .map(candidate -> candidate.match(challenge))
+            .max(Comparator.naturalOrder())
+            .orElse(Match.NONE);
+    List<Candidate> matching =
+        candidates.stream()
+            .filter(it -> it.match(challenge) == best && best.compareTo(Match.MESSAGES) >= 0)
+            .toList();
+    List<Candidate> documented =
+        candidates.stream().filter(it -> !linesAbout(it, challenge).isEmpty()).toList();
+    List<Candidate> agreed = matching.stream().filter(documented::contains).toList();
+    List<Candidate> chosen;
+    if (documented.isEmpty()) {
+      chosen = best == Match.PART ? matching : withLaterVersions(matching, challenge, candidates);
+    } else if (best.compareTo(Match.MESSAGES) <= 0) {
+      chosen = documented;
+    } else if (agreed.isEmpty()) {
+      chosen = Stream.concat(documented.stream(), matching.stream()).toList();
+    } else {
+      chosen = agreed;
+    }
+    return chosen.stream().map(candidate -> choice(candidate, challenge)).toList();
+  }
+
+  /**
+   * Adds the programs that may have superseded the matches. Beside {@code kafka-5b}, a program
+   * named {@code kafka} is probably the solution of 5a and not of 5c, unless another is named after
+   * 5a.
+   */
+  private static List<Candidate> withLaterVersions(
+      List<Candidate> matching, String challenge, List<Candidate> candidates) {
+    List<String> earlier =
+        Topic.of(challenge).challenges().stream().takeWhile(id -> !id.equals(challenge)).toList();
+    List<List<Candidate>> byPart =
+        earlier.stream()
+            .map(id -> candidates.stream().filter(it -> it.match(id) == Match.PART).toList())
+            .toList();
+    if (matching.isEmpty() || byPart.isEmpty() || !byPart.getFirst().isEmpty()) {
+      return matching;
+    }
+    return Stream.concat(matching.stream(), byPart.stream().flatMap(List::stream))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the commands that test a program on a challenge, and that its source code supports. */
+  private List<TestLine> linesAbout(Candidate candidate, String challenge) {
+    Match match = candidate.match(challenge);
+    if (match == Match.NONE && !candidate.isBlank()) {
+      return List.of(); // the program has moved on to another challenge
+    }
+    return tested.keySet().stream()
+        .filter(line -> line.challenges().contains(challenge))
+        .filter(line -> tested.get(line).contains(candidate.program()))
+        // 3d and 3e have the same command. For a program named 3d, that command is about 3d.
+        .filter(line ->
+            match != Match.OTHER_PART
+                || tested.get(line).size() == 1
+                    && line.challenges().stream()
+                        .noneMatch(id -> candidate.match(id) == Match.PART))
+        .toList();
+  }
+
+  private Choice choice(Candidate candidate, String challenge) {
+    List<TestLine> lines = linesAbout(candidate, challenge);
+    String reason;
+    if (lines.isEmpty()) {
+      boolean isNamed = candidate.match(challenge) != Match.MESSAGES;
+      reason = isNamed ? "chosen by its name" : "chosen by the messages that it handles";
+    } else {
+      TestLine line = lines.getFirst();
+      reason = "tested in %s:%d".formatted(root.relativize(line.file()), line.number());
+      reason +=
+          line.startScript(candidate.program(), root)
+              .map(it -> " through " + root.relativize(it))
+              .orElse("");
+      if (lines.stream().noneMatch(each -> each.arguments().isEmpty())) {
+        reason += ", which adds -- " + String.join(" ", line.arguments());
+      }
+    }
+    Program program = candidate.program();
+    return new Choice(
+        program instanceof UnbuiltProgram unbuilt ? unbuilt.forChallenge(challenge) : program,
+        reason,
+        List.of());
+  }
+}

@@ -1,0 +1,162 @@
+package glomers.bench.project;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compiles a module with Maven or Gradle, and asks that tool for the module's class path. */
+enum JvmBuildTool {
+  MAVEN("Maven") {
+    @Override
+    Result compile(Path module, Builder builder) {
+      List<Path> poms = pomsUpToRoot(module);
+      Path root = poms.getLast().getParent();
+      String configuration = SourceTree.text(poms);
+      Path javaHome = javaHome(configuration);
+      List<String> command = new ArrayList<>();
+      command.add(wrapper(root, "mvnw", ".mvn/wrapper/maven-wrapper.properties").orElse("mvn"));
+      // Tests are neither compiled nor run. Maven needs the phase to resolve other modules' test
+      // jars.
+      command.addAll(List.of("--batch-mode", "--quiet", "-Dmaven.test.skip=true", "test-compile"));
+      command.addAll(List.of(CLASS_PATH_GOAL, "-DincludeScope=runtime"));
+      command.add("-Dmdep.outputFile=" + CLASS_PATH_FILE);
+      if (!root.equals(module)) {
+        command.addAll(List.of("--also-make", "--projects", root.relativize(module).toString()));
+      }
+      builder.run(
+          root, command, Map.of("JAVA_HOME", javaHome.toString()), "https://maven.apache.org");
+      String dependencies = SourceTree.text(module.resolve(CLASS_PATH_FILE)).strip();
+      String classPath = module.resolve("target/classes") + File.pathSeparator + dependencies;
+      return Result.of(javaHome, classPath, configuration);
+    }
+  },
+
+  GRADLE("Gradle") {
+    @Override
+    Result compile(Path module, Builder builder) {
+      Path root =
+          SourceTree.nearestFile(module, GRADLE_SETTINGS).map(Path::getParent).orElse(module);
+      String configuration =
+          SourceTree.text(
+              Stream.of(module, root)
+                  .flatMap(directory -> GRADLE_BUILDS.stream().map(directory::resolve))
+                  .toList());
+      Path report = Path.of(builder.output(module) + ".classpath");
+      List<String> command =
+          List.of(
+              wrapper(root, "gradlew", "gradle/wrapper/gradle-wrapper.jar").orElse("gradle"),
+              "--quiet",
+              "--init-script",
+              builder.resource("class-path.gradle").toString(),
+              "-Dorg.gradle.configuration-cache=false",
+              "-PmaelstromBenchModule=" + module,
+              "-PmaelstromBenchReport=" + report,
+              "maelstromBenchClassPath");
+      Map<String, String> environment = Map.of("JAVA_HOME", javaHome(configuration).toString());
+      builder.run(root, command, environment, "https://gradle.org/install");
+      List<String> lines = SourceTree.text(report).lines().toList();
+      return Result.of(Path.of(lines.getFirst()), lines.getLast(), configuration);
+    }
+  };
+
+  private static final String CLASS_PATH_GOAL =
+      "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
+
+  private static final String CLASS_PATH_FILE = "target/maelstrom-bench.classpath";
+
+  private static final List<String> GRADLE_BUILDS = List.of("build.gradle", "build.gradle.kts");
+  private static final List<String> GRADLE_SETTINGS =
+      List.of("settings.gradle", "settings.gradle.kts");
+
+  private static final Pattern REQUIRED_JAVA =
+      Pattern.compile(
+          "(?:(?:release|source|target|java\\.version)>|JavaLanguageVersion\\.of\\(|JavaVersion\\.VERSION_|jvmToolchain\\()(\\d\\d)\\b");
+
+  private static final Pattern INSTALLED_JAVA = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+
+  final String title;
+
+  /** What a JVM needs to run a compiled module. */
+  record Result(Path javaHome, List<Path> classPath, List<String> jvmOptions) {
+
+    private static Result of(Path javaHome, String classPath, String configuration) {
+      return new Result(
+          javaHome,
+          Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList(),
+          Stream.of("--enable-preview").filter(configuration::contains).toList());
+    }
+  }
+
+  JvmBuildTool(String title) {
+    this.title = title;
+  }
+
+  /**
+   * Compiles a module and the modules that it depends on.
+   *
+   * @throws ProjectException with the tool's messages, if the build fails
+   */
+  abstract Result compile(Path module, Builder builder);
+
+  /** Returns the tool that builds a directory. A Gradle module needs no build file of its own. */
+  static Optional<JvmBuildTool> of(Path module) {
+    if (Files.exists(module.resolve("pom.xml"))) {
+      return Optional.of(MAVEN);
+    }
+    boolean isGradle =
+        GRADLE_BUILDS.stream().map(module::resolve).anyMatch(Files::exists)
+            || SourceTree.nearestFile(module, GRADLE_SETTINGS).isPresent();
+    return Optional.of(GRADLE).filter(_ -> isGradle && !module.endsWith("buildSrc"));
+  }
+
+  /** Returns a module's POM, followed by the POMs that list it as a module, directly or not. */
+  private static List<Path> pomsUpToRoot(Path module) {
+    List<Path> poms = new ArrayList<>(List.of(module.resolve("pom.xml")));
+    for (Path directory : SourceTree.ancestors(module).skip(1).toList()) {
+      String name = Pattern.quote(directory.relativize(poms.getLast().getParent()).toString());
+      Pattern entry = Pattern.compile("<module>\\s*(\\./)?" + name + "(/|/pom\\.xml)?\\s*<");
+      if (entry.matcher(SourceTree.text(directory.resolve("pom.xml"))).find()) {
+        poms.add(directory.resolve("pom.xml"));
+      }
+    }
+    return poms;
+  }
+
+  /** Returns the project's wrapper, which pins the tool's version, if the wrapper is complete. */
+  private static Optional<String> wrapper(Path root, String script, String neededFile) {
+    return Optional.of(root.resolve(script))
+        .filter(file -> Files.isExecutable(file) && Files.exists(root.resolve(neededFile)))
+        .map(Path::toString);
+  }
+
+  /**
+   * Returns the user's default JDK, unless the project requires a newer one. The bench's own JDK is
+   * only the second choice, because older plugins and versions of Gradle fail on it.
+   */
+  private static Path javaHome(String configuration) {
+    int required = highest(REQUIRED_JAVA, configuration);
+    return Optional.ofNullable(System.getenv("JAVA_HOME"))
+        .filter(home -> !home.isBlank())
+        .map(Path::of)
+        .or(() -> Script.onPath("javac").map(it -> SourceTree.real(it).getParent().getParent()))
+        .filter(home ->
+            highest(INSTALLED_JAVA, SourceTree.text(home.resolve("release")))
+                >= Math.max(1, required))
+        .orElse(Jars.OWN_JAVA_HOME);
+  }
+
+  private static int highest(Pattern version, String text) {
+    return version
+        .matcher(text)
+        .results()
+        .mapToInt(it -> Integer.parseInt(it.group(1)))
+        .max()
+        .orElse(0);
+  }
+}

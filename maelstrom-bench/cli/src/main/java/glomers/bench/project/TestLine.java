@@ -1,0 +1,160 @@
+package glomers.bench.project;
+
+import glomers.bench.suite.Course;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A {@code maelstrom test} command that a learner wrote down in a README, a script or a comment. It
+ * is evidence about which program solves a challenge, and is never executed.
+ *
+ * @param number the line's number in its file
+ * @param challenges the challenges whose scenarios the command resembles most; empty if it differs
+ *     from each in several options
+ * @param bin the value of {@code --bin}
+ * @param arguments the words after {@code --}
+ */
+record TestLine(
+    Path file, int number, List<String> challenges, String bin, List<String> arguments) {
+
+  /** The options in which the scenarios of one topic differ. */
+  private static final List<String> DISTINCTIVE =
+      List.of("--node-count", "--nemesis", "--latency", "--consistency-models");
+
+  private static final String SEPARATORS = "[\\s\"'`,=]+";
+
+  /** Finds the commands in the given files. Logs are left out, because they record old runs. */
+  static List<TestLine> findAll(List<Path> files) {
+    List<TestLine> found = new ArrayList<>();
+    for (Path file : files) {
+      String text = SourceTree.extension(file).matches("log|edn") ? "" : SourceTree.text(file);
+      List<String> lines = text.contains("--bin") ? text.lines().toList() : List.of();
+      for (int i = 0; i < lines.size(); i++) {
+        int number = i + 1;
+        String command = lines.get(i).strip();
+        while (command.endsWith("\\") && i + 1 < lines.size()) {
+          command = command.substring(0, command.length() - 1) + " " + lines.get(++i).strip();
+        }
+        parse(file, number, command).ifPresent(found::add);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<TestLine> parse(Path file, int number, String command) {
+    List<String> all = List.of(command.replace("--workload", "-w").split(SEPARATORS));
+    // The line may also build the program, and Cargo has an option --bin too.
+    int start = all.subList(0, Math.max(0, all.lastIndexOf("-w"))).lastIndexOf("test");
+    List<String> words =
+        all.stream()
+            .skip(start < 0 ? all.size() : start)
+            .takeWhile(word -> !word.matches("&&|;|\\|+|#|>.*"))
+            .toList();
+    // A command with --simulate demonstrates the bench, often on a deliberately broken program.
+    if (value(words, "--bin").isEmpty() || words.contains("--simulate")) {
+      return Optional.empty();
+    }
+    Map<String, Long> agreement =
+        Course.challenges().stream()
+            .flatMap(id -> Course.scenarios(id).stream())
+            .filter(scenario -> value(scenario.arguments(), "-w").equals(value(words, "-w")))
+            .collect(
+                Collectors.toMap(
+                    scenario -> scenario.name().split("-")[0],
+                    scenario ->
+                        DISTINCTIVE.stream()
+                            .filter(it -> value(scenario.arguments(), it).equals(value(words, it)))
+                            .count(),
+                    Math::max));
+    long best = agreement.values().stream().max(Long::compare).orElse(0L);
+    List<String> challenges =
+        agreement.keySet().stream()
+            .filter(id -> agreement.get(id) == best && best >= DISTINCTIVE.size() - 1)
+            .toList();
+    List<String> arguments = words.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
+    return Optional.of(new TestLine(file, number, challenges, value(words, "--bin"), arguments));
+  }
+
+  private static String value(List<String> words, String option) {
+    return words.stream().dropWhile(word -> !word.equals(option)).skip(1).findFirst().orElse("");
+  }
+
+  /** Returns the programs that the command may test; several if its file name is ambiguous. */
+  List<Program> programsAmong(List<Program> programs, Path root) {
+    List<Program> found = namedBy(bin, programs, root);
+    if (found.isEmpty()) {
+      found = startedByWrapper(programs, root);
+    }
+    // A command in a subdirectory is about the programs there, whatever it calls their executable.
+    List<Program> local =
+        filter(
+            found.isEmpty() ? programs : found,
+            program ->
+                !file.getParent().equals(root) && program.path().startsWith(file.getParent()));
+    return local.size() == 1 || !local.isEmpty() && !found.isEmpty() ? local : found;
+  }
+
+  /** Returns the start script that {@code --bin} names in place of a program, if there is one. */
+  Optional<Path> startScript(Program program, Path root) {
+    return locations(bin, root)
+        .filter(it -> !it.equals(program.path()) && Script.isScript(it))
+        .findFirst();
+  }
+
+  /** Returns the programs that a start script mentions, if {@code --bin} names such a script. */
+  private List<Program> startedByWrapper(List<Program> programs, Path root) {
+    String script = SourceTree.text(locations(bin, root).toList());
+    return script.contains("\0")
+        ? List.of()
+        : script
+            .lines()
+            .filter(line -> !line.strip().startsWith("#"))
+            .flatMap(line -> Stream.of(line.split(SEPARATORS)))
+            .filter(word -> word.matches(".*\\w[/.]\\w.*"))
+            .flatMap(word -> namedBy(word, programs, root).stream())
+            .distinct()
+            .toList();
+  }
+
+  /** Matches a path to the program at it, else to the one around it, else to those of its name. */
+  private List<Program> namedBy(String path, List<Program> programs, Path root) {
+    List<Path> locations = locations(path, root).toList();
+    String name = path.replaceFirst(".*/", "").replaceFirst("(-\\d+\\.\\d.*)?\\.\\w+$", "");
+    List<Predicate<Program>> rules =
+        List.of(
+            program -> locations.contains(program.path()),
+            // The path may be absolute on the author's machine.
+            program ->
+                root.relativize(program.path()).getNameCount() > 1
+                    && path.endsWith("/" + root.relativize(program.path())),
+            program -> program.declaredName().filter(name::equals).isPresent(),
+            program ->
+                !file.startsWith(program.path())
+                    && locations.stream().anyMatch(it -> it.startsWith(program.path())),
+            program -> SourceTree.stem(program.path()).equals(name));
+    return rules.stream()
+        .map(rule -> filter(programs, rule))
+        .filter(matches -> !matches.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private Stream<Path> locations(String path, Path root) {
+    String relative = path.replaceFirst("^\\$[^/]*/", ""); // such as $PWD/
+    return Stream.of(file.getParent(), root)
+        .filter(_ -> relative.matches("\\p{Graph}+"))
+        .map(directory -> directory.resolve(relative).normalize())
+        .filter(location -> location.startsWith(root))
+        .distinct();
+  }
+
+  private static List<Program> filter(List<Program> programs, Predicate<Program> rule) {
+    return programs.stream().filter(rule).toList();
+  }
+}

@@ -1,0 +1,102 @@
+package glomers.bench.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code maelstrom-bench.txt} as people type it. */
+final class ChoiceFileTest {
+
+  private Repository repository;
+  private Path node;
+
+  @BeforeEach
+  void createRepository(@TempDir Path directory) throws IOException {
+    repository = Repository.in(directory);
+    node = repository.write("my node.py", "");
+  }
+
+  private Choice choose(String line) {
+    repository.write(ChoiceFile.NAME, "# Don't edit\n" + line + "\n");
+    return repository.open("").choose("3c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3c | 'my node.py' -- --name 'a #1'",
+        "3c|\"my node.py\" -- --name \"a #1\"",
+        "3c | 'my node.py' -- --name 'a #1'  # my best, isn't it | yes",
+        "3c | 'my node.py' | -- --name 'a #1'",
+        "| 3c | 'my node.py' -- --name 'a #1' |",
+        "3c | “my node.py” -- --name ‘a #1’",
+        "\u00a03c\u00a0|\u00a0'my node.py'\u00a0--\t--name\u202f'a #1'\u00a0",
+        "3C | 'my node.py' -- --name 'a #1'"
+      })
+  void a_line_gives_the_intended_program_and_arguments(String line) {
+    Choice choice = choose(line);
+    assertThat(choice.program().path()).isEqualTo(node);
+    assertThat(choice.options()).containsExactly("--", "--name", "a #1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      value = {
+        "3c | 'my node.py' | fast; neither a command nor --",
+        "3c | 'my node.py; unclosed quote",
+        "3c | “my node.py; unclosed quote",
+        "3c | 'my node.py' — --batch 1; typographic dash",
+        "3c | 'My Node.py'; Did you mean my node.py?",
+        "3c | build: make; neither a program nor a run command",
+        "3c | run: ./node | tee log; For a pipeline, write a script",
+        "3c | run:; empty run command",
+        "challenge | program; the challenge 'challenge'"
+      })
+  void an_unclear_line_is_reported_with_its_number(String line, String problem) {
+    assertThatThrownBy(() -> choose(line))
+        .hasMessageContainingAll("Line 2", ChoiceFile.NAME, problem);
+  }
+
+  @Test
+  void the_name_of_the_file_may_be_in_another_letter_case() {
+    repository.write("Maelstrom-Bench.txt", "3c | 'my node.py'");
+    assertThat(repository.find("3c")).containsExactly("./my node.py");
+  }
+
+  @Test
+  void commands_are_shown_before_they_run_and_are_kept_when_options_are_saved() {
+    Choice choice = choose("3 | Build: touch built || true | run: ./node “a | b” | -- x # fast");
+    assertThat(choice.program().kind())
+        .isEqualTo("build: touch built || true; run: ./node \"a | b\"");
+    assertThat(choice.arguments()).containsExactly("x");
+    assertThat(repository.root().resolve("built")).doesNotExist();
+
+    repository.open("").record("3c", choice.program().path(), List.of("--", "#1"));
+    Choice saved = repository.open("").choose("3c");
+    assertThat(saved.program()).isEqualTo(choice.program());
+    assertThat(saved.arguments()).containsExactly("#1");
+  }
+
+  @Test
+  void a_build_command_must_succeed_and_produce_the_named_file() {
+    Program failing = choose("3c | build: echo no rule && false | out").program();
+    assertThatThrownBy(() -> failing.build(repository.builder()))
+        .hasMessageContaining(":\nno rule");
+    Program idle = choose("3c | build: true | out").program();
+    assertThatThrownBy(() -> idle.build(repository.builder()))
+        .hasMessageContaining("did not produce");
+    assertThat(choose("3c | build: touch out | out").program().build(repository.builder()))
+        .isEqualTo(repository.root().resolve("out"));
+  }
+}
