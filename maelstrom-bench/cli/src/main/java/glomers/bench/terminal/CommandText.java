@@ -65,7 +65,9 @@ public final class CommandText {
     Path jar = Path.of(classPath).toAbsolutePath();
     boolean isJar = Files.isRegularFile(jar);
     if (isJar && Files.isExecutable(jar)) {
-      return List.of(jar.toString());
+      // Use the name under which the user started the bench, which may be a link on the PATH.
+      Path invoked = Path.of(System.getProperty("glomers.program", classPath));
+      return List.of((invoked.isAbsolute() ? invoked : jar).toString());
     }
     List<String> command = new ArrayList<>(List.of(JAVA));
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -1,5 +1,6 @@
 package glomers.bench.runner;
 
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun.Detail;
@@ -61,6 +62,11 @@ public record Policy(
      * @param reason why it cannot be simulated, as a sentence without its full stop
      */
     ProgramSource processes(String reason);
+
+    /** Returns the program as processes after the simulator has refused it, or throws. */
+    default ProgramSource afterRefusal(Guest.Unsupported refusal) {
+      return processes(refusal.reason());
+    }
   }
 
   private static Policy of(Stop stop, Detail detail, IntFunction<Repetition> repetition) {

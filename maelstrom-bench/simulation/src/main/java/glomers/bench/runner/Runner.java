@@ -141,7 +141,7 @@ public final class Runner {
           add(run);
         }
       } catch (Guest.Unsupported e) {
-        processes = Optional.of(policy.fallback().orElseThrow(() -> e).processes(e.reason()));
+        processes = Optional.of(policy.fallback().orElseThrow(() -> e).afterRefusal(e));
       }
     }
   }

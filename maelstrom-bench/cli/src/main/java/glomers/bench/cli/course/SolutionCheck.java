@@ -368,25 +368,34 @@ final class SolutionCheck {
     Policy policy = Policy.CHECK.shrinkingFor(flags.shrinkSeconds());
     return run.perform(
         stages,
-        solution.needsSimulation
-            ? policy
-            : policy.fallingBackTo(reason -> fallBack(solution, reason)));
+        solution.needsSimulation ? policy : policy.fallingBackTo(fallback(solution)));
+  }
+
+  private Policy.Fallback fallback(Solution solution) {
+    return new Policy.Fallback() {
+      @Override
+      public ProgramSource processes(String reason) {
+        return fallBack(solution, reason);
+      }
+
+      @Override
+      public ProgramSource afterRefusal(Guest.Unsupported refusal) {
+        Programs.requireProcessesAreOnlyWay(refusal);
+        return processes(refusal.reason());
+      }
+    };
   }
 
   /** Loads the program for simulation if possible, and otherwise as processes. */
   private ProgramSource load(Solution solution) {
     try {
-      Optional<String> obstacle = solution.program.simulationObstacle();
-      if (obstacle.isPresent()) {
-        throw new Guest.Unsupported(
-            obstacle.get(), "To run it as processes, leave out --simulate.");
-      }
       return Programs.load(
           solution.flags.bin, solution.flags.arguments, solution.flags.nodeOptions);
     } catch (Guest.Unsupported | UsageException e) {
       if (solution.needsSimulation) {
         throw e;
       }
+      Programs.requireProcessesAreOnlyWay(e);
       return fallBack(
           solution, e instanceof Guest.Unsupported refusal ? refusal.reason() : e.getMessage());
     }
@@ -396,7 +405,9 @@ final class SolutionCheck {
   private ProgramSource fallBack(Solution solution, String reason) {
     ProgramSource processes = processes(solution);
     String line =
-        format("  %s, so the nodes run as processes; %s.", reason, howToSimulate(solution.program));
+        format(
+            "  %s, so the nodes run as processes, which can change your files; %s.",
+            reason, howToSimulate(solution.program));
     if (printedOnce.add(line)) {
       terminal.println(line);
     }
@@ -413,9 +424,6 @@ final class SolutionCheck {
   }
 
   private static String howToSimulate(Program program) {
-    if (program.simulationObstacle().isPresent()) {
-      return "on Linux, you can also simulate it as a jar";
-    }
     if (TracedProgram.isSupported()) {
       return "add --simulate to insist on simulation";
     }
