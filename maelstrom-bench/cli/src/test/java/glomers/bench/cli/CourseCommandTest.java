@@ -2,7 +2,9 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.linux.TracedProgram;
 import glomers.bench.suite.Challenge;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
@@ -193,18 +195,15 @@ final class CourseCommandTest {
 
   @Test
   @Tag("thorough")
-  void a_program_that_cannot_be_simulated_runs_as_processes() throws IOException {
+  void a_java_file_that_does_not_use_the_library_is_traced() throws IOException {
+    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
     Files.writeString(
         repository.resolve("Echo.java"),
         "void main() { System.err.println(\"usage: node CHALLENGE\"); } // echo_ok");
     BenchCli bench = run("1");
     assertThat(bench.out())
-        .containsSubsequence(
-            "so the nodes run as processes",
-            "as processes in",
-            "usage: node CHALLENGE",
-            "needs arguments");
-    assertThat(run("1 --simulate").status()).isEqualTo(254);
+        .containsSubsequence("simulated in", "usage: node CHALLENGE", "needs arguments");
+    assertThat(repository.resolve("store/.gitignore")).hasContent("*");
   }
 
   @Test
@@ -227,7 +226,8 @@ final class CourseCommandTest {
         }
         """);
     assertThat(run("1 --no-quick --time-limit 2").out())
-        .containsSubsequence("  Message storm", "as processes;", "as processes in");
+        .containsSubsequence(
+            "  Message storm", "as processes, which can change your files;", "as processes in");
     assertThat(run("1 --rules all --no-quick --no-shrink").out()).contains("\nINVALID  1 fails");
   }
 

@@ -249,14 +249,12 @@ final class NativeProgramTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "rm NOTES; exec python3 PYTHON               | To protect them, the bench traces it",
+        "rm NOTES; exec python3 PYTHON               | changes files before it starts its interpreter",
         "python3 -c pass; rm NOTES; exec NATIVE      | Simulating",
         "cp -a NOTES NOTES.old; rm NOTES; exec NATIVE | Simulating",
-        "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating",
-        "cat NOTES > /dev/null; python3 PYTHON       | can change your files"
+        "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating"
       })
-  void a_wrapper_script_runs_untraced_only_after_a_warning(String line, String start)
-      throws Exception {
+  void a_wrapper_script_that_changes_files_is_traced(String line, String start) throws Exception {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "python3 -V").start().waitFor() == 0, "there is no python3");
     Path notes = Files.writeString(folder.resolve("notes"), "kept");

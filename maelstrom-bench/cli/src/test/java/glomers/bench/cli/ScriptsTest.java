@@ -3,7 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import glomers.bench.lockstep.LockstepProgram;
+import glomers.bench.project.Script;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +118,7 @@ final class ScriptsTest {
   void the_bench_waits_for_an_interpreter_whose_second_start_is_slow() throws IOException {
     Path node = Files.copy(NODES.resolve("gossip.py"), folder.resolve("gossip.py"));
     String script =
-        "#!/bin/sh\n[ -e %1$s.started ] && sleep 12\n[ -z \"$LOCKSTEP\" ] || : > %1$s.started\nexec python3 %1$s\n";
+        "#!/bin/sh\n[ -e started ] && sleep 12\n[ -z \"$LOCKSTEP\" ] || : > started\nexec python3 %s\n";
     BenchCli bench =
         simulate(
             ShellNode.write(folder, script.formatted(node)),
@@ -129,7 +129,7 @@ final class ScriptsTest {
   @Tag("thorough")
   @Test
   void a_typescript_node_is_reproducible_from_the_seed() {
-    threads_timers_and_randomness_are_reproducible_from_the_seed("gossip.ts");
+    threads_timers_and_randomness_are_reproducible_from_the_seed("gossip_typed.ts");
   }
 
   @Tag("thorough")
@@ -298,9 +298,9 @@ final class ScriptsTest {
   @Test
   void the_shebang_line_identifies_a_script_without_an_extension() throws IOException {
     Path node = Files.writeString(folder.resolve("node"), "#!/usr/bin/env -S python3 -u\n");
-    assertThat(LockstepProgram.isScript(node)).isTrue();
+    assertThat(Script.isScript(node)).isTrue();
     Files.writeString(node, "echo starts node.py with python\n");
-    assertThat(LockstepProgram.isScript(node)).isFalse();
+    assertThat(Script.isScript(node)).isFalse();
   }
 
   @Test
@@ -311,6 +311,6 @@ final class ScriptsTest {
       files.putNextEntry(new ZipEntry("Main.class"));
     }
     Path node = Files.write(folder.resolve("node.jar"), jar.toByteArray());
-    assertThat(LockstepProgram.isScript(node)).isFalse();
+    assertThat(Script.isScript(node)).isFalse();
   }
 }

@@ -132,7 +132,8 @@ final class SourceProgramTest {
     assertThat(twice.err()).contains("Counting.main starts a second node");
 
     Files.writeString(
-        source, "void main(String[] options) { throw new IllegalStateException(\"no idea\"); }");
+        source,
+        "import glomers.core.runtime.Nodes; void main(String[] options) { throw new IllegalStateException(\"no idea\"); }");
     BenchCli failed = BenchCli.run(OPTIONS + source + " --simulate");
     assertThat(failed.status()).isEqualTo(254);
     assertThat(failed.err())

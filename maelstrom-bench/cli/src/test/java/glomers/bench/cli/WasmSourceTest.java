@@ -175,7 +175,8 @@ final class WasmSourceTest {
     Path file = Files.writeString(folder.resolve(name), "nonsense");
     BenchCli bench = BenchCli.run(OPTIONS + file);
     assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err()).contains(name + " does not compile. Output of " + compiler, "nonsense");
+    assertThat(bench.err())
+        .contains(name + " does not compile. " + compiler, " failed in ", "nonsense");
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@
 #define MATCH(call) if (!strcmp(name, #call)) return SYS_##call
 
 static unsigned number_of(const char *name) {
+  MATCH(landlock_create_ruleset);
   MATCH(memfd_create);
   MATCH(personality);
   MATCH(pidfd_getfd);

@@ -1,0 +1,270 @@
+package glomers.bench.cli;
+
+import static glomers.bench.project.Repository.assumeInstalled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import glomers.bench.linux.TracedProgram;
+import glomers.bench.project.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Starts each kind of program in every mode, and requires the same interpreter, packages and
+ * arguments. Each node reports all three on STDERR and exits, so a run takes no time.
+ */
+@Tag("thorough")
+final class SameProgramTest {
+
+  private static final String JAVA_NODE =
+      """
+      package example;
+
+      public class Echo { // echo_ok
+        public static void main(String[] arguments) {
+          System.err.println("[java " + library.Library.WORD.get() + " " + String.join(",", arguments) + "]");
+          System.exit(3);
+        }
+      }
+      """;
+
+  private static final String JAVA_LIBRARY =
+      """
+      package library;
+
+      public class Library {
+        public static final java.util.function.Supplier<String> WORD = () -> "library";
+      }
+      """;
+
+  private static final String POM =
+      """
+      <project>
+        <modelVersion>4.0.0</modelVersion>
+        <groupId>example</groupId> <artifactId>%s</artifactId> <version>1</version>
+        <properties>
+          <maven.compiler.source>17</maven.compiler.source>
+          <maven.compiler.target>17</maven.compiler.target>
+        </properties>
+        %s
+      </project>
+      """;
+
+  enum Kind {
+    PYTHON("python3", ".venv") {
+      @Override
+      void write(Repository repository) throws Exception {
+        Path venv = repository.root().resolve(".venv");
+        new ProcessBuilder("python3", "-m", "venv", "--without-pip", "" + venv).start().waitFor();
+        try (Stream<Path> files = Files.walk(venv)) {
+          Path packages =
+              files.filter(it -> it.endsWith("site-packages")).findFirst().orElseThrow();
+          Files.writeString(packages.resolve("installed.py"), "word = 'library'");
+        }
+        repository.write("nodes/words.py", "from installed import word # echo_ok");
+        repository.write(
+            "nodes/echo.py",
+            """
+            import os, sys
+            from .words import word
+            sys.exit('[%s %s %s]' % (os.path.basename(sys.prefix), word, ','.join(sys.argv[1:])))
+            """);
+      }
+    },
+    NODE_JS("node26", "v26") {
+      @Override
+      void write(Repository repository) throws IOException {
+        repository.link("node_modules/.bin/node", assumeInstalled("node26"));
+        repository.write("node_modules/installed/index.js", "exports.word = 'library'");
+        repository.writeExecutable(
+            "echo",
+            "#!/usr/bin/env node\nconst { word } = require('installed');\n"
+                + report("process.version.slice(0, 3)"));
+      }
+    },
+    TSX("node", "tsx") {
+      @Override
+      void write(Repository repository) {
+        // Only tsx resolves this path, and Node.js has no enums.
+        repository.write(
+            "tsconfig.json", "{\"compilerOptions\": {\"paths\": {\"#*\": [\"./lib/*\"]}}}");
+        repository.write(
+            "lib/words.ts", "export enum Name { Tsx = 'tsx' }; export const word = 'library';");
+        repository.write(
+            "echo.ts",
+            "#!/usr/bin/env tsx\nimport { Name, word } from '#words';\n" + report("Name.Tsx"));
+      }
+    },
+    DENO("deno", "deno") {
+      @Override
+      void write(Repository repository) {
+        repository.write("deno.json", "{\"imports\": {\"words\": \"./lib/words.ts\"}}");
+        repository.write("lib/words.ts", "export const word: string = 'library';");
+        repository.write(
+            "echo.ts", "import { word } from 'words';\n" + report("Deno.version.deno && 'deno'"));
+      }
+    },
+    JAVA_SOURCE("sh", "java") {
+      @Override
+      void write(Repository repository) {
+        repository.write("example/Echo.java", JAVA_NODE);
+        repository.write("library/Library.java", JAVA_LIBRARY);
+      }
+    },
+    MAVEN("mvn", "java") {
+      @Override
+      void write(Repository repository) {
+        String modules = "<modules><module>node</module><module>library</module></modules>";
+        String dependency =
+            "<groupId>example</groupId><artifactId>library</artifactId><version>1</version>";
+        repository.write("pom.xml", POM.formatted("all", "<packaging>pom</packaging>" + modules));
+        repository.write("library/pom.xml", POM.formatted("library", ""));
+        repository.write(
+            "node/pom.xml",
+            POM.formatted(
+                "node",
+                "<dependencies><dependency>" + dependency + "</dependency></dependencies>"));
+        writeModules(repository);
+      }
+    },
+    GRADLE("gradle", "java") {
+      @Override
+      void write(Repository repository) {
+        repository.write("gradle.properties", "org.gradle.daemon=false");
+        repository.write("settings.gradle", "include 'node', 'library'");
+        repository.write("library/build.gradle", "plugins { id 'java' }");
+        repository.write(
+            "node/build.gradle",
+            "plugins { id 'java' }\ndependencies { implementation project(':library') }");
+        writeModules(repository);
+      }
+    },
+    GO("go", "go") {
+      @Override
+      void write(Repository repository) {
+        repository.write("go.mod", "module nodes\n");
+        repository.write("words/words.go", "package words\n\nconst Word = \"library\"\n");
+        repository.write(
+            "echo/main.go",
+            """
+            package main
+
+            import ("nodes/words"; "os"; "strings")
+
+            func main() { println("[go", words.Word, strings.Join(os.Args[1:], ",") + "]"); os.Exit(3) }
+            """);
+      }
+    },
+    CARGO("cargo", "rust") {
+      @Override
+      void write(Repository repository) {
+        repository.write(
+            "Cargo.toml",
+            """
+            [package]
+            name = "nodes"
+            version = "0.1.0"
+            edition = "2021"
+
+            [features]
+            words = []
+
+            [[bin]]
+            name = "echo"
+            required-features = ["words"]
+            """);
+        repository.write(
+            "src/lib.rs", "#[cfg(feature = \"words\")] pub const WORD: &str = \"library\";");
+        repository.write(
+            "src/bin/echo.rs",
+            """
+            fn main() {
+              eprintln!("[rust {} {}]", nodes::WORD, std::env::args().skip(1).collect::<Vec<_>>().join(","));
+              std::process::exit(3)
+            }
+            """);
+      }
+    },
+    RECORDED_COMMANDS("cc", "recorded") {
+      @Override
+      void write(Repository repository) {
+        repository.write(
+            "maelstrom-bench.txt",
+            "1 | build: cc -DWORD='\"library\"' -o node node.c | run: NAME=recorded ./node\n");
+        repository.write(
+            "node.c",
+            """
+            #include <stdio.h>
+            #include <stdlib.h>
+            int main(int count, char **words) {
+              fprintf(stderr, "[%s %s %s,%s]\\n", getenv("NAME"), WORD, words[1], words[count - 1]);
+              return 3;
+            }
+            """);
+      }
+    };
+
+    private final String tool;
+    private final String interpreter;
+
+    Kind(String tool, String interpreter) {
+      this.tool = tool;
+      this.interpreter = interpreter;
+    }
+
+    abstract void write(Repository repository) throws Exception;
+
+    private static String report(String interpreter) {
+      return "console.error(`[${%s} ${word} ${process.argv.slice(2)}]`); // echo_ok\nprocess.exit(3);\n"
+          .formatted(interpreter);
+    }
+
+    private static void writeModules(Repository repository) {
+      repository.write("node/src/main/java/example/Echo.java", JAVA_NODE);
+      repository.write("library/src/main/java/library/Library.java", JAVA_LIBRARY);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void every_mode_starts_the_same_program(Kind kind, @TempDir Path directory) throws Exception {
+    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    assumeInstalled(kind.tool);
+    Repository repository = Repository.in(directory);
+    kind.write(repository);
+    String expected = "[" + kind.interpreter + " library --name,two words]";
+    String check = "1 --no-shrink --no-store -C " + repository.root();
+
+    String processes = bin(start(check + " --processes", expected));
+    String simulated = bin(start(check, expected));
+    String test = "test -w echo --node-count 1 --no-shrink --no-store --bin ";
+    start(test + processes, expected);
+    start(test + simulated + " --simulate", expected);
+    start(test + simulated + " --simulate --trace", expected);
+    start("swarm -w echo --runs 1 --no-shrink --no-store --bin " + simulated, expected);
+  }
+
+  private static String start(String command, String expected) {
+    BenchCli bench = BenchCli.run(command, "--", "--name", "two words");
+    assumeFalse(bench.err().contains("needs tsx, which is not installed"), "there is no tsx");
+    assertThat(bench.out()).as("%s: %s", command, bench.err()).contains(expected);
+    return bench.out();
+  }
+
+  /** Returns the program that the output's reproduce line names. */
+  private static String bin(String output) {
+    Matcher line =
+        Pattern.compile("reproduce .* --bin (\\S+) .*-- --name 'two words'").matcher(output);
+    assertThat(line.find()).as(output).isTrue();
+    return line.group(1);
+  }
+}
