@@ -1,13 +1,15 @@
 package glomers.bench.project;
 
+import glomers.bench.options.Settings;
+import glomers.bench.suite.Challenge;
 import glomers.bench.suite.Course;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,18 +62,18 @@ record TestLine(
     if (value(words, "--bin").isEmpty() || words.contains("--simulate")) {
       return Optional.empty();
     }
-    Map<String, Long> agreement =
-        Course.challenges().stream()
-            .flatMap(id -> Course.scenarios(id).stream())
-            .filter(scenario -> value(scenario.arguments(), "-w").equals(value(words, "-w")))
-            .collect(
-                Collectors.toMap(
-                    scenario -> scenario.name().split("-")[0],
-                    scenario ->
-                        DISTINCTIVE.stream()
-                            .filter(it -> value(scenario.arguments(), it).equals(value(words, it)))
-                            .count(),
-                    Math::max));
+    Map<String, Long> agreement = new HashMap<>();
+    for (Challenge challenge : Course.ALL) {
+      if (challenge.workload().equals(value(words, "-w"))) {
+        for (Settings scenario : challenge.scenarios().values()) {
+          long equal =
+              DISTINCTIVE.stream()
+                  .filter(it -> value(scenario.words(), it).equals(value(words, it)))
+                  .count();
+          agreement.merge(challenge.id(), equal, Math::max);
+        }
+      }
+    }
     long best = agreement.values().stream().max(Long::compare).orElse(0L);
     List<String> challenges =
         agreement.keySet().stream()

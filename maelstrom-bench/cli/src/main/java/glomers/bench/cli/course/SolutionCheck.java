@@ -367,8 +367,7 @@ final class SolutionCheck {
     }
     Policy policy = Policy.CHECK.shrinkingFor(flags.shrinkSeconds());
     return run.perform(
-        stages,
-        solution.needsSimulation ? policy : policy.fallingBackTo(fallback(solution)));
+        stages, solution.needsSimulation ? policy : policy.fallingBackTo(fallback(solution)));
   }
 
   private Policy.Fallback fallback(Solution solution) {
