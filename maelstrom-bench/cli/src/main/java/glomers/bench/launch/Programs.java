@@ -115,13 +115,9 @@ public final class Programs {
   private static Launch describe(Path bin) throws IOException {
     Path file = bin.toRealPath(); // resolve links, as Maelstrom does
     if (JavaSource.isSource(bin)) {
-      // A traced run depends on the path of its classes, so that path must not change.
-      return JavaSource.launch(
-          file,
-          JavaSource.usesCore(file)
-              ? TemporaryFolder.create()
-              : builder().directoryFor(file).resolve("classes"));
+      return JavaSource.launch(file, TemporaryFolder.create(), builder());
     }
+
     if (Jars.isJar(file) && !TracedProgram.isNative(file)) {
       return Jars.launch(file);
     }
@@ -148,8 +144,11 @@ public final class Programs {
     } catch (Guest.Unsupported | IOException e) {
       return;
     }
-    String advice = "add --processes. The nodes can then change your files.";
-    throw new UsageException(refusal.getMessage().replace("leave out --simulate.", advice));
+    throw refusal instanceof Guest.Unsupported unsupported
+        ? new UsageException(
+            "%s. To run the nodes as processes, which can change your files, add --processes.",
+            unsupported.reason())
+        : refusal;
   }
 
   /** Throws a {@link UsageException} unless the file can be executed. */

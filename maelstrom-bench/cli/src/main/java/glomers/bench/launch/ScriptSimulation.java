@@ -21,11 +21,13 @@ import java.util.List;
  */
 record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOptions node) {
 
+  private static final String SHELLS = "(ba|da|z|k|fi)?sh";
+
   /** Matches the interpreters of scripts that may only start Python or Node.js. */
-  private static final String WRAPPERS = "(ba|da|z|k|fi)?sh|env|uv|npx|poetry|pipenv";
+  private static final String WRAPPERS = SHELLS + "|env|uv|npx|poetry|pipenv";
 
   ProgramSource load() throws IOException {
-    if (isWrapper()) {
+    if (launch.executableName().matches(SHELLS)) {
       Programs.requireRunnable(bin);
     }
     try {
@@ -38,7 +40,8 @@ record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOpt
         return tracedBecause(e.getMessage());
       } catch (Guest.Unsupported refusal) {
         throw new Guest.Unsupported(
-            "%s %s, and tracing it failed".formatted(bin, e.getMessage()), refusal.getMessage());
+            "%s %s, and tracing it failed: %s".formatted(bin, e.getMessage(), refusal.reason()),
+            "To run it as processes, leave out --simulate.");
       }
     }
   }

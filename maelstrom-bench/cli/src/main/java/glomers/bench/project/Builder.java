@@ -12,9 +12,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs build tools, and keeps their output outside the learner's repository.
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
  * @param progress receives a tool's progress lines about downloads and compilation
  */
 public record Builder(Path cache, Consumer<String> progress) {
+
+  private static final int POLL_MILLIS = 200;
 
   private static final String PROGRESS =
       "\\s*(Compiling|Download|Downloading|Blocking|go: downloading) .*";
@@ -42,7 +45,7 @@ public record Builder(Path cache, Consumer<String> progress) {
   }
 
   /** Returns the directory in the cache that belongs to a path or a command. */
-  public Path directoryFor(Object key) {
+  Path directoryFor(Object key) {
     byte[] name = key.toString().getBytes(StandardCharsets.UTF_8);
     return cache.resolve(UUID.nameUUIDFromBytes(name).toString().substring(0, 8));
   }
@@ -57,8 +60,7 @@ public record Builder(Path cache, Consumer<String> progress) {
     var content = new ByteArrayOutputStream();
     content.writeBytes(launch.script().getBytes(StandardCharsets.UTF_8));
     content.writeBytes(jar);
-    write(file, content.toByteArray()).toFile().setExecutable(true);
-    return file;
+    return write(file, content.toByteArray(), true);
   }
 
   /** Copies one of this package's resources into the cache, and returns the copy. */
@@ -70,10 +72,15 @@ public record Builder(Path cache, Consumer<String> progress) {
     }
   }
 
-  /** Replaces a file atomically, because another check may be using it. */
   Path write(Path file, byte[] content) {
+    return write(file, content, false);
+  }
+
+  /** Replaces a file atomically, because another check may be using it. */
+  private Path write(Path file, byte[] content, boolean isExecutable) {
     try {
       Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), "draft", "");
+      draft.toFile().setExecutable(isExecutable);
       return Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw cannotWrite(file, e);
@@ -110,45 +117,62 @@ public record Builder(Path cache, Consumer<String> progress) {
       List<String> command,
       Map<String, String> environment,
       String installation) {
-    Process process;
+    // Use files instead of pipes, which a build server that the tool leaves behind would keep open.
+    Path output = temporaryFile();
+    Path errors = temporaryFile();
     try {
       ProcessBuilder tool = new ProcessBuilder(command).directory(directory.toFile());
       tool.environment().putAll(environment);
-      process = tool.start();
+      Process process = tool.redirectOutput(output.toFile()).redirectError(errors.toFile()).start();
       process.getOutputStream().close();
+      reportProgress(process, errors);
+      if (process.exitValue() != 0) {
+        // Maven and Make report errors on standard output, where Cargo writes JSON.
+        Stream<String> messages =
+            Stream.concat(
+                read(errors).lines().filter(line -> !line.matches(PROGRESS)),
+                read(output).lines().filter(line -> !line.startsWith("{")));
+        throw new ProjectException(
+            "%s failed in %s:%s",
+            name, directory, messages.map("\n"::concat).collect(Collectors.joining()));
+      }
+      return read(output).stripTrailing();
     } catch (IOException e) {
       throw new ProjectException(
           "Cannot run %s, which %s needs. Install it from %s, and put it on your PATH.",
           command.getFirst(), directory, installation);
     }
-    CompletableFuture<String> output =
-        CompletableFuture.supplyAsync(
-            () ->
-                process
-                    .inputReader(StandardCharsets.UTF_8)
-                    .lines()
-                    .collect(Collectors.joining("\n")),
-            Thread::startVirtualThread);
-    StringBuilder messages = new StringBuilder();
-    process
-        .errorReader(StandardCharsets.UTF_8)
-        .lines()
-        .forEach(line -> {
-          if (line.matches(PROGRESS)) {
-            progress.accept(PlainText.line(line.strip()));
-          } else {
-            messages.append('\n').append(line);
-          }
-        });
-    if (process.onExit().join().exitValue() != 0) {
-      // Maven and Make report errors on standard output, where Cargo writes JSON.
-      output
-          .join()
-          .lines()
-          .filter(line -> !line.startsWith("{"))
-          .forEach(line -> messages.append('\n').append(line));
-      throw new ProjectException("%s failed in %s:%s", name, directory, messages);
+  }
+
+  private static Path temporaryFile() {
+    try {
+      Path file = Files.createTempFile("maelstrom-bench-", ".log");
+      file.toFile().deleteOnExit();
+      return file;
+    } catch (IOException e) {
+      throw new ProjectException("Cannot create a temporary file: %s.", e);
     }
-    return output.join();
+  }
+
+  /** Forwards a tool's progress lines until it exits. */
+  private void reportProgress(Process process, Path errors) throws IOException {
+    int reported = 0;
+    boolean hasExited;
+    do {
+      hasExited =
+          process.onExit().completeOnTimeout(null, POLL_MILLIS, TimeUnit.MILLISECONDS).join()
+              != null;
+      String text = read(errors);
+      int end = Math.max(reported, text.lastIndexOf('\n') + 1);
+      text.substring(reported, end)
+          .lines()
+          .filter(line -> line.matches(PROGRESS))
+          .forEach(line -> progress.accept(PlainText.line(line.strip())));
+      reported = end;
+    } while (!hasExited);
+  }
+
+  private static String read(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 }

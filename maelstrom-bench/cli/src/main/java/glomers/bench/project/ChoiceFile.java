@@ -24,14 +24,18 @@ record ChoiceFile(Path path) {
   /** Returns a directory's file, whose name may be in another letter case. */
   static ChoiceFile in(Path directory) {
     Path usual = directory.resolve(NAME);
-    return new ChoiceFile(
-        Files.exists(usual) ? usual : SourceTree.ignoringCase(usual).orElse(usual));
+    return new ChoiceFile(SourceTree.ignoringCase(usual).orElse(usual));
+  }
+
+  /** Returns the file by which a line identifies its program: the named file, or else this one. */
+  Path programOf(ChoiceLine line) {
+    return line.program().map(path::resolveSibling).orElse(path).normalize();
   }
 
   /** Returns the sentence that asks for the commands of a program. */
-  static String adviceOnCommands(String challenge, String usualBuild) {
-    return "Record how to build and start your program in %s, with a line like this:\n  %s | build: %s | run: PATH/TO/EXECUTABLE"
-        .formatted(NAME, challenge, usualBuild);
+  static String adviceOnCommands(String usualBuild) {
+    return "Record how to build and start your program in %s, with a line like this:\n  CHALLENGE | build: %s | run: PATH/TO/EXECUTABLE"
+        .formatted(NAME, usualBuild);
   }
 
   /** Returns the line that applies to a challenge. */
@@ -84,7 +88,9 @@ record ChoiceFile(Path path) {
    */
   void record(String challenge, List<String> words, Optional<ChoiceLine> commands) {
     List<String> lines = new ArrayList<>(lines());
-    lines.removeIf(line -> line.matches("(?i)\\h*" + challenge + "\\h*\\|.*"));
+    entries().stream()
+        .filter(entry -> entry.challenge().equals(challenge))
+        .forEach(entry -> lines.remove(entry.number() - 1));
     List<String> columns = new ArrayList<>(List.of(challenge));
     commands.flatMap(ChoiceLine::build).ifPresent(command -> columns.add("build: " + command));
     commands.flatMap(ChoiceLine::run).ifPresent(command -> columns.add("run: " + command));

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One line of the choice file, such as {@code 3c | cmd/x -- arguments} or {@code 3c | build: make |
@@ -29,9 +29,8 @@ record ChoiceLine(
   private static final Pattern QUOTED =
       Pattern.compile("'([^']*)'|\"([^\"]*)\"|(?<![^\\h|=])(?:[“„]([^“”]*)[”“]|‘([^’]*)’)");
 
-  /** Matches a comment, a shell's {@code ||}, a bar or a word. */
-  private static final Pattern TOKEN =
-      Pattern.compile("(?<!\\H)#.*|\\|\\|?|(?:" + QUOTED + "|[^\\h|'\"])++");
+  /** Matches a shell's {@code ||}, a bar or a word. */
+  private static final Pattern TOKEN = Pattern.compile("\\|\\|?|(?:" + QUOTED + "|[^\\h|'\"])++");
 
   private static final Pattern COMMAND = Pattern.compile("(?i)(build|run) ?: ?(.*)");
 
@@ -82,20 +81,43 @@ record ChoiceLine(
             Optional.ofNullable(commands.get("run"))));
   }
 
+  /**
+   * Returns the words that may name the program's source files. The files that a command builds or
+   * redirects its output to are left out, because every check writes them.
+   */
+  Stream<String> inputs() {
+    Stream<String> runWords =
+        TOKEN
+            .matcher(run.orElse(""))
+            .results()
+            .map(word -> unquoted(word.group()))
+            .takeWhile(word -> !word.contains(">"))
+            .filter(word -> word.matches("[^-].*\\.\\w+"));
+    return build.isPresent() ? Stream.empty() : Stream.concat(program.stream(), runWords);
+  }
+
   /** Splits a line into the words of its columns, and drops comments and empty columns. */
   private static List<List<String>> columns(String text) {
-    require(TOKEN.matcher(text).replaceAll("").matches("\\h*"), "has an unclosed quote");
     List<List<String>> columns = new ArrayList<>(List.of(new ArrayList<>()));
-    for (String token : TOKEN.matcher(text).results().map(MatchResult::group).toList()) {
+    Matcher tokens = TOKEN.matcher(text);
+    for (int end = 0; !text.substring(end).matches("\\h*"); end = tokens.end()) {
+      require(
+          tokens.find() && text.substring(end, tokens.start()).matches("\\h*"),
+          "has an unclosed quote");
+      String token = tokens.group();
+      // Released files contain unquoted arguments such as #1.
+      if (token.matches(columns.getLast().contains("--") ? "#+" : "#.*")) {
+        break;
+      }
+      require(
+          !token.matches("[“„‘].*") || QUOTED.matcher(token).lookingAt(), "has an unclosed quote");
       if (token.equals("|")) {
         columns.add(new ArrayList<>());
-      } else if (!token.startsWith("#")) {
-        require(
-            !token.matches("[“„‘].*") || QUOTED.matcher(token).lookingAt(),
-            "has an unclosed quote");
+      } else {
         columns.getLast().add(token);
       }
     }
+
     columns.removeIf(List::isEmpty);
     return columns;
   }

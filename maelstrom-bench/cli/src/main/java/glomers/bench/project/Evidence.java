@@ -116,10 +116,6 @@ record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Progra
         reason += ", which adds -- " + String.join(" ", line.arguments());
       }
     }
-    Program program = candidate.program();
-    return new Choice(
-        program instanceof UnbuiltProgram unbuilt ? unbuilt.forChallenge(challenge) : program,
-        reason,
-        List.of());
+    return new Choice(candidate.program(), reason, List.of());
   }
 }

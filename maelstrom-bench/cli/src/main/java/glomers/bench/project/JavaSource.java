@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.tools.FileObject;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject.Kind;
 import javax.tools.ToolProvider;
@@ -35,6 +36,9 @@ import javax.tools.ToolProvider;
  */
 public record JavaSource(Path classes, String className) {
 
+  private static final Pattern OWN_PACKAGE =
+      Pattern.compile("(?<![\\w.])glomers\\.(core|bench)\\.");
+
   /** Returns whether the path names a Java source file. */
   public static boolean isSource(Path bin) {
     return bin.toString().endsWith(".java") && !Files.isDirectory(bin);
@@ -42,20 +46,37 @@ public record JavaSource(Path classes, String className) {
 
   /** Returns whether a source file is built on {@code maelstrom-core}. */
   public static boolean usesCore(Path source) {
-    return SourceTree.text(source).contains("glomers.");
+    return SourceTree.hasCode(source, OWN_PACKAGE);
   }
 
-  /** Describes how to start a source file: by its launcher line, or else on the bench's Java. */
-  public static Launch launch(Path source, Path classes) {
-    return LauncherLine.command(source)
-        .map(command -> new Launch(source, command, Optional.empty(), Map.of()))
-        .orElseGet(() -> {
-          String main = compile(source, classes).className;
-          return Jars.launch(
-              source,
-              Jars.OWN_JAVA_HOME,
-              List.of("-Xmx256m", "--class-path", classPath(classes), main));
-        });
+  /**
+   * Describes how to start a source file: by its launcher line, or else on the bench's Java.
+   *
+   * @param scratch an empty folder for the compiler's output
+   */
+  public static Launch launch(Path source, Path scratch, Builder builder) throws IOException {
+    Optional<List<String>> launcher = LauncherLine.command(source);
+    if (launcher.isPresent()) {
+      return new Launch(source, launcher.get(), Optional.empty(), Map.of());
+    }
+    String main = compile(source, scratch).className;
+    Path classes = usesCore(source) ? scratch : copyToCache(scratch, source, builder);
+    return Jars.launch(
+        source, Jars.OWN_JAVA_HOME, List.of("-Xmx256m", "--class-path", classPath(classes), main));
+  }
+
+  /**
+   * Gives the classes the same path in every command, because a traced run depends on that path. No
+   * class is deleted there, because another command may be running them.
+   */
+  private static Path copyToCache(Path classes, Path source, Builder builder) throws IOException {
+    Path copy = builder.directoryFor(source).resolve("classes");
+    try (Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        builder.write(copy.resolve(classes.relativize(file)), Files.readAllBytes(file));
+      }
+    }
+    return copy;
   }
 
   /**
@@ -72,8 +93,7 @@ public record JavaSource(Path classes, String className) {
     List<String> options = List.of("--class-path", classPath(classes), "-proc:none", "-g");
     var messages = new StringWriter();
     try (var files = compiler.getStandardFileManager(null, null, null)) {
-      files.setLocationFromPaths(CLASS_OUTPUT, List.of(Files.createDirectories(classes)));
-      files.list(CLASS_OUTPUT, "", Set.of(Kind.CLASS), true).forEach(FileObject::delete);
+      files.setLocationFromPaths(CLASS_OUTPUT, List.of(classes));
       files.setLocationFromPaths(
           SOURCE_PATH, usesCore(source) ? List.of() : List.of(sourceRoot(source)));
       var sources = files.getJavaFileObjects(source);

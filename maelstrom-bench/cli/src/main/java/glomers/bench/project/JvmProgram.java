@@ -53,14 +53,16 @@ record JvmProgram(Path path, Path module, Path main, List<Path> sources, List<Pa
         boolean isAlone = mains.size() == 1;
         boolean ownsPackage =
             mains.stream().filter(other -> other.startsWith(main.getParent())).count() == 1;
+        // A module's only main may start one of several servers, so count only those that it uses.
         List<Path> own =
-            sources.stream()
-                .filter(file ->
-                    isAlone
-                        || (ownsPackage ? file.startsWith(main.getParent()) : file.equals(main)))
-                .toList();
-        programs.add(
-            new JvmProgram(isAlone ? module : main, module, main, own, references.apply(own)));
+            isAlone
+                ? references.apply(List.of(main)).stream().filter(sources::contains).toList()
+                : sources.stream()
+                    .filter(
+                        file -> ownsPackage ? file.startsWith(main.getParent()) : file.equals(main))
+                    .toList();
+        List<Path> library = references.apply(isAlone ? sources : own);
+        programs.add(new JvmProgram(isAlone ? module : main, module, main, own, library));
       }
     });
     return programs;
@@ -94,7 +96,7 @@ record JvmProgram(Path path, Path module, Path main, List<Path> sources, List<Pa
     Function<Path, List<Path>> mentioned =
         source ->
             TYPE_NAME
-                .matcher(SourceTree.text(source))
+                .matcher(SourceTree.code(source))
                 .results()
                 .map(MatchResult::group)
                 .distinct()

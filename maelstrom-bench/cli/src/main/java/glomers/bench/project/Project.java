@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 /** A learner's repository, seen from the directory in which the command runs. */
 public final class Project {
 
-  private static final List<String> MANIFESTS =
-      List.of("go.mod", "Cargo.toml", "settings.gradle", "settings.gradle.kts", "pom.xml");
-
   private final Path workingDirectory;
   private final Path root;
   private final ChoiceFile choiceFile;
@@ -39,9 +36,11 @@ public final class Project {
   private static Path rootOf(Path directory) {
     // A repository of dotfiles in the home directory is not the learner's project.
     Path home = Path.of(System.getProperty("user.home"));
-    return nearest(directory, List.of(ChoiceFile.NAME, ".git"))
+    return SourceTree.ancestors(directory)
+        .filter(it -> Files.exists(ChoiceFile.in(it).path()) || Files.exists(it.resolve(".git")))
+        .findFirst()
         .filter(found -> !found.equals(home))
-        .or(() -> nearest(directory, MANIFESTS))
+        .or(() -> nearest(directory, SourceTree.MANIFESTS))
         .orElse(directory);
   }
 
@@ -78,7 +77,7 @@ public final class Project {
   }
 
   private Program recordedProgram(String challenge, ChoiceLine line) {
-    Path path = line.program().map(root::resolve).orElse(choiceFile.path()).normalize();
+    Path path = choiceFile.programOf(line);
     if (line.build().isPresent() || line.run().isPresent()) {
       return new RecordedProgram(path, root, line.build(), line.run());
     }
@@ -157,11 +156,13 @@ public final class Project {
         !isDirectory
             && (SourceTree.extension(path).matches("go|rs")
                 || JvmProgram.moduleOf(path).isPresent());
-    if (!isDirectory
-        && !isSource
-        && !SourceTree.extension(path).matches("toml|mod|xml|gradle|kts")) {
-      return new Choice(FileProgram.named(path), "", List.of());
+    if (!isDirectory && !isSource && !SourceTree.isManifest(path)) {
+      // The simulator compiles a single C or Zig file to WebAssembly.
+      boolean isUnbuilt = UnbuiltProgram.needsCommands(path) && WasmSource.of(path).isEmpty();
+      return new Choice(
+          isUnbuilt ? new UnbuiltProgram(path, List.of()) : FileProgram.named(path), "", List.of());
     }
+
     List<Candidate> candidates = candidatesIn(isDirectory ? path : path.getParent());
     if (isSource) {
       candidates = candidates.stream().filter(it -> it.program().sources().contains(path)).toList();
@@ -194,7 +195,7 @@ public final class Project {
     if (programs.isEmpty()) {
       throw new ProjectException(
           "Found no Go main package, Cargo binary, Maven or Gradle module, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH\nDo you use another toolchain? %s",
-          directory, challenge, ChoiceFile.adviceOnCommands(challenge, "make"));
+          directory, challenge, ChoiceFile.adviceOnCommands("make"));
     }
     throw new ProjectException(
         "%s\n%s\nName your program, and add --save to record the choice in %s:\n  maelstrom-bench %s PATH --save",
@@ -275,14 +276,8 @@ public final class Project {
     Path file = workingDirectory.resolve(program).normalize();
     // Keep the recorded commands, unless the user has named another program.
     Optional<ChoiceLine> commands =
-        choiceFile
-            .line(challenge)
-            .filter(line ->
-                line.program()
-                    .map(root::resolve)
-                    .orElse(choiceFile.path())
-                    .normalize()
-                    .equals(file));
+        choiceFile.line(challenge).filter(line -> choiceFile.programOf(line).equals(file));
+
     List<String> words = new ArrayList<>(options);
     if (commands.flatMap(ChoiceLine::run).isEmpty()) {
       String path = root.relativize(commands.isPresent() ? file : real(file)).toString();
@@ -297,9 +292,8 @@ public final class Project {
     List<Path> others = new ArrayList<>(List.of(choiceFile.path()));
     program.map(workingDirectory::resolve).ifPresent(others::add);
     List<ChoiceLine> lines = choiceFile.entries();
-    lines.stream()
-        .filter(line -> line.build().isEmpty())
-        .forEach(line -> line.program().map(root::resolve).ifPresent(others::add));
+    lines.stream().flatMap(ChoiceLine::inputs).map(root::resolve).forEach(others::add);
+
     boolean hasBuildCommand = lines.stream().anyMatch(line -> line.build().isPresent());
     return new SourceWatcher(root, others.stream().distinct().toList(), hasBuildCommand);
   }

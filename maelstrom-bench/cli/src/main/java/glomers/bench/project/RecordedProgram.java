@@ -28,6 +28,10 @@ record RecordedProgram(Path path, Path directory, Optional<String> build, Option
   @Override
   public Path build(Builder builder) {
     build.ifPresent(command -> builder.runShell(directory, command));
+    return Staleness.recordBuild(this, executable(builder), builder);
+  }
+
+  private Path executable(Builder builder) {
     if (run.isPresent()) {
       List<String> command = List.of("/bin/sh", "-c", run.get() + " \"$@\"", "sh");
       // Each run command gets its own launcher, which the reproduce lines name.
@@ -46,5 +50,15 @@ record RecordedProgram(Path path, Path directory, Optional<String> build, Option
   @Override
   public List<Path> sources() {
     return List.of();
+  }
+
+  /**
+   * Returns all sources that need a build, because the bench cannot tell which the command uses.
+   */
+  @Override
+  public List<Path> librarySources() {
+    return build.isEmpty()
+        ? List.of()
+        : SourceTree.filesIfFew(directory).stream().filter(SourceTree::isCompiledSource).toList();
   }
 }

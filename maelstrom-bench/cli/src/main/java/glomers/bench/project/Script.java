@@ -38,7 +38,7 @@ public final class Script {
   private static final Pattern USES_BUN = Pattern.compile("\\bBun\\.[a-z]|\\bfrom\\s+['\"]bun\\b");
   private static final Pattern TYPESCRIPT_LOADER =
       Pattern.compile("(?:npx (?:-y |--yes )?)?(tsx|ts-node)(?: -T| --transpile-only| --esm)*");
-  private static final Pattern RELATIVE_IMPORT = Pattern.compile("(?m)^from\\s+\\.");
+  private static final Pattern RELATIVE_IMPORT = Pattern.compile("(?m)^from\\s+(\\.+)");
 
   private final Path file;
   private final Builder builder;
@@ -111,9 +111,9 @@ public final class Script {
     List<String> words = shebang(file).map(this::parse).orElseGet(this::projectInterpreter);
     String name = Path.of(words.getFirst()).getFileName().toString();
     List<String> command = new ArrayList<>();
-    boolean needsLoader =
-        words.size() == 1 && name.equals("node") && isTypeScript() && !isEsModule();
-    if (words.size() == 1 && name.equals("tsx") || needsLoader && findPackage("tsx").isPresent()) {
+    boolean needsLoader = words.size() == 1 && name.equals("node") && isTypeScript();
+    if (words.size() == 1 && name.equals("tsx")
+        || needsLoader && !isEsModule() && findPackage("tsx").isPresent()) {
       command.addAll(withTsx());
     } else if (words.size() == 1 && name.equals("ts-node")) {
       command.addAll(withTsNode());
@@ -121,7 +121,11 @@ public final class Script {
       command.add(locate(words.getFirst()));
       command.addAll(words.subList(1, words.size()));
       if (needsLoader) {
-        environment.put("TYPESCRIPT_MAIN", file.toString());
+        environment.put(
+            "TYPESCRIPT_FILES",
+            Imports.reachedOnDisk(file).stream()
+                .map(Path::toString)
+                .collect(Collectors.joining("\n")));
         command.addAll(List.of("--require", builder.resource("types.js").toString()));
       }
     }
@@ -151,13 +155,14 @@ public final class Script {
     if (!isJavaScriptOrTypeScript(file)) {
       return List.of(OTHER_INTERPRETERS.get(SourceTree.extension(file)));
     }
-    String source = SourceTree.text(Imports.reachedOnDisk(file));
+    List<Path> sources = Imports.reachedOnDisk(file);
     String manifest = nearest("package.json").map(SourceTree::text).orElse("");
-    if (nearest("deno.json", "deno.jsonc").isPresent() || USES_DENO.matcher(source).find()) {
+    if (nearest("deno.json", "deno.jsonc").isPresent()
+        || sources.stream().anyMatch(it -> SourceTree.hasCode(it, USES_DENO))) {
       return List.of("deno", "run", "--allow-all");
     }
     // A lock file alone may only mean that Bun installs the packages.
-    if (USES_BUN.matcher(source).find()
+    if (sources.stream().anyMatch(it -> SourceTree.hasCode(it, USES_BUN))
         || nearest("bun.lock", "bun.lockb", "bunfig.toml").isPresent() && find("bun").isPresent()) {
       return List.of("bun");
     }
@@ -220,7 +225,15 @@ public final class Script {
       return Optional.empty();
     }
     String source = SourceTree.text(file);
-    Path top = file.getParent();
+    // A package needs no __init__.py, but it must reach as far up as the relative imports.
+    int levels =
+        RELATIVE_IMPORT
+            .matcher(source)
+            .results()
+            .mapToInt(it -> it.group(1).length())
+            .max()
+            .orElse(0);
+    Path top = SourceTree.ancestors(file.getParent()).limit(Math.max(1, levels)).toList().getLast();
     while (top.getParent() != null && Files.exists(top.resolveSibling("__init__.py"))) {
       top = top.getParent();
     }
@@ -230,8 +243,7 @@ public final class Script {
             && !Files.exists(file.resolveSibling(top.getFileName() + ".py"))
             && !source.contains("sys.path")
             && Pattern.compile("(?m)^(from|import)\\s+" + name + "\\b").matcher(source).find();
-    return Optional.ofNullable(top.getParent())
-        .filter(_ -> importsOwnPackage || RELATIVE_IMPORT.matcher(source).find());
+    return Optional.ofNullable(top.getParent()).filter(_ -> importsOwnPackage || levels > 0);
   }
 
   private List<String> asModule(Path root) {

@@ -18,6 +18,17 @@ import java.util.stream.Stream;
  */
 final class SourceTree {
 
+  /** The files that mark the root of a project for the build tools that the bench runs. */
+  static final List<String> MANIFESTS =
+      List.of(
+          "go.mod",
+          "Cargo.toml",
+          "pom.xml",
+          "settings.gradle",
+          "settings.gradle.kts",
+          "build.gradle",
+          "build.gradle.kts");
+
   private static final int MAX_DEPTH = 16;
   private static final int MAX_FILES = 50_000;
   private static final int MAX_SOURCE_BYTES = 1_000_000;
@@ -28,6 +39,8 @@ final class SourceTree {
   private static final Pattern PROTOCOL =
       Pattern.compile(
           "(?i)in_reply_to|(init|echo|generate|broadcast|add|poll|txn)_?ok\\b|\\bglomers\\.\\w+\\.|maelstrom/demo/go");
+
+  private static final Pattern JVM_PACKAGE = Pattern.compile("/src/main/(java|kotlin|scala)/");
 
   private static final Pattern COMMENT = Pattern.compile("^\\s*(//|/?\\*|-- |[#%;])");
 
@@ -61,6 +74,8 @@ final class SourceTree {
     for (Path entry : entries(directory)) {
       if (Files.isRegularFile(entry)) {
         files.add(entry);
+      } else if (isJvmPackage(entry)) {
+        collect(entry, depth, files); // a package may be called "test" or "build"
       } else if (entry.endsWith("target") || entry.endsWith("build")) {
         Stream.of(entry, entry.resolve("libs"))
             .flatMap(output -> entries(output).stream())
@@ -70,6 +85,11 @@ final class SourceTree {
         collect(entry, depth + 1, files);
       }
     }
+  }
+
+  private static boolean isJvmPackage(Path entry) {
+    return JVM_PACKAGE.matcher(entry.toString()).find()
+        && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
   }
 
   private static boolean holdsSources(Path directory) {
@@ -109,12 +129,17 @@ final class SourceTree {
     }
   }
 
-  /** Returns whether a pattern occurs in a line of a file that is not a comment. */
-  static boolean hasCode(Path file, Pattern pattern) {
+  /** Returns a file's text without the lines that are comments. */
+  static String code(Path file) {
     return text(file)
         .lines()
         .filter(COMMENT.asPredicate().negate())
-        .anyMatch(pattern.asPredicate());
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns whether a pattern occurs in a line of a file that is not a comment. */
+  static boolean hasCode(Path file, Pattern pattern) {
+    return code(file).lines().anyMatch(pattern.asPredicate());
   }
 
   /** Returns the concatenated text of several files. */
@@ -153,6 +178,10 @@ final class SourceTree {
       throw new ProjectException(
           "There is no file or directory %s. Correct the path.", path.normalize());
     }
+  }
+
+  static boolean isManifest(Path file) {
+    return MANIFESTS.stream().anyMatch(file::endsWith);
   }
 
   /** Returns whether a file is source code in a language that needs a build. */

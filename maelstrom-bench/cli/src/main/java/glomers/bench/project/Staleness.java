@@ -11,14 +11,8 @@ import java.util.stream.Stream;
 public final class Staleness {
 
   private static final List<String> BUILD_FILES =
-      List.of(
-          "pom.xml",
-          "build.gradle",
-          "build.gradle.kts",
-          "Cargo.toml",
-          "go.mod",
-          "Makefile",
-          "CMakeLists.txt");
+      Stream.concat(SourceTree.MANIFESTS.stream(), Stream.of("Makefile", "CMakeLists.txt"))
+          .toList();
 
   private Staleness() {}
 

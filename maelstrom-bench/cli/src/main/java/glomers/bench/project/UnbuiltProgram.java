@@ -12,9 +12,8 @@ import java.util.stream.Collectors;
  * candidates, so that the bench asks for its commands instead of checking some other program.
  *
  * @param path the source file with the entry point
- * @param challenge the challenge to show in the example of a recorded line
  */
-record UnbuiltProgram(Path path, List<Path> librarySources, String challenge) implements Program {
+record UnbuiltProgram(Path path, List<Path> librarySources) implements Program {
 
   private record Language(String name, String usualBuild) {}
 
@@ -43,13 +42,14 @@ record UnbuiltProgram(Path path, List<Path> librarySources, String challenge) im
     return LANGUAGES.containsKey(SourceTree.extension(file));
   }
 
+  /** Returns whether a source file is neither a script nor part of a Maven or Gradle module. */
+  static boolean needsCommands(Path file) {
+    return isSource(file) && Script.shebang(file).isEmpty() && JvmProgram.moduleOf(file).isEmpty();
+  }
+
   /** Finds the entry points in the languages of which at least one file uses the protocol. */
   static List<Program> findAll(List<Path> files) {
-    List<Path> sources =
-        files.stream()
-            .filter(file -> isSource(file) && Script.shebang(file).isEmpty())
-            .filter(file -> JvmProgram.moduleOf(file).isEmpty())
-            .toList();
+    List<Path> sources = files.stream().filter(UnbuiltProgram::needsCommands).toList();
     Set<Path> speakers =
         sources.stream().filter(SourceTree::mentionsProtocol).collect(Collectors.toSet());
     List<Path> mains = sources.stream().filter(UnbuiltProgram::isEntryPoint).toList();
@@ -60,8 +60,7 @@ record UnbuiltProgram(Path path, List<Path> librarySources, String challenge) im
                 sources.stream()
                     .filter(file -> SourceTree.extension(file).equals(SourceTree.extension(main)))
                     .filter(file -> file.equals(main) || !mains.contains(file))
-                    .toList(),
-                "1"))
+                    .toList()))
         .filter(program -> program.librarySources.stream().anyMatch(speakers::contains))
         .map(Program.class::cast)
         .toList();
@@ -69,10 +68,6 @@ record UnbuiltProgram(Path path, List<Path> librarySources, String challenge) im
 
   private static boolean isEntryPoint(Path file) {
     return SourceTree.stem(file).matches("Program|[mM]ain") || SourceTree.hasCode(file, MAIN);
-  }
-
-  UnbuiltProgram forChallenge(String id) {
-    return new UnbuiltProgram(path, librarySources, id);
   }
 
   private Language language() {
@@ -88,7 +83,7 @@ record UnbuiltProgram(Path path, List<Path> librarySources, String challenge) im
   public Path build(Builder builder) {
     throw new ProjectException(
         "The bench does not know how to build %s programs. %s",
-        kind(), ChoiceFile.adviceOnCommands(challenge, language().usualBuild));
+        kind(), ChoiceFile.adviceOnCommands(language().usualBuild));
   }
 
   @Override

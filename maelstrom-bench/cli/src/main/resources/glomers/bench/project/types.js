@@ -1,38 +1,58 @@
 // Runs TypeScript with the project's own compiler, or else with Node.js 22.18 or later: node --require ./types.js main.ts
+// TYPESCRIPT_FILES lists the main file and the files that it imports, one per line.
 'use strict';
 const fs = require('fs');
 const Module = require('module');
+const vm = require('vm');
 
-const TARGET = 'es2022';
-const compile = compiler(Module.createRequire(process.env.TYPESCRIPT_MAIN));
+const COMPILER_OPTIONS = { module: 'commonjs', target: 'es2022', esModuleInterop: true };
+const files = process.env.TYPESCRIPT_FILES.split('\n').filter((file) => /\.[mc]?ts$/.test(file));
+const transpile = projectCompiler();
+const compiled = new Map();
 
-if (compile) {
+if (!process.features.typescript || (transpile && files.every(worksAsCommonJs))) {
+  register();
+}
+
+function projectCompiler() {
+  try {
+    return Module.createRequire(files[0])('typescript').transpileModule; // which newer versions lack
+  } catch {
+    return undefined;
+  }
+}
+
+function compile(file) {
+  if (!transpile) throw new Error('TypeScript needs Node.js 22.18 or newer, or in the project: npm install tsx');
+  if (!compiled.has(file)) {
+    compiled.set(file, transpile(fs.readFileSync(file, 'utf8'), { compilerOptions: COMPILER_OPTIONS }).outputText);
+  }
+  return compiled.get(file);
+}
+
+/** Returns false for a file with top-level await or import.meta, which only Node.js itself can run. */
+function worksAsCommonJs(file) {
+  try {
+    vm.compileFunction(compile(file));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function register() {
   const resolve = Module._resolveFilename;
   Module._resolveFilename = (name, ...more) => {
     try {
       return resolve(name, ...more);
     } catch (error) {
-      if (!name.endsWith('.js')) throw error;
-      return resolve(name.replace(/js$/, 'ts'), ...more); // TypeScript imports a file by the name that it will get
+      if (!name.endsWith('js')) throw error;
+      return resolve(name.replace(/js$/, 'ts'), ...more); // TypeScript imports a file by its name after compilation
     }
   };
-  for (const ending of ['.ts', '.mts', '.cts']) {
-    Module._extensions[ending] = (module, file) => module._compile(compile(fs.readFileSync(file, 'utf8')), file);
+  for (const extension of ['.ts', '.mts', '.cts']) {
+    Module._extensions[extension] = (module, file) => module._compile(compile(file), file);
   }
-}
-
-function compiler(require) {
-  try {
-    return withTypeScript(require);
-  } catch {} // it is not there, or newer than this
-  if (process.features.typescript) return;
-  return () => {
-    throw new Error('TypeScript needs Node.js 22.18 or newer, or in the project: npm install tsx');
-  };
-}
-
-function withTypeScript(require) {
-  const { transpileModule, version } = require('typescript');
-  if (!transpileModule) throw new Error(version);
-  return text => transpileModule(text, { compilerOptions: { module: 'commonjs', target: TARGET, esModuleInterop: true } }).outputText;
+  // The loader of ES modules would bypass these hooks. The prelude's main thread must not run the program.
+  if (!process.env.LOCKSTEP) Module.runMain = (main = process.argv[1]) => void Module._load(main, null, true);
 }

@@ -104,6 +104,19 @@ final class SameProgramTest {
             "#!/usr/bin/env tsx\nimport { Name, word } from '#words';\n" + report("Name.Tsx"));
       }
     },
+    TYPESCRIPT_COMPILER("node", "tsc") {
+      @Override
+      void write(Repository repository) throws IOException {
+        repository.linkNpmPackage("typescript");
+        repository.write("package.json", "{\"type\": \"module\"}");
+        repository.write(
+            "lib/words.ts", "export enum Name { Tsc = 'tsc' }; export const word = 'library';");
+        repository.write(
+            "echo.ts",
+            "#!/usr/bin/env node\nimport { Name, word } from './lib/words.js';\n"
+                + report("Name.Tsc"));
+      }
+    },
     DENO("deno", "deno") {
       @Override
       void write(Repository repository) {

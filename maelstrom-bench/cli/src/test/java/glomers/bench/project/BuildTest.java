@@ -75,6 +75,55 @@ final class BuildTest {
   }
 
   @Test
+  void the_output_of_a_recorded_build_is_known_to_be_stale_too() {
+    Path source = repository.write("echo.c", "");
+    repository.write(ChoiceFile.NAME, "1 | build: true | run: ./echo");
+    Path executable = build("1");
+    assertThat(source.toFile().setLastModified(System.currentTimeMillis() + 1_000)).isTrue();
+    assertThat(Staleness.changedSinceBuild(executable, repository.builder())).contains(source);
+  }
+
+  @Test
+  void a_build_ends_although_it_leaves_a_build_server_behind() throws IOException {
+    repository.write(
+        ChoiceFile.NAME, "1 | build: sleep 3600 & echo $! > server; sleep 1 | run: ./echo");
+    build("1");
+    long server = Long.parseLong(Files.readString(repository.root().resolve("server")).strip());
+    assertThat(ProcessHandle.of(server).orElseThrow().destroy()).isTrue();
+  }
+
+  @Test
+  void a_python_module_may_import_from_a_parent_package() throws IOException {
+    assumeInstalled("python3");
+    repository.write("nodes/wire.py", "word = 'echo_ok'");
+    repository.write("nodes/echo/main.py", "from ..wire import word\nprint(word, end='')");
+    assertThat(buildAndRun("1")).isEqualTo("echo_ok");
+  }
+
+  @Test
+  void node_js_runs_the_typescript_that_the_projects_compiler_cannot_turn_into_commonjs()
+      throws IOException {
+    repository.link("node_modules/.bin/node", assumeInstalled("node24"));
+    repository.linkNpmPackage("typescript");
+    repository.write("package.json", "{\"type\": \"module\"}");
+    repository.write("words.ts", "export const word: string = await 'echo_ok';");
+    repository.write(
+        "echo.ts",
+        "#!/usr/bin/env node\nimport { word } from './words.ts';\nprocess.stdout.write(word);");
+    assertThat(buildAndRun("1")).isEqualTo("echo_ok");
+  }
+
+  @Test
+  void a_comment_does_not_choose_the_interpreter() throws IOException {
+    assumeInstalled("node");
+    repository.write(
+        "echo.js",
+        "// Replaces Deno.stdin and Bun.stdin, and sends echo_ok.\n"
+            + "process.stdout.write(require('path').basename(process.execPath));");
+    assertThat(buildAndRun("1")).startsWith("node");
+  }
+
+  @Test
   void a_go_compile_error_is_shown_verbatim() {
     assumeInstalled("go");
     repository.write("go.mod", "module solutions\n");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,5 +99,37 @@ final class ChoiceFileTest {
         .hasMessageContaining("did not produce");
     assertThat(choose("3c | build: touch out | out").program().build(repository.builder()))
         .isEqualTo(repository.root().resolve("out"));
+  }
+
+  @Test
+  void an_unquoted_argument_that_a_released_version_saved_is_not_a_comment() {
+    assertThat(choose("3c | 'my node.py' -- --channel #1 # it's mine").arguments())
+        .containsExactly("--channel", "#1");
+    assertThat(choose("3c | 'my node.py' #it's mine").options()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"| 3c | 'my node.py' |", "'3C' | 'my node.py'"})
+  void saving_replaces_the_line_of_the_challenge_however_it_is_written(String line) {
+    choose(line);
+    repository.open("").record("3c", node, List.of("--", "new"));
+    assertThat(repository.open("").choose("3c").arguments()).containsExactly("new");
+  }
+
+  @Test
+  void a_file_in_another_letter_case_also_marks_a_project_within_a_repository() {
+    repository.write("course/MAELSTROM-BENCH.TXT", "3c | node.py");
+    Path recorded = repository.write("course/node.py", "");
+    assertThat(repository.open("course").choose("3c").program().path()).isEqualTo(recorded);
+  }
+
+  @Test
+  void the_watcher_detects_a_change_to_the_script_of_a_run_command_but_not_to_its_log() {
+    choose("3c | run: lua 'my node.lua' 2> node.log");
+    SourceWatcher watcher = repository.open("").watch(Optional.empty());
+    repository.write("node.log", "started");
+    assertThat(watcher.hasChanged()).isFalse();
+    repository.write("my node.lua", "-- saved");
+    assertThat(watcher.hasChanged()).isTrue();
   }
 }

@@ -148,7 +148,41 @@ final class ProjectTest {
     repository.write("draft.py", "print('echo_ok')");
     Program program = repository.open("").choose("1").program();
     assertThatThrownBy(() -> program.build(repository.builder()))
-        .hasMessageContainingAll("C programs", "\n  1 | build: make | run: ");
+        .hasMessageContainingAll("C programs", "\n  CHALLENGE | build: make | run: ");
+  }
+
+  @Test
+  void the_bench_also_asks_for_commands_if_the_user_names_a_source_file_of_another_toolchain() {
+    Path source = repository.write("echo.cpp", "int main() {}");
+    Program program = repository.open("").choose("1", source).program();
+    assertThatThrownBy(() -> program.build(repository.builder()))
+        .hasMessageContaining("C++ programs");
+  }
+
+  @Test
+  void a_named_script_is_not_taken_for_a_build_file() {
+    Path script = repository.write("echo.main.kts", "#!/usr/bin/env kotlin\n");
+    repository.write("draft.py", "print('echo_ok')");
+    assertThat(repository.open("").choose("1", script).program().path()).isEqualTo(script);
+  }
+
+  @Test
+  void the_only_main_of_a_module_solves_only_the_challenges_of_the_classes_that_it_uses() {
+    String directory = "src/main/java/org/test/";
+    repository.write("pom.xml", "");
+    repository.write(directory + "Main.java", "void main() {\n// new Echo();\nnew Gossip();\n}");
+    repository.write(directory + "Echo.java", ECHO);
+    repository.write(directory + "Gossip.java", BROADCAST);
+    assertThat(repository.find("3b")).containsExactly(".");
+    assertThat(repository.find("1")).isEmpty();
+  }
+
+  @Test
+  void a_package_named_after_the_course_is_not_our_library() {
+    assertThat(JavaSource.usesCore(repository.write("A.java", "package gossip.glomers.echo;")))
+        .isFalse();
+    assertThat(JavaSource.usesCore(repository.write("B.java", "import glomers.core.node.*;")))
+        .isTrue();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package glomers.bench.project;
 
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,13 @@ public record Repository(Path root, Builder builder) {
   public void link(String path, Path target) throws IOException {
     Files.createDirectories(root.resolve(path).getParent());
     Files.createSymbolicLink(root.resolve(path), target);
+  }
+
+  /** Installs a package from {@code NODE_PATH} in the repository, or skips the test. */
+  public void linkNpmPackage(String name) throws IOException {
+    Path installed = Path.of(System.getenv().getOrDefault("NODE_PATH", ""), name);
+    assumeTrue(Files.isDirectory(installed), "there is no " + name + " on NODE_PATH");
+    link("node_modules/" + name, installed);
   }
 
   public void writeExecutable(String path, String text) {
