@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("thorough")
 final class SameProgramTest {
 
+  /** A build tool that runs for a few seconds needs less processor time with these options. */
+  private static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
   private static final String JAVA_NODE =
       """
       package example;
@@ -140,6 +143,7 @@ final class SameProgramTest {
         String dependency =
             "<groupId>example</groupId><artifactId>library</artifactId><version>1</version>";
         repository.write("pom.xml", POM.formatted("all", "<packaging>pom</packaging>" + modules));
+        repository.write(".mvn/jvm.config", QUICK_JVM);
         repository.write("library/pom.xml", POM.formatted("library", ""));
         repository.write(
             "node/pom.xml",
@@ -152,7 +156,8 @@ final class SameProgramTest {
     GRADLE("gradle", "java") {
       @Override
       void write(Repository repository) {
-        repository.write("gradle.properties", "org.gradle.daemon=false");
+        repository.write(
+            "gradle.properties", "org.gradle.daemon=false\norg.gradle.jvmargs=" + QUICK_JVM);
         repository.write("settings.gradle", "include 'node', 'library'");
         repository.write("library/build.gradle", "plugins { id 'java' }");
         repository.write(
