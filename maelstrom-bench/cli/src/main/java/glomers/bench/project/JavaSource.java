@@ -36,8 +36,7 @@ import javax.tools.ToolProvider;
  */
 public record JavaSource(Path classes, String className) {
 
-  private static final Pattern OWN_PACKAGE =
-      Pattern.compile("(?<![\\w.])glomers\\.(core|bench)\\.");
+  private static final Pattern OWN_PACKAGE = Pattern.compile("(?<![\\w.])glomers\\.\\w");
 
   /** Returns whether the path names a Java source file. */
   public static boolean isSource(Path bin) {
