@@ -134,6 +134,13 @@ final class NativeProgramTest {
 
   @Test
   @Tag("thorough")
+  void a_loop_that_counts_in_memory_is_not_paused_as_if_it_were_spinning() throws Exception {
+    assertThat(run(SHORT + "--runs 1 --preempt never ", "threads.c", "countdown").out())
+        .contains("1 of 1 seeds valid");
+  }
+
+  @Test
+  @Tag("thorough")
   void a_node_may_log_more_than_a_pipe_buffer_at_once() throws Exception {
     assertThat(run(SHORT + "--runs 1 ", "threads.c", "chatty").out())
         .contains("1 of 1 seeds valid");

@@ -1,6 +1,7 @@
 package glomers.bench.linux;
 
 import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -12,6 +13,10 @@ import java.util.Set;
  * instruction of the loop. Because all iterations are identical, the resulting state is the same in
  * every run. A breakpoint is left at that instruction, so that the loop is recognized immediately
  * the next time.
+ *
+ * <p>Identical registers alone prove little, because an interpreter such as the JVM's keeps a
+ * loop's counter in memory. A loop therefore counts as spinning only if two interrupts of one turn
+ * find the thread in it.
  */
 final class SpinLoops {
 
@@ -29,11 +34,15 @@ final class SpinLoops {
   /** The hashes of the registers at each hit of a breakpoint in this turn. */
   private final Set<Long> hits = new HashSet<>();
 
+  /** The hash of the registers in the loop that this turn's latest interrupt found. */
+  private OptionalLong suspected = OptionalLong.empty();
+
   SpinLoops(Scheduler scheduler) {
     this.scheduler = scheduler;
   }
 
   void beginTurn() {
+    suspected = OptionalLong.empty();
     if (!hits.isEmpty()) {
       hits.clear();
     }
@@ -64,6 +73,10 @@ final class SpinLoops {
         stack = registers.stackPointer();
         address = registers.instructionPointer();
       }
+    }
+    if (!suspected.equals(OptionalLong.of(chosen))) {
+      suspected = OptionalLong.of(chosen);
+      return;
     }
     for (int steps = 0; registers.hash() != chosen; steps++) {
       if (steps > MAX_STEPS || !thread.step()) {

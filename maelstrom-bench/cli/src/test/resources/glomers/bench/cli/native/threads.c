@@ -66,6 +66,18 @@ static void spin(void) {
   pthread_join(other, NULL);
 }
 
+// Counts in memory, as an interpreter does, so that all iterations of a round have identical registers.
+static void count_in_memory(void) {
+#ifdef __x86_64__
+  long start = millis();
+  for (int round = 0; round < 1000; round++) {
+    int left = 200000;
+    __asm__ volatile("1: decl %0; jnz 1b" : "+m"(left) : "r"(round) : "cc");
+  }
+  CHECK(millis() - start < 2);
+#endif
+}
+
 static void await_timer(void) {
   long start = millis();
   unsigned long long count;
@@ -233,6 +245,7 @@ static void *handle(void *line) {
 int main(int count, char **arguments) {
   mode = count > 1 ? arguments[1] : "";
   directory = count > 2 ? arguments[2] : "";
+  if (is("countdown")) count_in_memory();
   if (is("alarm")) await_alarm();
   if (is("fork")) pipe_to_child();
   if (is("child")) wait_for_child();
