@@ -134,6 +134,13 @@ final class NativeProgramTest {
 
   @Test
   @Tag("thorough")
+  void a_loop_that_counts_in_memory_is_not_paused_as_if_it_were_spinning() throws Exception {
+    assertThat(run(SHORT + "--runs 1 --preempt never ", "threads.c", "countdown").out())
+        .contains("1 of 1 seeds valid");
+  }
+
+  @Test
+  @Tag("thorough")
   void a_node_may_log_more_than_a_pipe_buffer_at_once() throws Exception {
     assertThat(run(SHORT + "--runs 1 ", "threads.c", "chatty").out())
         .contains("1 of 1 seeds valid");
@@ -249,14 +256,12 @@ final class NativeProgramTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "rm NOTES; exec python3 PYTHON               | To protect them, the bench traces it",
+        "rm NOTES; exec python3 PYTHON               | changes files before it starts its interpreter",
         "python3 -c pass; rm NOTES; exec NATIVE      | Simulating",
         "cp -a NOTES NOTES.old; rm NOTES; exec NATIVE | Simulating",
-        "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating",
-        "cat NOTES > /dev/null; python3 PYTHON       | can change your files"
+        "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating"
       })
-  void a_wrapper_script_runs_untraced_only_after_a_warning(String line, String start)
-      throws Exception {
+  void a_wrapper_script_that_changes_files_is_traced(String line, String start) throws Exception {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "python3 -V").start().waitFor() == 0, "there is no python3");
     Path notes = Files.writeString(folder.resolve("notes"), "kept");
