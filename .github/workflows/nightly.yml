@@ -37,7 +37,43 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress test -Pthorough -Dsimulated.times=20 -Dglomers.histories=100000 -Dglomers.transactions=200000
+      - name: Fetch the etcd histories that Porcupine is tested with
+        uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          repository: anishathalye/porcupine
+          ref: 55508eb201b314c218d7e8412c3ea4b9499a5f53
+          sparse-checkout: /test_data/jepsen
+          sparse-checkout-cone-mode: false
+          path: target/porcupine
+          persist-credentials: false
+      - run: |
+          . .ci/install
+          mvn --batch-mode --no-transfer-progress test -Pthorough -Dsimulated.times=20 -Dglomers.histories=100000 \
+            -Dglomers.transactions=200000 -Detcd.histories="$PWD/target/porcupine/test_data/jepsen" -Dfilm="$PWD/target/play.gif"
+          .ci/forbid-skips
+
+  commands:
+    name: documented commands, ${{ matrix.mode }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        mode: [all, exercises]
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: |
+          . .ci/install
+          .ci/readme-commands "--$MODE"
+        env:
+          MODE: ${{ matrix.mode }}
 
   swarm:
     name: swarm, shard ${{ matrix.shard }}
