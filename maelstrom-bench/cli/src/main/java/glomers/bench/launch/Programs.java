@@ -25,6 +25,7 @@ import glomers.bench.terminal.UsageException;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,9 +33,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Validates, starts or loads a node's program. Every problem becomes a {@link UsageException}. */
 public final class Programs {
+
+  /** The compiled Java files that use {@code maelstrom-core}. Each depends on no other file. */
+  private static final Map<SourceFile, JavaSource> COMPILED = new ConcurrentHashMap<>();
+
+  private record SourceFile(Path name, ByteBuffer content) {}
 
   private Programs() {}
 
@@ -51,6 +58,13 @@ public final class Programs {
 
   private static Builder builder() {
     return new Builder(cacheFolder().resolve("programs"), _ -> {});
+  }
+
+  /** Compiles a file, unless an earlier scenario or check has compiled the same text. */
+  private static JavaSource compileOnce(Path source) throws IOException {
+    return COMPILED.computeIfAbsent(
+        new SourceFile(source.getFileName(), ByteBuffer.wrap(Files.readAllBytes(source))),
+        _ -> JavaSource.compile(source, TemporaryFolder.create()));
   }
 
   public static Plan plan(Path file) {
@@ -214,7 +228,7 @@ public final class Programs {
         return trace(bin, arguments, node);
       }
       if (isJava) {
-        JavaSource compiled = JavaSource.compile(bin, TemporaryFolder.create());
+        JavaSource compiled = compileOnce(bin);
         return LoadedProgram.load(compiled.classes(), compiled.className(), arguments);
       }
       if (WasmSource.of(bin).isPresent() || isWasm(bin)) {
