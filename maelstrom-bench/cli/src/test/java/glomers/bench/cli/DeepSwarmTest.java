@@ -79,7 +79,7 @@ final class DeepSwarmTest {
                 + " --runs 4 --time-limit 2 --rate 20 --seed-time 3600 "
                 + options
                 + " -- --data data");
-    assertThat(bench.out()).as(bench.toString()).contains("of 4 seeds");
+    assertThat(bench.out()).as(bench.toString()).contains("VALID  4 of 4 seeds valid");
     assertThat(bench.status()).as(bench.toString()).isZero();
   }
 

@@ -97,10 +97,9 @@ final class ProcessesTest {
     assertThat(failed.out()).contains("shrink        maelstrom-bench shrink ");
     String bin = " --bin " + ShellNode.write(directory, counter);
     BenchCli smaller =
-        BenchCli.run("shrink " + directory.resolve("store/latest") + bin + " --shrink-seconds 8");
+        BenchCli.run("shrink " + directory.resolve("store/latest") + bin + " --shrink-seconds 600");
     assertThat(smaller.status()).as(smaller.toString()).isZero();
-    // Real processes may need longer to finish shrinking, depending on the machine.
-    assertThat(smaller.out()).containsPattern("(Smallest|Partly shrunk) failing run: ");
+    assertThat(smaller.out()).contains("Smallest failing run: ");
     BenchCli again =
         BenchCli.run(
             "test --no-store --plan " + directory.resolve("store/latest/shrunk/plan.json") + bin);
