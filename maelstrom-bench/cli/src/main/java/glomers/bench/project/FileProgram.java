@@ -32,6 +32,8 @@ record FileProgram(Path path, List<Path> librarySources) implements Program {
   private static final Pattern RUNS_TESTS =
       Pattern.compile("--bin\\b|\\b(go|cargo) (build|install)\\b");
 
+  private static final Pattern REPLY_TYPE = Pattern.compile("type\\W+\\w+_ok\\b");
+
   private static final Pattern TEST_NAME =
       Pattern.compile("test_.*|.*[._-](test|spec|config|d)\\.\\w+|conftest\\.py");
 
@@ -95,7 +97,9 @@ record FileProgram(Path path, List<Path> librarySources) implements Program {
         Script.shebang(file).isPresent()
             || ENTRY_POINT.matcher(SourceTree.text(file)).find()
             || SourceTree.hasCode(file, MAIN_GUARD);
-    return isEntryPoint && !SourceTree.hasCode(file, RUNS_TESTS);
+    // A node may contain the command that tests it.
+    boolean sendsReplies = Script.hasExtension(file) && SourceTree.hasCode(file, REPLY_TYPE);
+    return isEntryPoint && (sendsReplies || !SourceTree.hasCode(file, RUNS_TESTS));
   }
 
   private boolean isJar() {

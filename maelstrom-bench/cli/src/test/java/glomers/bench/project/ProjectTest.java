@@ -160,6 +160,14 @@ final class ProjectTest {
   }
 
   @Test
+  void a_node_that_contains_its_own_test_command_is_not_taken_for_a_test_script() {
+    repository.write("echo.rb", "COMMAND = 'test --bin x'\nserve(type: 'echo_ok')\n");
+    repository.write("draft.rb", "serve(type: 'echo_ok')\n");
+    repository.write("run_echo.py", "run('test --bin x').count('echo_ok')\n");
+    assertThat(repository.find("1")).containsExactly("./echo.rb");
+  }
+
+  @Test
   void a_named_script_is_not_taken_for_a_build_file() {
     Path script = repository.write("echo.main.kts", "#!/usr/bin/env kotlin\n");
     repository.write("draft.py", "print('echo_ok')");
