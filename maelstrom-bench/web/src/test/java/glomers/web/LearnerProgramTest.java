@@ -190,7 +190,8 @@ final class LearnerProgramTest {
   void a_failure_shrinks_to_the_same_run_as_on_the_command_line(@TempDir Path own)
       throws IOException {
     Path program = program(GOSSIP.replace("values.size > 0", "false"));
-    ProgramSource source = LockstepProgram.start(program, List.of(), own, false);
+    ProgramSource source =
+        LockstepProgram.start(Launch.of(program, "/usr/bin/env", "node"), List.of(), own, false);
     Series seed =
         Series.of(new SeedTest(TestOptions.read(BROADCAST).withSeed(1), source, List.of()));
     List<String> expected =
