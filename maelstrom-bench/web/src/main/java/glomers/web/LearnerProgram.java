@@ -1,11 +1,13 @@
 package glomers.web;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.explain.Summary;
 import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
+import glomers.bench.play.Recording;
 import glomers.bench.run.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunRecord;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The learner's program in one test of the course. This class runs the live cluster, and checks and
@@ -43,30 +46,21 @@ final class LearnerProgram {
   private final TestOptions options;
   private final Limits limits;
   private final boolean isExploratory;
-  private PlayApp app;
+  private final PlayApp app;
 
   /**
    * Selects a test.
    *
-   * @param test the {@code flags} and {@code limits} by their command-line names, whether it {@code
-   *     isExploratory} as a quick run is, and optionally the {@code nodes} of the live cluster,
-   *     which default to the test's first nodes
+   * @param test the {@code flags} and {@code limits} by their command-line names, and whether it
+   *     {@code isExploratory} as a quick run is
    */
   LearnerProgram(JsonNode test) {
     this.options = TestOptions.read(words(test.path("flags")));
     this.limits = Limits.parse(words(test.path("limits")));
     this.isExploratory = test.path("isExploratory").asBoolean(false);
 
-    List<String> nodes = test.path("nodes").values().stream().map(JsonNode::asString).toList();
-    this.app = app(nodes.isEmpty() ? options.nodes() : nodes, Optional.empty());
-  }
+    List<String> nodes = options.nodes();
 
-  private static Map<String, String> words(JsonNode flags) {
-    return flags.properties().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, flag -> flag.getValue().asString()));
-  }
-
-  private PlayApp app(List<String> nodes, Optional<Plan> plan) {
     String workload = options.workload();
     TestOptions played =
         TestOptions.defaults(workload, 1)
@@ -74,7 +68,12 @@ final class LearnerProgram {
             .withSeed(1);
     Playable program =
         new Playable(workload, played, List.of(), _ -> PROGRAM, LearnerProgram::transcript);
-    return new PlayApp(List.of(program), "", plan);
+    this.app = new PlayApp(List.of(program), "", Optional.empty());
+  }
+
+  private static Map<String, String> words(JsonNode flags) {
+    return flags.properties().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, flag -> flag.getValue().asString()));
   }
 
   /** Returns what the nodes received, sent and logged up to the last move, or up to a failure. */
@@ -136,22 +135,10 @@ final class LearnerProgram {
 
   /** Returns the sentences that best explain why a run failed, or an empty string. */
   private static String cause(SeedRun run) {
-    return cause(run, run.verdict().decisiveAnomaly());
-  }
-
-  private static String cause(SeedRun run, Optional<Anomaly> anomaly) {
-    if (!run.verdict().causes().isEmpty()) {
-      return run.verdict().causes().stream()
-          .map(LearnerProgram::firstLine)
-          .collect(Collectors.joining("\n"));
-    }
-    return run.record()
-        .failure()
-        .map(failure -> failure.sentence())
-        .or(() -> anomaly.map(Anomaly::reason))
-        .or(() -> run.verdict().reasons().stream().findFirst())
+    return run.verdict().reasons().stream()
+        .limit(run.verdict().causes().size() + 1L)
         .map(LearnerProgram::firstLine)
-        .orElse("");
+        .collect(Collectors.joining("\n"));
   }
 
   private static String firstLine(String text) {
@@ -159,28 +146,28 @@ final class LearnerProgram {
   }
 
   /**
-   * Shrinks a seed's failing run, and returns its cause and report. The next request that names no
-   * program opens the shrunk run in the live cluster. A run that cannot be shrunk, such as a
-   * message storm, is explained as it is, and has no {@code size}.
+   * Shrinks a seed's failing run, and returns its cause, its report, and the request that opens it
+   * in the live cluster. A run that cannot be shrunk, such as a message storm, is explained as it
+   * is, and has no {@code size}.
    */
   String shrink(long seed) {
     Result.Failure failure = run(seed, Runner.Listener.NONE).failures().getFirst();
-    SeedRun failed = failure.run().orElseThrow();
-    Optional<Shrunk> result = failure.shrink(Shrinker.Progress.NONE);
-
-    if (result.isEmpty()) {
-      List<String> report = new ArrayList<>(failed.verdict().reasons());
-      report.addAll(failed.verdict().evidence().lines());
-      return Json.line(Map.of("cause", cause(failed), "report", String.join("\n", report)));
+    Optional<Shrunk> shrunk = failure.shrink(Shrinker.Progress.NONE);
+    SeedRun run = shrunk.map(Shrunk::run).or(failure::run).orElseThrow();
+    String report =
+        String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
+    ObjectNode json =
+        Json.object().put("cause", cause(run)).put("report", report.replaceAll("(?m)^  ", ""));
+    shrunk.ifPresent(small -> json.put("size", small.headline()));
+    Plan plan = run.record().plan().orElseThrow();
+    if (plan.options().nodes().size() <= PlayApp.MAX_NODES && !run.record().isAbortedStorm()) {
+      json.putObject("replay")
+          .put("nodeCount", plan.options().nodes().size())
+          .put(
+              "recording",
+              Recording.encode(
+                  plan, run.verdict().decisiveAnomaly().map(Anomaly::type).orElse("")));
     }
-    Shrunk shrunk = result.get();
-    List<String> nodes = shrunk.plan().options().nodes();
-    if (nodes.size() <= PlayApp.MAX_NODES) {
-      app = app(nodes, Optional.of(shrunk.plan()));
-    }
-    List<String> lines = shrunk.text();
-    String report = String.join("\n", lines.subList(1, lines.size())).replaceAll("(?m)^  ", "");
-    String cause = cause(shrunk.run(), Optional.of(shrunk.anomaly()));
-    return Json.line(Map.of("size", lines.getFirst(), "cause", cause, "report", report));
+    return Json.line(json);
   }
 }

@@ -10,12 +10,15 @@ import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -45,10 +48,12 @@ public final class TreeMapper {
       case BigDecimal number -> NODES.numberNode(number);
       case Enum<?> constant -> NODES.stringNode(constant.toString());
       case Optional<?> optional -> tree(optional.orElse(null));
-      case OptionalLong optional -> optional.isPresent() ? tree(optional.getAsLong()) : tree(null);
-      case OptionalInt optional -> optional.isPresent() ? tree(optional.getAsInt()) : tree(null);
+      case OptionalLong optional ->
+          optional.isPresent() ? tree(optional.getAsLong()) : NODES.nullNode();
+      case OptionalInt optional ->
+          optional.isPresent() ? tree(optional.getAsInt()) : NODES.nullNode();
       case OptionalDouble optional ->
-          optional.isPresent() ? tree(optional.getAsDouble()) : tree(null);
+          optional.isPresent() ? tree(optional.getAsDouble()) : NODES.nullNode();
       case Map<?, ?> map -> {
         ObjectNode object = NODES.objectNode();
         map.forEach((key, item) -> object.set(key.toString(), tree(item)));
@@ -102,10 +107,20 @@ public final class TreeMapper {
             ? Optional.empty()
             : Optional.of(read(tree, item));
       }
-      List<Object> items = new ArrayList<>();
+      if (generic.getRawType() == Map.class) {
+        Map<Object, Object> map = new LinkedHashMap<>();
+        tree.forEachEntry((key, value) ->
+            map.put(
+                item == Integer.class ? Integer.valueOf(key) : key,
+                read(value, generic.getActualTypeArguments()[1])));
+        return map;
+      }
+      Collection<Object> items =
+          generic.getRawType() == Set.class ? new LinkedHashSet<>() : new ArrayList<>();
       tree.forEach(element -> items.add(read(element, item)));
       return items;
     }
+
     Class<?> rawType = (Class<?>) type;
     if (JsonNode.class.isAssignableFrom(rawType)) {
       return tree;
@@ -118,6 +133,15 @@ public final class TreeMapper {
     }
     if (rawType == int.class) {
       return tree.asInt();
+    }
+    if (rawType == double.class || rawType == Double.class) {
+      return tree.asDouble();
+    }
+    if (rawType == OptionalInt.class) {
+      return tree.isNull() ? OptionalInt.empty() : OptionalInt.of(tree.asInt());
+    }
+    if (rawType == OptionalDouble.class) {
+      return tree.isNull() ? OptionalDouble.empty() : OptionalDouble.of(tree.asDouble());
     }
     if (rawType == boolean.class) {
       return tree.asBoolean();

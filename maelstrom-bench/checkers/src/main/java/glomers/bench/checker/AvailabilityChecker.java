@@ -28,9 +28,10 @@ public record AvailabilityChecker(
       if (okFraction < required || rule == Rule.MAELSTROM) {
         List<Operation> notOk = history.stream().filter(operation -> !operation.isOk()).toList();
         AnomalyType type = new AnomalyType("unavailable", rule);
-        String text = "%d of %d operations did not succeed; first failure: %s";
+        String text = "%d of %d %s did not succeed; first failure: %s";
+        String noun = history.size() == 1 ? "operation" : "operations";
         anomalies
-            .add(type, text, notOk.size(), history.size(), notOk.getFirst().failure())
+            .add(type, text, notOk.size(), history.size(), noun, notOk.getFirst().failure())
             .shownBy(notOk.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());
       }
     });

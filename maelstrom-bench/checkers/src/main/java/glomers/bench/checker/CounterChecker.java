@@ -163,10 +163,12 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
       return;
     }
     Operation first = differing.getLast().getFirst();
-    String words =
-        "%s ended with %s, but %s ended with %s; the nodes also disagreed in an earlier round of final reads";
     for (Operation read : differing.getLast()) {
       if (!first.output().equals(read.output())) {
+        String words =
+            read.node().equals(first.node())
+                ? "%1$s returned %2$s to one final read, but %4$s to another; an earlier round of final reads also differed"
+                : "%s ended with %s, but %s ended with %s; the nodes also disagreed in an earlier round of final reads";
         anomalies
             .add(NODES_DISAGREE, words, first.node(), first.output(), read.node(), read.output())
             .about(Subject.ofNode(read.node()))

@@ -38,8 +38,8 @@ public record ExceptionChecker(
     String exception = exceptionOf(first.node()).orElse(first.error());
     String description =
         PlainText.format(
-            "%,d of %,d operations failed with an exception: %s (%s)",
-            failed.size(), history.size(), exception, first.legend());
+            "%,d of %s failed with an exception: %s (%s)",
+            failed.size(), PlainText.count(history.size(), "operation"), exception, first.legend());
     if (isWarning) {
       anomalies.addWarning(EXCEPTION.name(), () -> description);
     } else {

@@ -118,4 +118,9 @@ public final class PlainText {
       default -> true;
     };
   }
+
+  /** Formats a count with a noun that has a regular plural: {@code 1 node}, {@code 1,200 nodes}. */
+  public static String count(long count, String noun) {
+    return format("%,d %s%s", count, noun, count == 1 ? "" : "s");
+  }
 }

@@ -1,7 +1,5 @@
 package glomers.bench.terminal;
 
-import static glomers.bench.text.PlainText.format;
-
 import glomers.bench.text.PlainText;
 import java.io.Console;
 import java.io.IOException;
@@ -103,7 +101,7 @@ public final class Terminal {
    * @return a listener to call with each checker's name when that checker starts
    */
   public Consumer<String> analysis(int operations, boolean isSimulated) {
-    String what = format("  analysing %,d operations", operations);
+    String what = "  analysing " + PlainText.count(operations, "operation");
     if (!isSimulated || isInteractive || operations >= MANY_OPERATIONS) {
       progress(what);
     }

@@ -61,7 +61,7 @@ final class Arm64Checks {
         check(node.toString(), VALID, TWO_SEEDS + broadcast);
       }
     }
-    check("go-race", "preemption: a thread of n0/1 at node.go:\\d+ pauses", RACE + "-- split");
+    check("go-race", "a thread of n0 was preempted at node.go:\\d+ for", RACE + "-- split");
     check(
         "flood",
         "Smallest failing run: 2 nodes.*",

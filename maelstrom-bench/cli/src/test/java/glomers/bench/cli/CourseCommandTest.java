@@ -65,7 +65,22 @@ final class CourseCommandTest {
         .contains(
             "\nINVALID  3c fails in a quick run", "Smallest failing run", "dropped by partition")
         .doesNotContain("scenario 3c");
+    assertIsOneBlock(bench.out());
     assertThat(bench.status()).isEqualTo(1);
+  }
+
+  /** Asserts that a failure takes at most 20 lines, and ends with its report and its command. */
+  private static void assertIsOneBlock(String out) {
+    List<String> block =
+        out.lines()
+            .dropWhile(line -> !line.startsWith("INVALID "))
+            .filter(line -> !line.startsWith("  shrinking: "))
+            .toList();
+    assertThat(block).hasSizeLessThanOrEqualTo(20);
+    assertThat(block.getLast()).startsWith("  reproduce     ");
+    String report = block.get(block.size() - 2);
+    assertThat(report).startsWith("  report        ");
+    assertThat(Path.of(report.substring("  report        ".length()))).isRegularFile();
   }
 
   /** Writes a counter that refuses its requests at first, and then ignores every nth addition. */
@@ -115,6 +130,21 @@ final class CourseCommandTest {
     assertThat(bench.out())
         .contains("\nVALID  4 passes")
         .containsPattern("0 timed out, [1-9]\\d* refused");
+  }
+
+  @Test
+  @Tag("thorough")
+  void a_failure_ends_with_its_report_and_its_command_whether_or_not_it_is_shrunk()
+      throws IOException {
+    writeCounter(Integer.MAX_VALUE, 1);
+
+    String shrunk = run("4 --simulate").out();
+    String whole = run("4 --simulate --no-shrink").out();
+
+    assertThat(shrunk).contains("never-ok", "Smallest failing run: 1 node, 1 operation\n");
+    assertIsOneBlock(shrunk);
+    assertThat(whole).contains("never-ok").doesNotContain("Smallest failing run");
+    assertIsOneBlock(whole);
   }
 
   @Test

@@ -301,7 +301,7 @@ final class NativeProgramTest {
     BenchCli sweep = run(CONCURRENT + "--runs 10 --store " + folder + " ", program, mode);
     assertThat(sweep.out())
         .contains(finding)
-        .containsPattern("preemption: a thread of n0/1 at " + program + ":\\d+ pauses");
+        .containsPattern("a thread of n0 was preempted at " + program + ":\\d+ for");
     Path plan = folder.resolve("latest/shrunk/plan.json");
     assertThat(
             BenchCli.run("test --no-store --no-shrink --bin " + build(program) + " --plan " + plan)

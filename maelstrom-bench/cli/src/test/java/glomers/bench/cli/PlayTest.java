@@ -50,7 +50,8 @@ final class PlayTest {
       assertThat(command.after(browser, click(".call"))).isEqualTo("good");
       assertThat(command.after(browser, click(".lose"))).isEqualTo("bad");
       assertThat(browser.evaluate("document.getElementById('cluster').innerText").asString())
-          .contains("it was never resent");
+          .containsPattern(
+              "the network lost it. n. sent nothing more to n.. If that message arrives, the same run passes");
 
       browser.key("ArrowLeft");
       assertThat(command.after(browser, "null")).isEqualTo("good");
@@ -74,10 +75,10 @@ final class PlayTest {
       stop();
       browser.open(play("--plan", plan));
       assertThat(command.after(browser, "null")).isEqualTo("open");
-      browser.key("ArrowRight");
-      assertThat(command.after(browser, "null")).isEqualTo("good");
-      browser.key("ArrowRight");
-      assertThat(command.after(browser, "null")).isEqualTo("bad");
+      for (int left = browser.evaluate("run.future.length").asInt(); left > 0; left--) {
+        browser.key("ArrowRight");
+        assertThat(command.after(browser, "null")).isEqualTo(left > 1 ? "open" : "bad");
+      }
     }
   }
 

@@ -16,7 +16,8 @@ final class SimulatedReportTest {
     Throwable failure = catchThrowable(() -> seeds.areValid(Fixtures.idsByPerNodeCounter()));
 
     assertThat(failure).isInstanceOf(AssertionError.class);
-    String page = failure.getMessage().replaceFirst("(?s).*\n  report +", "").strip();
+    String page =
+        failure.getMessage().replaceFirst("(?s).*\n  report +(\\S+)\n  reproduce .*", "$1");
     assertThat(Path.of(page)).exists().content().contains("duplicate-id");
   }
 }

@@ -10,6 +10,7 @@ import glomers.bench.run.Validity;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -82,7 +83,7 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
     String size =
         run.results().has("shrunkFrom")
             ? ""
-            : format(" among %,d operations", run.history().size());
+            : " among " + PlainText.count(run.history().size(), "operation");
     return format("%s: %s%s%s.", words, cause, String.join(", ", anomalies), size);
   }
 
@@ -91,7 +92,9 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
    * have no description.
    */
   private static Optional<String> whatHappened(FinishedRun run) {
-    return run.diagnostics(Diagnostic.Kind.ONSET, Diagnostic.Kind.HINT).stream()
+    return run
+        .diagnostics(Diagnostic.Kind.CAUSE, Diagnostic.Kind.ONSET, Diagnostic.Kind.HINT)
+        .stream()
         .findFirst()
         .or(() ->
             Optional.of(run.results().at("/anomalies/0/description").asString(""))
@@ -119,8 +122,10 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
     long ok = history.stream().filter(Operation::isOk).count();
     return (hasLimits ? "Valid and within all limits: " : "Valid: ")
         + (ok == history.size()
-            ? format("all %,d operations succeeded.", ok)
-            : format("%,d of %,d operations succeeded.", ok, history.size()));
+            ? ok == 1
+                ? "the only operation succeeded."
+                : format("all %,d operations succeeded.", ok)
+            : format("%,d of %s succeeded.", ok, PlainText.count(history.size(), "operation")));
   }
 
   private static String ended(String sentence) {

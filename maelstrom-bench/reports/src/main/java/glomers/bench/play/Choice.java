@@ -27,7 +27,9 @@ record Choice(Act act, String node, Optional<DecisionName> message, Optional<Inv
     /** Kills a node, or restarts a dead one. */
     KILL(Hardship.KILL),
     /** Isolates a node, or reconnects an isolated one. */
-    CUT(Hardship.PARTITION);
+    CUT(Hardship.PARTITION),
+    /** Advances a {@link Replay} to its next event. */
+    REPLAY;
 
     /** The fault that this action injects; empty if the action is harmless. */
     final Optional<Hardship> hardship;

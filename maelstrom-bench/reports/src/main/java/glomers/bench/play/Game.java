@@ -2,7 +2,7 @@ package glomers.bench.play;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
-import glomers.bench.explain.Hints;
+import glomers.bench.explain.Explainer;
 import glomers.bench.network.Latency;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Partition;
@@ -22,6 +22,7 @@ import glomers.bench.run.RunChecker;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
 import glomers.bench.search.SeedRun;
 import glomers.bench.workload.Topologies;
 import glomers.core.node.Hardship;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -62,16 +64,16 @@ final class Game {
   private static final int MAX_KNOWN = 300;
 
   /**
-   * The number of clients per node: one sends requests, one takes over while the first is waiting
-   * for a reply, and one observes the node's state.
+   * The number of clients per node: one sends requests, and one takes over while the first is
+   * waiting for a reply.
    */
-  static final int CLIENTS = 3;
+  private static final int CLIENTS = 2;
 
   /**
    * The workload's concurrency, by which a client's process number increases after an unknown
    * outcome. It must be a multiple of {@code lin-kv}'s group size.
    */
-  static final int CONCURRENCY = 120;
+  private static final int CONCURRENCY = 120;
 
   final ProgramSource program;
   final Promises promises;
@@ -157,8 +159,17 @@ final class Game {
         GameState.sent(result).stream()
             .filter(one -> one.message().sentNanos() <= plan.endNanos())
             .toList();
-    SeedRun checked = new SeedRun(result, Hints.explained(verdict, result));
-    return new GameState(plan, down, cut, checked, sent);
+    return new GameState(plan, down, cut, new SeedRun(result, verdict), sent);
+  }
+
+  /** Explains a run, and tests the cause of a failure by experiment. */
+  SeedRun explained(SeedRun run, boolean isMinimal) {
+    Function<Plan, Validity> experiment =
+        plan -> RunChecker.check(run(plan, program), true, _ -> {}).validity();
+    return run.verdict().validity().isFailure()
+        ? new SeedRun(
+            run.record(), Explainer.tested(run.verdict(), run.record(), experiment, isMinimal))
+        : run;
   }
 
   /** Runs a plan and records its messages. */
@@ -175,7 +186,7 @@ final class Game {
    * Returns whether a client request makes a node send any message to another node or a service.
    */
   boolean hasMessages() {
-    Choice ask = Choice.ask(nodes().getFirst(), Requests.next(workload(), 1).getFirst());
+    Choice ask = Choice.ask(nodes().getFirst(), new Requests(beginning).next().getFirst());
     return !GameState.sent(after(List.of(ask)).run().record()).isEmpty();
   }
 
@@ -265,9 +276,11 @@ final class Game {
           before.about(choice).ifPresent(sent -> decide(sent, act, at, now, decisions));
       case ALL -> before.flying().forEach(sent -> hold(sent, at, decisions));
       case WAIT -> {}
+      case REPLAY -> throw new IllegalArgumentException("There is no recorded run to replay.");
       case ASK -> {
         int client = freeClient(before, node);
-        Requests.invocations(choice.ask().orElseThrow())
+        new Requests(before.plan())
+            .invocations(choice.ask().orElseThrow())
             .forEach(ask -> operations.add(new PlannedOperation(at, client, ask)));
       }
       case KILL -> {

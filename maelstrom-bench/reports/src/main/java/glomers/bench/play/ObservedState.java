@@ -1,6 +1,6 @@
 package glomers.bench.play;
 
-import glomers.bench.client.Invocation;
+import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
@@ -16,7 +16,6 @@ import glomers.core.log.Log;
 import glomers.core.log.LogView;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,18 +49,27 @@ record ObservedState(
   /** A message in a log. */
   record Stored(long offset, String key, JsonNode message) {}
 
+  /** The number of the first client that queries a node. No other client has such a number. */
+  private static final int FIRST_OBSERVER = 1_000_000;
+
   private static final String POLLED = "\"poll_ok\"";
   private static final long MAX_ANSWER_NANOS = 20 * Game.TURN_NANOS;
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   static ObservedState of(Game game, GameState now) {
-    List<PlannedOperation> operations = new ArrayList<>(now.plan().operations());
-    int first = (Game.CLIENTS - 1) * game.nodes().size();
+    Plan probed = still(now);
     for (int i = 0; i < game.nodes().size(); i++) {
-      for (Invocation ask : Requests.toRead(game.workload())) {
-        operations.add(new PlannedOperation(now.nanos(), first + i, ask));
-      }
+      int client = FIRST_OBSERVER + i;
+      probed =
+          probed.withClient(
+              client,
+              game.nodes().get(i),
+              new Requests(now.plan())
+                  .toRead().stream()
+                      .map(ask -> new PlannedOperation(now.nanos(), client, ask))
+                      .toList());
     }
+
     Map<String, Map<String, String>> fields = new HashMap<>();
     Map<String, List<Stored>> logs = new HashMap<>();
     long lookNanos = now.run().record().beganNanos() + now.nanos();
@@ -86,18 +94,35 @@ record ObservedState(
             return guest;
           };
         };
-    RunRecord result = Game.run(still(now).withOperations(operations), watched);
+    RunRecord result = Game.run(probed, watched);
     Map<String, ObjectNode> reads = new HashMap<>();
     result.history().stream()
-        .filter(one -> one.isOk() && one.process() % Game.CONCURRENCY >= first)
+        .filter(one -> one.isOk() && one.process() >= FIRST_OBSERVER)
         .filter(one -> one.completedNanos() <= now.nanos() + MAX_ANSWER_NANOS)
         .forEach(
             one -> reads.put(one.node(), HistoryWriter.toJson(one))); // keep the last of several
     result.messages().stream()
-        .filter(message -> message.sentNanos() > now.nanos() && message.json().contains(POLLED))
+        .filter(message -> isObserver(message.dest()) && message.json().contains(POLLED))
         .filter(message -> message.sentNanos() <= now.nanos() + MAX_ANSWER_NANOS)
         .forEach(message -> reads.put(message.src(), polled(message)));
     return new ObservedState(reads, words(GameState.sent(result), now, true), fields, logs);
+  }
+
+  /**
+   * Returns a copy in which a node shows what it returned to a final read of a recorded run. A
+   * query in a separate run could get a different result, because reads may be stale.
+   */
+  ObservedState withFinalReads(List<Operation> operations, long nowNanos) {
+    Map<String, ObjectNode> all = new HashMap<>(reads);
+    operations.stream()
+        .filter(one -> one.isOk() && one.completedNanos() <= nowNanos)
+        .filter(one -> one.isFinal() && one.function().equals("read"))
+        .forEach(one -> all.put(one.node(), HistoryWriter.toJson(one)));
+    return new ObservedState(all, words, fields, logs);
+  }
+
+  private static boolean isObserver(String name) {
+    return name.matches("c\\d+") && Integer.parseInt(name.substring(1)) >= FIRST_OBSERVER;
   }
 
   /**

@@ -3,8 +3,11 @@ package glomers.bench.play;
 import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.explain.MessageLog;
 import glomers.bench.explain.Trace;
+import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
@@ -18,12 +21,14 @@ import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunReport;
 import glomers.core.node.Journal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -72,6 +77,8 @@ public final class PlayApp {
    *     search} for a failure, or {@code report} on the step; empty for none
    * @param tried the number of runs that earlier searches from this state have tried, which lets
    *     the next search try different runs
+   * @param recording the encoded {@link Recording} that {@code REPLAY} choices step through; empty
+   *     for none
    */
   record Request(
       String program,
@@ -81,7 +88,8 @@ public final class PlayApp {
       List<Choice> choices,
       String chosenIn,
       String wish,
-      int tried) {}
+      int tried,
+      Optional<String> recording) {}
 
   private final Map<String, Playable> programs = new LinkedHashMap<>();
   private final Request first;
@@ -89,12 +97,14 @@ public final class PlayApp {
   /** Keyed by program, step, cluster size, and whether nodes have a disk. */
   private final Map<List<Object>, Game> games = new ConcurrentHashMap<>();
 
+  private final Map<List<Object>, Replay> replays = new ConcurrentHashMap<>();
+
   /**
    * Creates the back end for some programs.
    *
    * @param step the step to open first, in the first program that has such a step; empty for any
    *     step
-   * @param plan a stored run to replay as choices
+   * @param plan a stored run to replay
    */
   public PlayApp(List<Playable> programs, String step, Optional<Plan> plan) {
     programs.forEach(program -> this.programs.put(program.name(), program));
@@ -105,10 +115,10 @@ public final class PlayApp {
             .filter(one -> step.isEmpty() || game(one, "").program.steps().contains(step))
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("There is no step " + step));
-    List<Choice> choices = plan.map(one -> Walk.through(one, game(name, step))).orElse(List.of());
     // Without a step argument, a program runs its last step.
     String planned = plan.isPresent() && step.isEmpty() ? lastStep(name) : step;
-    this.first = new Request(name, planned, 0, false, choices, "", "", 0);
+    Optional<String> recording = plan.map(one -> Recording.encode(one, ""));
+    this.first = new Request(name, planned, 0, false, List.of(), "", "", 0, recording);
   }
 
   private Game game(String program, String step) {
@@ -172,6 +182,7 @@ public final class PlayApp {
         MAX_NODES);
     if (request.wish().equals("reload")) {
       games.keySet().removeIf(key -> key.getFirst().equals(name));
+      replays.clear();
     }
     List<String> steps = game(name, "").program.steps();
     String step = steps.contains(request.step()) ? request.step() : firstStep(name);
@@ -180,58 +191,141 @@ public final class PlayApp {
       boolean isPossible = choice.act() != Act.KILL || game.nodes().contains(choice.node());
       require(isPossible, "This cluster has no node %s.", choice.node());
     }
+    int replayed = (int) request.choices().stream().takeWhile(Replay.STEP::equals).count();
+    List<Choice> choices = request.choices();
+    if (request.recording().orElse(null) instanceof String recording) {
+      Replay replay =
+          replays.computeIfAbsent(List.of(recording, game), _ -> new Replay(recording, game));
+      int count = Math.min(replayed, replay.length());
+      if (replayed == choices.size()) {
+        return view(request, steps, step, game, replay, count);
+      }
+      // The player has left the recorded run.
+      choices = new ArrayList<>(replay.asChoices(count));
+      choices.addAll(request.choices().subList(replayed, request.choices().size()));
+    }
+    boolean isElsewhere = steps.contains(request.chosenIn()) && !request.chosenIn().equals(step);
     return switch (request.wish()) {
-      case "search" ->
-          Search.from(game, request.choices(), SEARCHED, new SplittableRandom(request.tried()));
+      case "search" -> Search.from(game, choices, SEARCHED, new SplittableRandom(request.tried()));
       case "report" -> StepReport.of(game);
-      default -> view(request, steps, step, game);
+      default ->
+          view(
+              request,
+              steps,
+              step,
+              game,
+              isElsewhere ? Walk.again(choices, game(request, request.chosenIn()), game) : choices);
     };
   }
 
-  private Map<String, Object> view(Request request, List<String> steps, String step, Game game) {
-    boolean isElsewhere = steps.contains(request.chosenIn()) && !request.chosenIn().equals(step);
-    List<Choice> choices =
-        request.choices().isEmpty() || !isElsewhere
-            ? request.choices()
-            : Walk.again(request.choices(), game(request, request.chosenIn()), game);
+  /** Returns the view of a run that the player controls. */
+  private Map<String, Object> view(
+      Request request, List<String> steps, String step, Game game, List<Choice> choices) {
     List<GameState> moments =
         IntStream.rangeClosed(0, choices.size())
             .mapToObj(count -> game.after(choices.subList(0, count)))
             .toList();
     GameState now = moments.getLast();
-    Playable program = programs.get(request.program());
+    SeedRun run = game.explained(now.run(), false);
+    List<Operation> asked =
+        run.record().history().stream()
+            .filter(one -> !one.isFinal() && one.invokedNanos() <= now.nanos())
+            .toList();
+
+    Map<String, Object> view = cluster(request, steps, step, game, now, asked);
+    view.put("choices", choices);
+    view.put(
+        "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
+    view.put("ends", ends(run.record()));
+    view.put("sight", ObservedState.of(game, now));
+    view.put("verdict", verdict(kind(game, choices, now), run, now.nanos()));
+    view.put("kept", kept(request, now.plan(), run));
+    return view;
+  }
+
+  /** Returns the view of a recorded run after some of its steps. */
+  private Map<String, Object> view(
+      Request request, List<String> steps, String step, Game game, Replay replay, int count) {
+    GameState now = replay.after(count);
+    boolean isOver = count == replay.length();
+    List<Operation> asked = replay.operationsAfter(count);
+    String kind = !isOver ? "replaying" : now.isBroken() ? "broken" : "replayed";
+
+    Map<String, Object> view = cluster(request, steps, step, game, now, asked);
+    view.put("replay", replay.view());
+    view.put("choices", Collections.nCopies(count, Replay.STEP));
+    view.put(
+        "done",
+        IntStream.rangeClosed(0, count)
+            .mapToObj(i -> new Done(replay.nanosAfter(i), i == replay.length() && now.isBroken()))
+            .toList());
+    view.put("ends", isOver ? ends(now.run().record()) : Map.of());
+    view.put("sight", ObservedState.of(game, now).withFinalReads(asked, now.nanos()));
+    view.put("verdict", verdict(kind, now.run(), now.nanos()));
+    view.put("kept", kept(request, replay.plan(), now.run()));
+    return view;
+  }
+
+  /** Returns the parts of a view that do not depend on who controls the run. */
+  private Map<String, Object> cluster(
+      Request request,
+      List<String> steps,
+      String step,
+      Game game,
+      GameState now,
+      List<Operation> asked) {
+    RunRecord record = now.run().record();
+    Requests requests = new Requests(now.plan());
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("programs", programs.keySet());
-    view.put("program", program.name());
+    view.put("program", request.program());
     view.put("steps", steps);
     view.put("step", step);
     view.put("nodeCount", request.nodeCount());
     view.put("hasDisk", request.hasDisk());
     view.put("canStore", canStore(game));
-    view.put("choices", choices);
-    view.put(
-        "done", moments.stream().map(each -> new Done(each.nanos(), each.isBroken())).toList());
     view.put("nodes", game.nodes());
     view.put("neighbours", game.neighbours());
+    view.put("services", services(record, now.nanos()));
     view.put("down", now.down());
     view.put("cut", now.cut());
-    view.put("ends", ends(now.run().record()));
-    view.put("sight", ObservedState.of(game, now));
     view.put("sent", now.sent());
     view.put(
         "asked",
-        now.run().record().history().stream()
-            .filter(one -> !one.isFinal() && one.invokedNanos() <= now.nanos())
+        asked.stream()
             .filter(one -> !one.function().equals("assign"))
             .map(HistoryWriter::toJson)
             .toList());
-    view.put("asks", Requests.next(game.workload(), now.plan().operations().size() + 1));
-    view.put("limitsOfKills", game.limitsOfKills());
-    view.put("verdict", verdict(game, choices, now));
+    view.put("asks", requests.next());
+    view.put("logKey", requests.logKey());
     view.put(
-        "kept",
-        request.wish().equals("save") ? program.keep.apply(now.plan(), now.run()) : Map.of());
+        "finalReads",
+        record.history().stream()
+            .filter(one -> one.isFinal() && one.isOk() && one.function().equals("read"))
+            .map(Operation::output)
+            .toList());
+    view.put("limitsOfKills", game.limitsOfKills());
     return view;
+  }
+
+  /** Returns a line of text for each key that a service holds, by service. */
+  private static Map<String, List<String>> services(RunRecord record, long nanos) {
+    Map<String, List<String>> services = new TreeMap<>();
+    MessageLog.lastWrites(record.messages(), nanos)
+        .forEach((service, values) ->
+            services.put(
+                service,
+                values.entrySet().stream()
+                    .map(one ->
+                        JsonSummary.brief(one.getKey()) + " = " + JsonSummary.brief(one.getValue()))
+                    .toList()));
+    return services;
+  }
+
+  private Map<String, String> kept(Request request, Plan plan, SeedRun run) {
+    return request.wish().equals("save")
+        ? programs.get(request.program()).keep.apply(plan, run)
+        : Map.of();
   }
 
   /** Returns whether the program makes different guarantees when its nodes have a disk. */
@@ -257,40 +351,52 @@ public final class PlayApp {
    * The verdict as the page shows it.
    *
    * @param kind selects the page's wording
+   * @param reason the guarantee that the run violates
+   * @param cause the first explanation of the failure; empty if there is none
    * @param story the trace of the failure; empty if there is none
    * @param missed the messages that never arrived
    * @param isPassed whether the run is valid under Maelstrom's weaker rules
    */
   record Verdict(
-      String kind, String reason, List<ObjectNode> story, List<Long> missed, boolean isPassed) {}
+      String kind,
+      String reason,
+      String cause,
+      List<ObjectNode> story,
+      List<Long> missed,
+      boolean isPassed) {}
 
-  private static Verdict verdict(Game game, List<Choice> choices, GameState now) {
+  private static String kind(Game game, List<Choice> choices, GameState now) {
     if (!now.isBroken()) {
-      boolean hasRequest = choices.stream().anyMatch(choice -> choice.act() == Act.ASK);
-      return new Verdict(hasRequest ? "valid" : "open", "", List.of(), List.of(), true);
+      return choices.stream().anyMatch(choice -> choice.act() == Act.ASK) ? "valid" : "open";
     }
-    SeedRun run = now.run();
+    if (choices.stream().allMatch(choice -> choice.act().hardship.isEmpty())
+        || now.run().verdict().decisiveAnomaly().isEmpty()) {
+      return "calm";
+    }
+    return game.isPromiseBroken(choices, now)
+        ? "broken"
+        : choices.stream().allMatch(game::isPromised) ? "limited" : "unpromised";
+  }
+
+  private static Verdict verdict(String kind, SeedRun run, long nowNanos) {
     RunVerdict verdict = run.verdict();
-    if (verdict.decisiveAnomaly().isEmpty()) {
-      return new Verdict("crashed", verdict.reasons().getFirst(), List.of(), List.of(), false);
+    if (!verdict.validity().isFailure() || kind.equals("replaying")) {
+      return new Verdict(kind, "", "", List.of(), List.of(), true);
     }
-    Trace trace = run.trace().orElseThrow();
-    String kind =
-        choices.stream().allMatch(choice -> choice.act().hardship.isEmpty())
-            ? "calm"
-            : game.isPromiseBroken(choices, now)
-                ? "broken"
-                : choices.stream().allMatch(game::isPromised) ? "limited" : "unpromised";
+    Trace trace = run.trace();
+    String cause = verdict.cause().orElse("");
+    if (verdict.decisiveAnomaly().isEmpty()) {
+      return new Verdict("crashed", trace.title(), cause, List.of(), List.of(), false);
+    }
     return new Verdict(
         kind,
-        verdict.cause().orElse(trace.title()),
+        trace.title(),
+        cause,
         // Omit the messages after the current time, unless they are anomalous. They do not change
         // the failure.
         trace.lines().stream()
             .filter(line ->
-                line.timeNanos() <= now.nanos()
-                    || line.isAnomalous()
-                    || line.operation().isPresent())
+                line.timeNanos() <= nowNanos || line.isAnomalous() || line.operation().isPresent())
             .map(RunReport::toJson)
             .toList(),
         run.record().messages().stream()

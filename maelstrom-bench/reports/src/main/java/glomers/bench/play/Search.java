@@ -59,7 +59,7 @@ record Search(List<Choice> choices, int runs) {
       }
     }
     for (String node : game.nodes()) {
-      var asks = Requests.next(game.workload(), now.plan().operations().size() + 1);
+      var asks = new Requests(now.plan()).next();
       all.add(Choice.ask(node, asks.get(random.nextInt(asks.size()))));
       all.add(Choice.of(Act.KILL, node));
       all.add(Choice.of(Act.CUT, node));

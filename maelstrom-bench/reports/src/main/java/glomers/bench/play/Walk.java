@@ -55,9 +55,10 @@ final class Walk {
 
   private Walk() {}
 
-  /** Translates a plan. A message that a partition dropped becomes a lost message. */
-  static List<Choice> through(Plan plan, Game game) {
-    return through(steps(plan, game), game);
+  /** Translates a plan up to a time. A message that a partition dropped becomes a lost message. */
+  static List<Choice> through(Plan plan, Game game, long untilNanos) {
+    return through(
+        steps(plan, game).stream().filter(step -> step.nanos <= untilNanos).toList(), game);
   }
 
   /** Translates the choices of another game, ignoring that game's message timing. */

@@ -8,7 +8,7 @@ import glomers.bench.exchange.EventHistory;
 import glomers.bench.exchange.HistoryReader;
 import glomers.bench.exchange.NetJournal;
 import glomers.bench.exchange.UserText;
-import glomers.bench.explain.Hints;
+import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Tracer;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -70,7 +70,7 @@ final class MaelstromRun {
     TestOptions options = TestOptions.defaults("", 1).withNodes(nodes);
     RunRecord run =
         RunRecord.ofEvents(options, operations, history.faults(), messages, Optional.empty());
-    RunVerdict verdict = Hints.explained(new MaelstromRun(history).verdict(results), run);
+    RunVerdict verdict = Explainer.explained(new MaelstromRun(history).verdict(results), run);
 
     String workload = option(command, "-w", "%s") + option(command, "--workload", "%s");
     if (workload.isEmpty()) {
@@ -82,7 +82,7 @@ final class MaelstromRun {
     results.put("command", command);
     results.put("run-nanos", history.lastNanos());
     RunReport.putVerdict(results, verdict);
-    RunReport.putAnomalies(results, verdict, Tracer.of(verdict.anomalies(), run));
+    RunReport.putAnomalies(results, verdict, Tracer.ofAnomalies(verdict, run));
     results.putObject("options").set("nodes", Json.value(nodes));
     return new FinishedRun(folder, results, operations, history.faults(), messages, List.of());
   }

@@ -14,6 +14,7 @@ import glomers.bench.explain.Tracer;
 import glomers.bench.flag.Flags;
 import glomers.bench.json.Json;
 import glomers.bench.run.Diagnostic;
+import glomers.bench.run.Explanation;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
@@ -25,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,7 +64,7 @@ public record RunReport(
     if (plan.isPresent()) {
       folder.writeText(RunFolder.PLAN, PlanFile.write(plan.get()));
     }
-    ObjectNode results = toJson(folder.write(result), Tracer.of(run.verdict().anomalies(), result));
+    ObjectNode results = toJson(folder.write(result), Tracer.ofAnomalies(run.verdict(), result));
     folder.writeText(RunFolder.RESULTS, Json.pretty(results) + "\n");
     UnfinishedRun.delete(folder);
     return new FinishedRun(
@@ -129,9 +131,15 @@ public record RunReport(
     }
     verdict.reasons().forEach(json.putArray("reasons")::add);
     verdict.evidence().lines().forEach(json.putArray("evidence")::add);
-    verdict.evidence().onsetNanos().ifPresent(nanos -> json.put("onset-nanos", nanos));
+    verdict.evidence().events().stream()
+        .findFirst()
+        .ifPresent(first -> json.put("onset-nanos", first.timeNanos()));
     ArrayNode diagnostics = json.putArray("remarks");
-    for (Diagnostic diagnostic : verdict.diagnostics()) {
+    for (Diagnostic diagnostic :
+        Stream.concat(
+                verdict.evidence().explanations().stream().map(Explanation::toDiagnostic),
+                verdict.diagnostics().stream())
+            .toList()) {
       diagnostics
           .addObject()
           .put("kind", diagnostic.kind().label())
@@ -183,6 +191,7 @@ public record RunReport(
     json.put("time-nanos", line.timeNanos());
     json.put("who", line.who()).put("arrow", label(line.arrow())).put("whom", line.whom());
     json.put("what", line.what()).put("fate", line.fate()).put("amiss", line.isAnomalous());
+    json.put("relevance", label(line.relevance()));
     line.operation().ifPresent(operation -> json.put("operation", operation));
     if (!line.messages().isEmpty()) {
       line.messages().forEach(json.putArray("messages")::add);
@@ -200,6 +209,9 @@ public record RunReport(
   }
 
   private static Line line(JsonNode json) {
+    // Earlier releases stored no relevance.
+    String usual =
+        json.path("amiss").asBoolean(false) || json.has("operation") ? "related" : "reaction";
     return new Line(
         json.path("time-nanos").asLong(),
         json.path("who").asString(""),
@@ -211,6 +223,7 @@ public record RunReport(
         json.has("operation")
             ? OptionalInt.of(json.path("operation").asInt())
             : OptionalInt.empty(),
-        json.path("messages").valueStream().map(JsonNode::asLong).toList());
+        json.path("messages").valueStream().map(JsonNode::asLong).toList(),
+        constant(Trace.Relevance.class, json.path("relevance").asString(usual)));
   }
 }

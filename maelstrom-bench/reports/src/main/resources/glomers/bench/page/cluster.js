@@ -23,7 +23,11 @@ function redraw(box, children, fallbacks = ["button:enabled"]) {
 
 /** A run as the end of a page's address: program/step/choice/choice. After `|` come choices that are still to be made. */
 const Address = {
-  of({ program, step, nodeCount, hasDisk, choices }, future = []) {
+  of({ program, step, nodeCount, hasDisk, choices, replay }, future = []) {
+    if (replay) {
+      // A recorded run is too long for an address, so a link has moves that resemble it.
+      return Address.of({ program, step, nodeCount, hasDisk, choices: [] }, replay.moves);
+    }
     const setting = [program + (nodeCount ? `~${nodeCount}` : ""), step + (hasDisk ? "~disk" : "")];
     const parts = [...choices.map(Address.ofChoice), ...(future.length > 0 ? ["|"] : []), ...future.map(Address.ofChoice)];
     return [...setting, ...parts].join("/");
@@ -84,12 +88,13 @@ class Run {
       return false;
     }
     this.isBusy = true;
-    const { program = "", step = "", nodeCount = 0, hasDisk = false } = this.view ?? {};
-    const question = { program, step, nodeCount, hasDisk, chosenIn: step, wish: "", tried: 0, choices, ...more };
+    const { program = "", step = "", nodeCount = 0, hasDisk = false, replay } = this.view ?? {};
+    const question = { program, step, nodeCount, hasDisk, chosenIn: step, wish: "", tried: 0, recording: replay?.recording ?? null, choices, ...more };
     const view = await answer(question);
     if (!view.problem) {
       this.view = view;
-      this.future = future;
+      const step = { act: "REPLAY", node: "", message: null, ask: null };
+      this.future = view.replay ? view.replay.captions.slice(view.choices.length).map(() => step) : future;
     }
     await this.changed(view);
     this.isBusy = false;
@@ -99,7 +104,7 @@ class Run {
   open(address) {
     const { question, future } = Address.read(address);
     this.origin = undefined;
-    return this.go(question.choices, future, { ...question, chosenIn: question.step });
+    return this.go(question.choices, future, { ...question, chosenIn: question.step, recording: null });
   }
 
   /** Makes the next choice. A story that goes on otherwise is over. */
@@ -113,9 +118,9 @@ class Run {
   /** Does the same in another step: always what the player did, not what became of it in a third. Back there, all is as it was. */
   async goToStep(step) {
     const { view, future } = this;
-    const from = this.origin ?? { step: view.step, choices: view.choices, future };
+    const from = this.origin ?? { step: view.step, choices: view.choices, future, recording: view.replay?.recording ?? null };
     const isBack = from.step === step;
-    if (await this.go(from.choices, isBack ? from.future : [], { step, chosenIn: from.step })) {
+    if (await this.go(from.choices, isBack ? from.future : [], { step, chosenIn: from.step, recording: from.recording })) {
       this.origin = isBack || from.choices.length === 0 ? undefined : from;
     }
   }
@@ -143,6 +148,9 @@ class Run {
     const { view, future } = this;
     if (future.length > 0) {
       return () => this.goTo(view.choices.length + 1);
+    }
+    if (view.replay) {
+      return undefined;
     }
     if (view.asked.length === 0) {
       return () => this.choose("ASK", view.nodes[0], { ask: view.asks[0] });
@@ -193,11 +201,13 @@ class Board {
   draw(call) {
     const { view, flying } = this.run;
     const { nodes } = view;
-    const services = new Set(flying.flatMap(({ message: { src, dest } }) => [src, dest]).filter((one) => !nodes.includes(one)));
+    const services = new Set(view.sent.flatMap(({ message: { src, dest } }) => [src, dest]).filter((one) => !nodes.includes(one)));
     const parts = [
       svgElement("svg", { "aria-hidden": true }, ...this.lines()),
       ...nodes.map((name) => this.node(name)),
-      ...[...services].map((name) => element("div", { class: "service", style: Board.at(this.placeOf(name)) }, name)),
+      ...[...services].map((name) =>
+        element("div", { class: "service", style: Board.at(this.placeOf(name)) }, name, ...(view.services[name] ?? []).map((entry) => element("small", {}, entry))),
+      ),
       ...flying.map((sent) => this.message(sent, call)),
       this.firstQuestion(),
     ];
@@ -401,10 +411,15 @@ class Cluster {
   drawVerdict() {
     const { run } = this;
     const { view } = run;
-    const { kind, reason } = view.verdict;
+    const { kind, reason, cause } = view.verdict;
     const isBroken = BROKEN.includes(kind);
     if (isBroken) {
-      this.say(["limited", "unpromised"].includes(kind) ? "limit" : "bad", Cluster.plain(run.kind.reason(reason)), ...this.reservations());
+      this.say(["limited", "unpromised"].includes(kind) ? "limit" : "bad", Cluster.plain(run.kind.reason(reason)), cause, ...this.reservations());
+    } else if (view.replay) {
+      const { captions } = view.replay;
+      const count = view.choices.length;
+      const caption = count === 0 ? "Select Next to step through the recorded run." : captions[count - 1];
+      kind === "replayed" ? this.say("good", "The recorded run passes with this program.") : this.say("open", caption, count > 0 && `Event ${count} of ${captions.length - 1}`);
     } else {
       const lacking = view.nodes.filter((name) => !run.kind.holds(view, name).isDone);
       const odd = run.kind.odd?.(view);

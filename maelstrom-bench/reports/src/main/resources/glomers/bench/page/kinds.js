@@ -52,6 +52,10 @@ const VALUES = {
   },
   well(view, lacking) {
     const given = listed(VALUES.given(view).map((one) => Format.value(one, 12)));
+    const arrives = (value) => view.finalReads.every((read) => read.some((one) => JSON.stringify(one) === JSON.stringify(value)));
+    if (given === "" || !VALUES.given(view).every(arrives)) {
+      return ANY.well();
+    }
     return lacking.length === 0 ? `Every node has ${given}.` : `${listed(lacking)} will receive ${given} if nothing else goes wrong.`;
   },
 };
@@ -60,7 +64,8 @@ const VALUES = {
 const SUM = {
   ...ANY,
   open: () => "The counter is 0 at every node.",
-  of: (view) => answeredOf(view, "add").reduce((sum, { input }) => sum + input, 0),
+  /** The sum that the nodes return at the end of the simulated run, if they agree. */
+  of: (view) => (new Set(view.finalReads).size === 1 ? view.finalReads[0] : undefined),
   says(body, words) {
     const slots = body.counter ?? body.slots;
     if (slots === undefined) {
@@ -72,10 +77,13 @@ const SUM = {
   },
   holds(view, name) {
     const sum = readAt(view, name);
-    return { number: sum ?? "–", isDone: view.asked.length > 0 && sum === SUM.of(view) };
+    return { number: sum ?? "–", isDone: view.asked.length > 0 && sum !== undefined && sum === SUM.of(view) && !view.replay };
   },
   well(view, lacking) {
     const sum = SUM.of(view);
+    if (sum === undefined) {
+      return ANY.well();
+    }
     return lacking.length === 0 ? `Every node returns ${sum}.` : `${listed(lacking)} will converge to ${sum} if nothing else goes wrong.`;
   },
 };
@@ -139,21 +147,21 @@ const LOG = {
   },
   /** What lies in a node's log: what clients can read there, and what they cannot read yet. */
   holds(view, name) {
-    const shown = new Map(readAt(view, name)?.msgs?.k ?? []);
+    const shown = new Map(readAt(view, name)?.msgs?.[view.logKey] ?? []);
     const stored = new Map();
     if (!view.down.includes(name)) {
-      view.sight.logs[name]?.filter(({ key }) => key === "k").forEach(({ offset, message }) => stored.set(offset, message));
+      view.sight.logs[name]?.filter(({ key }) => key === view.logKey).forEach(({ offset, message }) => stored.set(offset, message));
       const born = bornAt(view, name);
-      for (const one of view.sight.logs[name] ? [] : answeredOf(view, "send").filter(({ node }) => node === name)) {
+      for (const one of view.sight.logs[name] ? [] : answeredOf(view, "send").filter(({ node, input }) => node === name && input.key === view.logKey)) {
         one.completedNanos > born && stored.set(one.output.offset, one.input.msg);
       }
       for (const { message } of view.sight.logs[name] ? [] : view.sent.filter((sent) => sent.message.dest === name && bodyOf(sent).type === "update")) {
         const hasCome = message.fate === "DELIVERED" && message.endNanos <= nowOf(view) && message.endNanos > born;
-        hasCome && LOG.stamped(JSON.parse(message.json).body).forEach(([time, command]) => command[0] === "send" && command[1] === "k" && stored.set(time, command[2]));
+        hasCome && LOG.stamped(JSON.parse(message.json).body).forEach(([time, command]) => command[0] === "send" && command[1] === view.logKey && stored.set(time, command[2]));
       }
     }
     const cells = [...new Map([...stored, ...shown])].sort(([a], [b]) => a - b);
-    const sent = view.asked.filter((one) => one.function === "send").map((one) => one.input.msg);
+    const sent = view.asked.filter((one) => one.function === "send" && one.input.key === view.logKey).map((one) => one.input.msg);
     const { role, term, leader } = view.sight.fields[name] ?? {};
     return {
       cells: cells.map(([under, value]) => ({ under, value, isFirm: shown.has(under) })),
@@ -178,9 +186,11 @@ const LOG = {
     if (showing.length > 0) {
       return showing.length === view.nodes.length ? `Clients read ${message} at every node.` : `Clients read ${message} at ${listed(showing)}.`;
     }
-    return having.length === 0
-      ? `${message} has no offset yet, so its client is waiting.`
-      : `${listed(having)} ${verb(having.length)} ${message}, and no client can read it yet.`;
+    if (having.length === 0) {
+      return isAnswered(view, view.asked.findLast((one) => one.function === "send")) ? ANY.well() : `The client that sent ${message} is waiting for its offset.`;
+    }
+    const areAllRead = view.nodes.every((name) => view.down.includes(name) || readAt(view, name));
+    return `${listed(having)} ${verb(having.length)} ${message}${areAllRead ? ", and no client can read it yet" : ""}.`;
   },
 };
 
@@ -202,7 +212,7 @@ const REGISTERS = {
     const registers = REGISTERS.at(view, name);
     const newest = new Map(answeredOf(view, "txn").flatMap(({ input }) => input.filter(([what]) => what === "w").map(([, key, value]) => [key, value])));
     return {
-      cells: [...registers].map(([key, value]) => ({ under: ["", "x", "y"][key], value, isFirm: true })),
+      cells: [...registers].map(([key, value]) => ({ under: ["", "x", "y"][key] || key, value, isFirm: true })),
       isDone: [...newest].every(([key, value]) => registers.get(key) === value),
     };
   },

@@ -47,7 +47,7 @@ cluster.more = () => {
   return [
     button(autoplaying ? "Pause" : "Autoplay", toggleAutoplay, { class: "autoplay", "data-key": "autoplay", disabled: !autoplaying && !run.next }),
     ...cluster.networkButtons(),
-    BROKEN.includes(view.verdict.kind)
+    BROKEN.includes(view.verdict.kind) || view.replay
       ? null
       : button(searched === view ? "Stop" : "Search for a failure", search, { class: "search", "data-key": "search", title: "Continues this run with random faults" }),
   ].filter(Boolean);
@@ -64,7 +64,7 @@ cluster.reservations = () => {
 
 /** Plays another cluster, or another program, from the beginning. */
 function restart(more = {}) {
-  return run.open(Address.of({ ...run.view, choices: [], ...more }));
+  return run.open(Address.of({ ...run.view, choices: [], replay: undefined, ...more }));
 }
 
 /** Starts or pauses autoplay, which makes the next move until the run ends or the player makes a move. */
@@ -131,9 +131,10 @@ function draw() {
     run.future = storyOf(view);
     cluster.drawVerdict();
   }
-  const address = `#${Address.of(view, run.future)}`;
+  // Without an address, the page opens the recorded run again.
+  const address = view.replay ? "" : `#${Address.of(view, run.future)}`;
   if (location.hash !== address) {
-    history.replaceState(null, "", address);
+    history.replaceState(null, "", address || location.pathname);
   }
   document.body.classList.toggle("started", view.choices.length > 0 || document.body.matches(".started"));
   drawSettings(view, titleOf, { restart, chooseStep: (step) => run.goToStep(step), setDisk: (hasDisk) => run.go(view.choices, run.future, { hasDisk }) });
@@ -174,6 +175,7 @@ function choiceWords(choice, i) {
     ARRIVE: () => `deliver ${words} from ${src} to ${dest}`,
     LOSE: () => `drop ${words} from ${src} to ${dest}`,
     TWICE: () => `duplicate ${words} from ${src} to ${dest}`,
+    REPLAY: () => view.replay.captions[i],
     ALL: () => "deliver all messages",
     WAIT: () => (i < view.choices.length ? `advance time by ${Format.span(view.done[i + 1].nanos - view.done[i].nanos)}` : "advance time"),
     ASK: () => `send ${node} a request: ${run.kind.asked(ask)}`,
@@ -276,7 +278,7 @@ function past() {
     what: `${run.kind.asked(operation)} → ${operation.completedNanos > nowOf(view) ? "…" : Words.answered(operation)}`,
   }));
   view.choices.forEach((choice, i) => {
-    if (choice.message === null && choice.act !== "ASK" && choice.act !== "ALL") {
+    if (choice.message === null && !["ASK", "ALL", "REPLAY"].includes(choice.act)) {
       lines.push({ ...nothing, "time-nanos": view.done[i].nanos, who: "you", what: choiceWords(choice, i) });
     }
   });
@@ -317,7 +319,7 @@ function drawOwn() {
 
 byId("save").hidden = byId("reload").hidden = !HAS_COMMAND;
 byId("link").onclick = async ({ target }) => {
-  await navigator.clipboard.writeText(location.href);
+  await navigator.clipboard.writeText(new URL(`#${Address.of(run.view, run.future)}`, location.href).href);
   target.textContent = "Copied";
   setTimeout(() => (target.textContent = "Copy link"), 1500);
 };
@@ -401,9 +403,7 @@ async function openLink(address) {
 /** Plays the run that the command was started with, from its beginning. */
 async function openDefault() {
   run.origin = undefined;
-  if ((await run.go([], [], { program: "", step: "", nodeCount: 0, hasDisk: false, chosenIn: "" })) && run.view.choices.length > 0) {
-    await run.goTo(0);
-  }
+  await run.go([], [], { program: "", step: "", nodeCount: 0, hasDisk: false, chosenIn: "", recording: null });
 }
 
 async function open() {

@@ -22,14 +22,17 @@ import glomers.kafka.KafkaProgram;
 import glomers.txn.TxnProgram;
 import glomers.uniqueids.UniqueIdsProgram;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the playground's actions on a cluster, and the resulting verdicts. */
 final class GameTest {
@@ -54,7 +57,7 @@ final class GameTest {
 
   /** Sends the first request that the page offers, which is a write. */
   private void ask(Game game, String node) {
-    var request = Requests.next(game.workload(), choices.size() + 1).getFirst();
+    var request = new Requests(game.after(choices).plan()).next().getFirst();
     choices.add(Choice.ask(node, request));
   }
 
@@ -82,7 +85,8 @@ final class GameTest {
     GameState lost = act(flood, Act.LOSE, "n0>n1");
     assertThat(lost.isBroken()).isTrue();
     assertThat(flood.isPromiseBroken(choices, lost)).isTrue();
-    assertThat(lost.run().verdict().reasons().getFirst()).contains("it was never resent");
+    assertThat(flood.explained(lost.run(), false).verdict().reasons().getFirst())
+        .endsWith("n0 sent nothing more to n1. If that message arrives, the same run passes.");
 
     assertThat(game("broadcast", "--step", "retry").after(choices).isBroken()).isFalse();
   }
@@ -191,8 +195,45 @@ final class GameTest {
     Game hub = game("broadcast");
     ask(hub, "n0");
     PlayApp app = PlayPageTest.app(Optional.of(hub.after(choices).plan()));
-    var opened = new PlayApp.Request("", "", 0, false, List.of(), "", "", 0);
+    var opened = new PlayApp.Request("", "", 0, false, List.of(), "", "", 0, Optional.empty());
     assertThat(Json.parse(app.answer(Json.bytes(opened))).path("step").asString()).isEqualTo("hub");
+  }
+
+  @Test
+  void a_recorded_run_is_replayed_as_it_was_and_the_player_can_leave_it() {
+    Game flood = game("broadcast", "--step", "flood");
+    ask(flood, "n0");
+    Plan plan = act(flood, Act.LOSE, "n0>n1").plan();
+    String recording = Recording.encode(plan, "");
+    assertThat(Recording.decode(recording).toPlan(plan.arguments())).isEqualTo(plan);
+
+    PlayApp app = PlayPageTest.app(Optional.empty());
+    Function<List<Choice>, JsonNode> view =
+        made ->
+            Json.parse(
+                app.answer(
+                    Json.bytes(
+                        new PlayApp.Request(
+                            "broadcast",
+                            "flood",
+                            0,
+                            false,
+                            made,
+                            "flood",
+                            "",
+                            0,
+                            Optional.of(recording)))));
+    JsonNode start = view.apply(List.of(Replay.STEP));
+    assertThat(start.at("/verdict/kind").asString()).isEqualTo("replaying");
+    assertThat(start.at("/replay/captions").toString()).contains("n0 → n1: forward 1 (lost)");
+
+    JsonNode end =
+        view.apply(Collections.nCopies(start.at("/replay/captions").size(), Replay.STEP));
+    assertThat(end.at("/verdict/cause").asString()).contains("the network lost it");
+
+    JsonNode left = view.apply(List.of(Replay.STEP, Choice.of(Act.KILL, "n2")));
+    assertThat(left.has("replay")).isFalse();
+    assertThat(left.path("choices").findValuesAsString("act")).startsWith("ASK").endsWith("KILL");
   }
 
   @Test
@@ -202,7 +243,7 @@ final class GameTest {
     act(flood, Act.ARRIVE, "n0>n2");
     Plan plan = act(flood, Act.LOSE, "n0>n1").plan();
 
-    List<Choice> walk = Walk.through(plan, flood);
+    List<Choice> walk = Walk.through(plan, flood, Long.MAX_VALUE);
     assertThat(walk).extracting(Choice::act).containsExactly(Act.ASK, Act.LOSE);
     assertThat(flood.after(walk).isBroken()).isTrue();
   }

@@ -114,7 +114,9 @@ final class PlayPageTest {
       browser.key("ArrowRight");
       after("null");
     }
-    assertThat(text(".verdict")).contains("it was never resent");
+    assertThat(text(".verdict"))
+        .containsPattern(
+            "the network lost it. n. sent nothing more to n.. If that message arrives, the same run passes");
     click(".next"); // Replays the run on the next step.
     assertThat(selectedStep()).isEqualTo("retry");
     assertThat(text(".verdict")).contains("will receive 1");

@@ -58,6 +58,7 @@ public final class RpcClient implements Receiver {
   private Context.Timer patience = () -> {};
   private Runnable failOver = () -> {};
   private final Set<String> unanswered = new HashSet<>();
+  private final Set<String> asked = new HashSet<>();
 
   public RpcClient(EventLoop loop, Network network, String name) {
     this.loop = loop;
@@ -87,6 +88,7 @@ public final class RpcClient implements Receiver {
     }
     waiting = onResult;
     unanswered.clear();
+    asked.clear();
     stray = "";
     body.put("msg_id", ++lastMsgId);
     ask(nodes, body, patienceNanos, timeoutNanos);
@@ -97,6 +99,7 @@ public final class RpcClient implements Receiver {
     timeout.cancel();
     timeout = loop.after(timeoutNanos, () -> finish(new Result.TimedOut(stray)));
     unanswered.add(nodes.getFirst());
+    asked.add(nodes.getFirst());
     network.send(name, nodes.getFirst(), body);
     failOver = () -> {};
     if (nodes.size() > 1) {
@@ -150,6 +153,11 @@ public final class RpcClient implements Receiver {
     timeout.cancel();
     patience.cancel();
     onResult.accept(result);
+  }
+
+  /** Returns whether this client sent its latest request to the given node. */
+  public boolean hasAsked(String node) {
+    return asked.contains(node);
   }
 
   public void close() {

@@ -41,8 +41,7 @@ final class Causality {
     this.messages = messages;
   }
 
-  static Optional<String> valueWithoutPath(FailedRun failed) {
-    RecordedRun run = failed.recorded();
+  static Optional<String> valueWithoutPath(RecordedRun run) {
     Map<JsonNode, Operation> writes = new HashMap<>();
     run.succeeded("broadcast").forEach(write -> writes.put(write.input(), write));
     // Skip runs without faults. In those, a chain of messages connects any two nodes almost at
@@ -68,7 +67,7 @@ final class Causality {
                 < write.invokedNanos() - SLACK_NANOS) {
           return Optional.of(
               format(
-                  "%s returned value %s at %s, although no chain of messages had reached it from %s since a client broadcast that value there at %s. Hint: the values 0, 1, 2, … can be produced by accident; test with --value-bytes 16.",
+                  "%s returned value %s at %s, although no chain of messages had reached it from %s since a client broadcast that value there at %s. To use values that cannot be guessed, test with --value-bytes 16.",
                   read.node(), value, read.ended(), write.node(), write.began()));
         }
       }

@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * Selects the messages between nodes that summarize a run of an unknown protocol. These are the
  * broadcasts with which a node takes a new role, the first replies to those broadcasts, the
- * messages that carry the anomaly's data, and the messages that arrive late or twice.
+ * messages that follow a client's request, and the messages that arrive late or twice.
  */
 final class KeyMessages {
 
@@ -44,18 +44,18 @@ final class KeyMessages {
    *
    * @param messages the messages between nodes, in the order of sending
    * @param paceNanos the protocol's timeout
-   * @param carriers the messages that contain the anomaly's keys or values
+   * @param reactions the first messages that nodes sent after a client's request
    */
   static Collection<List<TracedMessage>> select(
-      List<TracedMessage> messages, long paceNanos, Set<TracedMessage> carriers) {
+      List<TracedMessage> messages, long paceNanos, Set<TracedMessage> reactions) {
     KeyMessages selection = new KeyMessages(paceNanos);
     for (int i = 0; i < messages.size(); i++) {
-      selection.consider(messages.subList(i, messages.size()), carriers.contains(messages.get(i)));
+      selection.consider(messages.subList(i, messages.size()), reactions.contains(messages.get(i)));
     }
     return selection.lines.values();
   }
 
-  private void consider(List<TracedMessage> rest, boolean isCarrier) {
+  private void consider(List<TracedMessage> rest, boolean isReaction) {
     TracedMessage message = rest.getFirst();
     boolean isLate = message.endNanos() - message.sentNanos() > paceNanos / 2;
     if (message.hasArrived() && (message.isCopy() || isLate)) {
@@ -73,11 +73,11 @@ final class KeyMessages {
       add(message, own);
     } else if (!message.hasArrived()) {
       return;
-    } else if (isCarrier
+    } else if (isReaction
         && own != null
         && type(own).equals(type(message))
         && covered.add(List.of(own, message.dest()))) {
-      add(message, List.of(own, "carrier"));
+      add(message, List.of(own, "reaction"));
     } else if (receivers != null
         && message.sentNanos() - receivers.sentNanos() < paceNanos / 4
         && covered.add(List.of(message.src(), receivers))) {

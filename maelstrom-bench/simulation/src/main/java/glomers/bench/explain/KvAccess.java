@@ -3,6 +3,8 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.json.JsonSummary;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,165 +14,150 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** A request to a key-value service, with the state of its key when it took effect. */
-public final class KvAccess {
+/**
+ * A request to a key-value service, with the earlier accesses to its key.
+ *
+ * @param lastWrite the last request that wrote the key before this one arrived
+ * @param lastOwnAccess the sender's previous successful read or write of the key
+ */
+record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> lastOwnAccess) {
 
   private static final int MAX_VALUE_CHARS = 60;
 
-  private final Message request;
-  private final JsonNode key;
-
-  /** The last access that changed the key before this one; null if there was none. */
-  private KvAccess previousWrite;
-
-  private boolean isLostUpdate;
-
-  private KvAccess(Message request) {
-    this.request = request;
-    this.key = request.body().path("key");
-  }
-
+  /** Returns the requests among the given messages, in the order in which they took effect. */
   static List<KvAccess> inOrder(Stream<Message> messages) {
-    Map<String, KvAccess> lastWrites = new HashMap<>();
-    Map<String, Optional<JsonNode>> lastSeen = new HashMap<>();
+    Map<String, Message> lastWrites = new HashMap<>();
+    Map<String, Message> lastAccesses = new HashMap<>();
     List<KvAccess> all = new ArrayList<>();
-    messages
-        .filter(message -> message.isToService() && message.hasArrived())
-        .sorted(Comparator.comparingLong(Message::arrivedNanos))
-        .map(KvAccess::new)
-        .forEach(access -> {
-          access.previousWrite = lastWrites.get(access.location());
-          Optional<JsonNode> seen = lastSeen.get(access.nodeAndLocation());
-          access.isLostUpdate =
-              access.request.type().equals("write")
-                  && access
-                      .previousWrite()
-                      .filter(one -> !one.node().equals(access.node()))
-                      .isPresent()
-                  && seen != null
-                  && !seen.equals(access.current());
-          if (access.isWrite()) {
-            lastWrites.put(access.location(), access);
-            lastSeen.put(access.nodeAndLocation(), access.written());
-          } else if (access.isRead()) {
-            lastSeen.put(access.nodeAndLocation(), access.read());
-          }
-          all.add(access);
-        });
+    for (Message request :
+        messages
+            .filter(one -> one.isToService() && one.hasArrived() && !one.isError())
+            .sorted(Comparator.comparingLong(Message::arrivedNanos))
+            .toList()) {
+      String location = location(request);
+      String own = request.src() + " " + location;
+      KvAccess access =
+          new KvAccess(
+              request,
+              Optional.ofNullable(lastWrites.get(location)),
+              Optional.ofNullable(lastAccesses.get(own)));
+      if (written(request).isPresent()) {
+        lastWrites.put(location, request);
+      }
+      if (written(request).isPresent() || isRead(request)) {
+        lastAccesses.put(own, request);
+      }
+      all.add(access);
+    }
     return all;
   }
 
-  public Message request() {
-    return request;
-  }
-
-  public String node() {
-    return request.src();
-  }
-
   /** Names the key and its service, for example {@code key "sum" in seq-kv}. */
-  public String location() {
+  String location() {
+    return location(request);
+  }
+
+  private static String location(Message request) {
+    JsonNode key = request.body().path("key");
     return "key " + (key.isMissingNode() ? "null" : key.toString()) + " in " + request.dest();
   }
 
-  public String nodeAndLocation() {
-    return node() + " " + location();
-  }
-
-  public Optional<KvAccess> previousWrite() {
-    return Optional.ofNullable(previousWrite);
-  }
-
-  private boolean hasReply(String type) {
+  private static boolean hasReply(Message request, String type) {
     return request.reply().filter(reply -> reply.type().equals(type)).isPresent();
   }
 
-  public boolean isWrite() {
-    return written().isPresent();
-  }
-
-  /**
-   * Returns the value that this request stored. A cas that replaces a value with the same value
-   * does not count as a write.
-   */
-  public Optional<JsonNode> written() {
-    if (request.type().equals("write")) {
-      return Optional.of(request.body().path("value"));
-    }
-    if (!hasReply("cas_ok")) {
-      return Optional.empty();
-    }
+  /** Returns the value that a request stored. A cas that changes nothing is not a write. */
+  static Optional<JsonNode> written(Message request) {
     JsonNode body = request.body();
-    return Optional.of(body.path("to"))
-        .filter(to -> previousWrite == null || !to.equals(body.path("from")));
+    if (request.type().equals("write")) {
+      return Optional.of(body.path("value"));
+    }
+    boolean mayChange =
+        !body.path("to").equals(body.path("from"))
+            || body.path("create_if_not_exists").asBoolean(false);
+    return Optional.of(body.path("to")).filter(_ -> hasReply(request, "cas_ok") && mayChange);
   }
 
-  public boolean isRead() {
+  private static boolean isRead(Message request) {
     return request.type().equals("read") && request.reply().isPresent();
   }
 
   /** Returns the value in the reply to a read; empty if the key did not exist. */
-  public Optional<JsonNode> read() {
-    return request
-        .reply()
-        .filter(_ -> hasReply("read_ok"))
-        .map(reply -> reply.body().path("value"));
+  private static Optional<JsonNode> returned(Message read) {
+    return read.reply().filter(_ -> hasReply(read, "read_ok")).map(one -> one.body().path("value"));
   }
 
-  /** Returns the key's latest value before this request; empty if it had none. */
-  public Optional<JsonNode> current() {
-    return previousWrite().flatMap(KvAccess::written);
+  private Optional<JsonNode> latest() {
+    return lastWrite.flatMap(KvAccess::written);
   }
 
-  public boolean isFailedCas() {
-    return request.type().equals("cas") && hasReply("error");
+  boolean isRead() {
+    return isRead(request);
+  }
+
+  boolean isFailedCas() {
+    return request.type().equals("cas") && hasReply(request, "error");
+  }
+
+  /** Returns whether this request is a read that did not return the last value written. */
+  boolean isStaleRead() {
+    return isRead()
+        && !request.dest().equals("lin-kv")
+        && lastWrite.isPresent()
+        && !returned(request).equals(latest());
   }
 
   /**
-   * Returns whether this read returned an outdated value, which only {@code seq-kv} and {@code
-   * lww-kv} can do.
+   * Returns whether this request is a write that follows a read, and replaces a value that another
+   * node wrote and that the read did not return. Nodes that create a key with the same value do not
+   * count.
    */
-  public boolean isStaleRead() {
-    return isRead() && !request.dest().equals("lin-kv") && !read().equals(current());
+  boolean isOverwrite() {
+    return request.type().equals("write")
+        && lastWrite.filter(other -> !other.src().equals(request.src())).isPresent()
+        && lastOwnAccess
+            .filter(own -> isRead(own) && !returned(own).equals(latest()))
+            .filter(own -> returned(own).isPresent() || !written(request).equals(latest()))
+            .isPresent();
   }
 
-  /**
-   * Returns whether this write is a lost update: the writer had accessed the key before, and now
-   * overwrote another node's value without reading it.
-   */
-  public boolean isLostUpdate() {
-    return isLostUpdate;
-  }
-
-  public String describeLostUpdate() {
-    return format(
-        "%s wrote %s to %s at %s, overwriting %s, which %s wrote at %s and %s had not read",
-        node(),
-        words(written()),
-        location(),
-        request.sentAt(),
-        words(current()),
-        previousWrite.node(),
-        previousWrite.request.sentAt(),
-        node());
-  }
-
-  public String describeStaleRead() {
-    return format(
-            "%s read %s at %s and got a stale result, %s",
-            node(),
+  Explanation explainStaleRead() {
+    Message write = lastWrite.orElseThrow();
+    return new Explanation(
+        Topic.STALE_READ,
+        format(
+            "%s read %s%s and got %s, although %s had written %s%s.",
+            request.src(),
             location(),
-            request.sentAt(),
-            read().isEmpty() ? "error 20 (key does not exist)" : words(read()))
-        + previousWrite()
-            .map(write ->
-                format(
-                    "; %s had written %s at %s",
-                    write.node(), words(current()), write.request.sentAt()))
-            .orElse("");
+            request.when(),
+            text(returned(request)),
+            write.src(),
+            text(latest()),
+            write.when()),
+        List.of(request.event("stale"), write.event()));
   }
 
-  public static String words(Optional<JsonNode> value) {
+  Explanation explainOverwrite() {
+    Message other = lastWrite.orElseThrow();
+    Message read = lastOwnAccess.orElseThrow();
+    return new Explanation(
+        Topic.RACE,
+        format(
+            "%s wrote %s to %s%s, after %s had written %s%s. %s's last read of that key,%s, had returned %s.",
+            request.src(),
+            text(written(request)),
+            location(),
+            request.when(),
+            other.src(),
+            text(latest()),
+            other.when(),
+            request.src(),
+            read.when(),
+            text(returned(read))),
+        List.of(request.event(), other.event(), read.event()));
+  }
+
+  private static String text(Optional<JsonNode> value) {
     return value.map(json -> JsonSummary.cut(json.toString(), MAX_VALUE_CHARS)).orElse("no value");
   }
 }

@@ -5,7 +5,10 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
+import glomers.bench.run.Event;
+import glomers.bench.run.Explanation;
 import glomers.bench.run.RunRecord;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -65,11 +68,13 @@ final class LogExcerpt {
   private LogExcerpt() {}
 
   /** Quotes the first exception that a node logged, unless the report quotes it already. */
-  static List<String> exception(RunRecord run, List<Anomaly> anomalies, Optional<Onset> onset) {
+  static List<String> exception(FailedRun failed, List<Explanation> explanations) {
+    RunRecord run = failed.recorded().record();
     String quoted =
         run.failure().map(RunRecord.Failure::sentence).orElse("")
-            + onset.map(Onset::text).orElse("")
-            + anomalies.stream().findFirst().map(Anomaly::description).orElse("");
+            + explanations.stream().map(Explanation::sentence).toList()
+            + failed.anomaly().map(Anomaly::description).orElse("");
+
     return new TreeMap<>(run.exceptions())
         .entrySet().stream()
             .filter(exception -> !quoted.contains(exception.getValue()))
@@ -79,21 +84,17 @@ final class LogExcerpt {
             .toList();
   }
 
-  /** Returns the excerpt for the operations that show an anomaly. */
-  static List<String> before(RunRecord run, List<Operation> involved) {
-    long untilNanos =
-        involved.stream()
-            .mapToLong(one -> one.completedNanos() + AFTER_NANOS)
-            .max()
-            .orElse(Long.MAX_VALUE);
-    return lines(run, involved.stream().map(Operation::node).distinct().toList(), untilNanos);
-  }
-
-  /** Returns the excerpt for the first wrong event. */
-  static List<String> around(RunRecord run, Onset onset) {
-    List<String> nodes = List.of(onset.node());
-    List<String> early = lines(run, nodes, onset.timeNanos() + AFTER_ONSET_NANOS);
-    return early.isEmpty() ? lines(run, nodes, Long.MAX_VALUE) : early;
+  /** Returns the excerpt for the first message of a recorded fact, or else for the anomaly. */
+  static List<String> of(FailedRun failed, Optional<Explanation> fact) {
+    RunRecord run = failed.recorded().record();
+    if (fact.flatMap(one -> one.events().stream().findFirst()).orElse(null)
+        instanceof Event.Sent(TracedMessage first, String _)) {
+      List<String> nodes = List.of(first.src(), first.dest());
+      List<String> early = lines(run, nodes, first.endNanos() + AFTER_ONSET_NANOS);
+      return early.isEmpty() ? lines(run, nodes, Long.MAX_VALUE) : early;
+    }
+    List<String> nodes = failed.operations().stream().map(Operation::node).toList();
+    return lines(run, nodes, nodes.isEmpty() ? Long.MAX_VALUE : failed.endNanos() + AFTER_NANOS);
   }
 
   /** Returns the excerpt with its heading; nothing if the nodes logged nothing of interest. */
@@ -140,10 +141,8 @@ final class LogExcerpt {
   private static String describe(Group group) {
     LogLine line = group.shown();
     return format(
-            "  %7.3f s  %s  %s",
-            Math.round(line.timeNanos() / 1e6) / 1e3,
-            line.node(),
-            JsonSummary.cut(line.text(), MAX_LINE_CHARS))
+            "  %9s  %s  %s",
+            Trace.time(line.timeNanos()), line.node(), JsonSummary.cut(line.text(), MAX_LINE_CHARS))
         + (group.count == 1 ? "" : format("  (%,d similar lines)", group.count));
   }
 

@@ -1,9 +1,12 @@
 package glomers.bench.explain;
 
+import static glomers.bench.text.PlainText.format;
+
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.run.Event;
 import glomers.bench.text.Seconds;
 import java.util.Optional;
 import java.util.Set;
@@ -14,10 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
  * A recorded message, linked by {@link MessageLog} to its reply or to the request that it answers.
  * The body is parsed on demand, because the trees of a whole run may not fit in memory.
  */
-public final class Message {
+final class Message {
 
   /** The requests that the bench sends before the clients start. */
-  static final Set<String> SETUP_TYPES = Set.of("init", "topology");
+  private static final Set<String> SETUP_TYPES = Set.of("init", "topology");
 
   private static final int MAX_TEXT_CHARS = 120;
 
@@ -33,7 +36,7 @@ public final class Message {
   private Message request;
   private Message reply;
 
-  public Message(TracedMessage traced) {
+  Message(TracedMessage traced) {
     JsonNode body = JsonSummary.body(traced.json());
     this.traced = traced;
     this.type = body.path("type").isString() ? body.path("type").stringValue() : "";
@@ -50,43 +53,42 @@ public final class Message {
     answered.reply = this;
   }
 
-  public TracedMessage traced() {
+  TracedMessage traced() {
     return traced;
   }
 
-  public String src() {
+  String src() {
     return traced.src();
   }
 
-  public String dest() {
+  String dest() {
     return traced.dest();
   }
 
-  public long sentNanos() {
+  long sentNanos() {
     return traced.sentNanos();
   }
 
-  public long arrivedNanos() {
+  long arrivedNanos() {
     return traced.endNanos();
   }
 
-  /** Returns the time of sending, formatted. */
-  public String sentAt() {
-    return Seconds.of(sentNanos());
+  Event event() {
+    return event("");
   }
 
-  /** Returns the time of arrival, formatted. */
-  public String arrivedAt() {
-    return Seconds.of(arrivedNanos());
+  /** Returns the message as an event, with a remark for its line in the trace. */
+  Event event(String remark) {
+    return new Event.Sent(traced, remark);
   }
 
-  public boolean hasArrived() {
+  boolean hasArrived() {
     return traced.hasArrived();
   }
 
-  /** Returns the sender and the receiver as one string, for use as a map key. */
+  /** Returns the link under the name that its decisions have, such as {@code n0>n1}. */
   String link() {
-    return src() + " " + dest();
+    return src() + ">" + dest();
   }
 
   /** Describes what the network did with the message, as in "dropped by a partition". */
@@ -103,33 +105,33 @@ public final class Message {
     };
   }
 
-  /**
-   * Describes the message with its sender and, unless it is part of the setup, its arrival time.
-   */
-  String withArrival() {
-    boolean isSetup = isFromClient() && SETUP_TYPES.contains(type);
-    return isSetup
-        ? type
-        : text() + " from " + src() + (arrivedNanos() < 0 ? "" : " at " + arrivedAt());
+  boolean isSetup() {
+    return isFromClient() && SETUP_TYPES.contains(type);
   }
 
-  /** Describes the message, its receiver, and the fate of the message and of its reply. */
-  String withOutcome() {
-    String what = text() + " to " + dest() + (sentNanos() < 0 ? "" : " at " + sentAt());
-    if (!hasArrived()) {
-      return what + ", which was " + fate();
-    }
-    return reply()
-        .map(answer -> what + ", and the reply " + answer.text() + " was " + answer.fate())
-        .orElse(isRequest() ? what + ", which got no reply" : what);
+  /** Describes the message from its receiver's point of view. */
+  String asReceived() {
+    return isSetup()
+        ? format("%s with msg_id %s", type, id)
+        : format("%s from %s%s", text(), src(), when());
+  }
+
+  /** Describes the message in a clause, such as {@code n0 sent {…} to n1 at 0.2 s}. */
+  String asSent() {
+    return format("%s sent %s to %s%s", src(), text(), dest(), when());
+  }
+
+  /** Returns the time of sending as the end of a clause. */
+  String when() {
+    return sentNanos() < 0 ? " during the setup" : " at " + Seconds.of(sentNanos());
   }
 
   /** Returns the message type, or an empty string if the body has none. */
-  public String type() {
+  String type() {
     return type;
   }
 
-  public String id() {
+  String id() {
     return id;
   }
 
@@ -137,17 +139,17 @@ public final class Message {
     return inReplyTo;
   }
 
-  public JsonNode body() {
+  JsonNode body() {
     return JsonSummary.body(traced.json());
   }
 
   /** Returns the request to which this message is the reply. */
-  public Optional<Message> request() {
+  Optional<Message> request() {
     return Optional.ofNullable(request);
   }
 
   /** Returns the reply that was sent to this message, whether or not the reply arrived. */
-  public Optional<Message> reply() {
+  Optional<Message> reply() {
     return Optional.ofNullable(reply);
   }
 
@@ -155,7 +157,7 @@ public final class Message {
    * Returns whether this message is a reply. An {@code in_reply_to} of 0 is not sufficient, because
    * Go and Rust structs serialize an unset ID as 0.
    */
-  public boolean isReply() {
+  boolean isReply() {
     return request != null || !inReplyTo.isEmpty() && (!inReplyTo.equals("0") || hasReplyType());
   }
 
@@ -163,29 +165,29 @@ public final class Message {
     return type.endsWith("_ok") || isError();
   }
 
-  public boolean isError() {
+  boolean isError() {
     return type.equals("error");
   }
 
   /** Returns whether this message has a {@code msg_id} and is not itself a reply. */
-  public boolean isRequest() {
+  boolean isRequest() {
     return !id.isEmpty() && !isReply();
   }
 
-  public boolean isFromClient() {
+  boolean isFromClient() {
     return Packet.isClient(src());
   }
 
-  public boolean isToService() {
+  boolean isToService() {
     return Services.NAMES.contains(dest());
   }
 
-  public boolean isBetweenNodes() {
+  boolean isBetweenNodes() {
     return !traced.involvesClient() && !isToService() && !Services.NAMES.contains(src());
   }
 
   /** Returns the body without the IDs, which differ between retries and between hops. */
-  public JsonNode payload() {
+  JsonNode payload() {
     JsonNode body = body();
     if (body instanceof ObjectNode object) {
       object.remove("msg_id");
@@ -194,8 +196,10 @@ public final class Message {
     return body;
   }
 
-  /** Returns the payload as JSON, truncated if it is long. */
-  public String text() {
-    return JsonSummary.cut(payload().toString(), MAX_TEXT_CHARS);
+  /** Quotes the body as a trace shows it, or as JSON if it has no type. */
+  String text() {
+    return type.isEmpty()
+        ? JsonSummary.cut(payload().toString(), MAX_TEXT_CHARS)
+        : "“" + JsonSummary.cut(MessageText.of(body(), _ -> false), MAX_TEXT_CHARS) + "”";
   }
 }

@@ -8,10 +8,13 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Matches replies to requests by {@code in_reply_to}. */
 public final class MessageLog {
@@ -30,7 +33,7 @@ public final class MessageLog {
    *
    * @param messages the messages, in the order of sending
    */
-  public static List<Message> link(List<TracedMessage> messages) {
+  static List<Message> link(List<TracedMessage> messages) {
     Map<String, Deque<Message>> open = new HashMap<>();
     List<Message> all = new ArrayList<>(messages.size());
     for (TracedMessage traced : messages) {
@@ -70,6 +73,20 @@ public final class MessageLog {
    */
   private static String key(String requester, String responder, String id) {
     return requester + " " + (Packet.isClient(requester) ? "" : responder) + " " + id;
+  }
+
+  /** Returns the last value written to each key of each service, up to the given time. */
+  public static Map<String, Map<JsonNode, JsonNode>> lastWrites(
+      List<TracedMessage> messages, long untilNanos) {
+    Map<String, Map<JsonNode, JsonNode>> byService = new TreeMap<>();
+    for (KvAccess access : KvAccess.inOrder(link(messages).stream())) {
+      Message request = access.request();
+      if (request.arrivedNanos() <= untilNanos) {
+        var values = byService.computeIfAbsent(request.dest(), _ -> new LinkedHashMap<>());
+        KvAccess.written(request).ifPresent(value -> values.put(request.body().path("key"), value));
+      }
+    }
+    return byService;
   }
 
   /** Returns the IDs of the messages that equal an earlier one, including its {@code msg_id}. */

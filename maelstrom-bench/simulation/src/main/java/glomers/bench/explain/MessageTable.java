@@ -187,9 +187,7 @@ final class MessageTable {
     }
 
     boolean isSuccessfulSetup() {
-      return first.isFromClient()
-          && Message.SETUP_TYPES.contains(first.type())
-          && outcomes.keySet().equals(Set.of(first.type() + "_ok"));
+      return first.isSetup() && outcomes.keySet().equals(Set.of(first.type() + "_ok"));
     }
 
     String route() {

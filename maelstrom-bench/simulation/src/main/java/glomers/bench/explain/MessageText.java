@@ -39,7 +39,7 @@ final class MessageText {
   /**
    * Returns the type and the fields. If there is only one field, its name is omitted.
    *
-   * @param isRelevant tests whether a part of the body contains the anomaly's keys or values
+   * @param isRelevant tests whether to prefer an element when a collection is abbreviated
    */
   static String of(JsonNode body, Predicate<JsonNode> isRelevant) {
     String type = JsonSummary.type(body);

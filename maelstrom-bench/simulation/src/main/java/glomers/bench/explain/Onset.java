@@ -2,6 +2,8 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,10 +19,9 @@ import java.util.stream.Stream;
  * anomaly that a checker finds is often a late symptom.
  *
  * @param node the node at which the event happened
- * @param lines a sentence that describes the event, followed by details
- * @param replacesHint whether the event fully explains the failure, so that no hint is shown
+ * @param isConclusive whether the event is wrong even during a fault
  */
-record Onset(long timeNanos, String node, List<String> lines, boolean replacesHint) {
+record Onset(long timeNanos, String node, Explanation explanation, boolean isConclusive) {
 
   /**
    * An unanswered request is reported instead of a silent node only if it precedes the silence by
@@ -28,7 +29,7 @@ record Onset(long timeNanos, String node, List<String> lines, boolean replacesHi
    */
   private static final long MIN_LEAD_NANOS = 1_000_000_000;
 
-  static Optional<Onset> of(FailedRun failed) {
+  static Optional<Explanation> of(FailedRun failed) {
     RecordedRun run = failed.recorded();
     // If the run was aborted because of invalid output or a message storm, the abort message
     // already describes the first wrong event.
@@ -42,28 +43,33 @@ record Onset(long timeNanos, String node, List<String> lines, boolean replacesHi
                 silence.stream()
                     .allMatch(later -> request.timeNanos + MIN_LEAD_NANOS < later.timeNanos))
             .or(() -> silence);
-    return Stream.of(missingReply, RepeatedDelivery.find(failed), rejectedType(run))
-        .flatMap(Optional::stream)
-        .filter(onset -> onset.timeNanos <= failed.establishedNanos().orElse(Long.MAX_VALUE))
-        .filter(onset -> !isDistractionFromCrash(run, onset))
-        .min(Comparator.comparingLong(Onset::timeNanos));
+    long establishedNanos =
+        failed
+            .anomaly()
+            .map(anomaly -> FailedRun.establishedNanos(anomaly).orElse(Long.MAX_VALUE))
+            .orElse(Long.MAX_VALUE);
+    return Stream.concat(missingReply.stream(), rejectedType(run).stream())
+        .filter(onset -> onset.timeNanos <= establishedNanos && !onset.distractsFromCrash(run))
+        .min(Comparator.comparingLong(Onset::timeNanos))
+        .map(Onset::explanation);
+  }
+
+  /** Joins a sentence and its details. */
+  static String text(List<String> lines) {
+    return String.join("\n  ", lines.stream().map(PlainText::line).toList());
   }
 
   /**
-   * Returns whether an event should be ignored because a different node crashed. Faults can stall
+   * Returns whether this event should be ignored because a different node crashed. Faults can stall
    * requests even at correct nodes, so such an event does not explain the crash.
    */
-  private static boolean isDistractionFromCrash(RecordedRun run, Onset onset) {
+  private boolean distractsFromCrash(RecordedRun run) {
     return run.record().isDisturbed()
-        && !onset.replacesHint
+        && !isConclusive
         && run.record()
             .failure()
-            .filter(one -> !one.ended().isEmpty() && !one.ended().equals(onset.node))
+            .filter(one -> !one.ended().isEmpty() && !one.ended().equals(node))
             .isPresent();
-  }
-
-  String text() {
-    return String.join("\n  ", lines.stream().map(PlainText::line).toList());
   }
 
   /**
@@ -85,14 +91,15 @@ record Onset(long timeNanos, String node, List<String> lines, boolean replacesHi
           Message reply = all.getFirst();
           Message request = reply.request().orElseThrow();
           String sentence =
-              format(
-                  "%s sent %s to %s at %s, which replied %s.",
-                  request.src(), request.text(), request.dest(), request.sentAt(), reply.text());
-          String others =
-              all.size() == 1
-                  ? ""
-                  : format(" All %,d replies to this message type were errors.", all.size());
-          return new Onset(request.sentNanos(), request.dest(), List.of(sentence + others), false);
+              format("%s, which replied %s.", request.asSent(), reply.text())
+                  + (all.size() == 1
+                      ? ""
+                      : format(
+                          " All %,d replies from %s to this message type were errors.",
+                          all.size(), request.isToService() ? request.dest() : "nodes"));
+          var explanation =
+              new Explanation(Topic.OTHER, sentence, List.of(request.event(), reply.event()));
+          return new Onset(request.sentNanos(), request.dest(), explanation, false);
         });
   }
 

@@ -5,7 +5,6 @@ import static glomers.bench.json.JsonSummary.brief;
 import static java.util.stream.Collectors.joining;
 
 import glomers.bench.checker.Anomaly;
-import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.JsonSummary;
@@ -14,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -26,7 +24,7 @@ final class OperationText {
   private static final Set<String> KEY_VALUE = Set.of("read", "write", "cas");
 
   private final Set<String> keys;
-  private final List<ValuePattern> patterns;
+  private final Subjects subjects;
 
   private static final int MAX_ERROR_CHARS = 80;
 
@@ -37,19 +35,13 @@ final class OperationText {
   private final List<Long> offsets;
 
   OperationText(Anomaly anomaly) {
-    Subject subject = anomaly.subject();
     this.offsets =
         anomaly.operations().stream()
             .filter(one -> one.function().equals("send") && one.isOk())
             .map(one -> one.output().path("offset").asLong(0))
             .toList();
-    // Keys are compared as strings, because checkers canonicalize numbers.
-    this.keys =
-        subject.items().stream()
-            .flatMap(item -> item.key().stream())
-            .map(JsonSummary::bare)
-            .collect(Collectors.toSet());
-    this.patterns = ValuePattern.of(subject);
+    this.subjects = Subjects.of(anomaly.subject());
+    this.keys = subjects.keys();
   }
 
   String of(Operation operation) {
@@ -129,8 +121,13 @@ final class OperationText {
       return ", acknowledged";
     }
     if (answered.size() > MAX_VALUES) {
-      boolean isAmong = patterns.stream().anyMatch(one -> one.isIn(answered));
-      String among = isAmong ? ", " + patterns.getFirst().name() + " among them" : "";
+      String among =
+          subjects
+              .element()
+              .filter(_ -> subjects.isIn(answered))
+              .map(value -> ", " + brief(value) + " among them")
+              .orElse("");
+
       return " → " + answered.size() + " values" + among;
     }
     return " → "
@@ -152,10 +149,7 @@ final class OperationText {
    */
   private String entries(JsonNode log) {
     List<JsonNode> all = log.valueStream().toList();
-    List<JsonNode> wanted =
-        all.stream()
-            .filter(entry -> patterns.stream().anyMatch(one -> one.isValue(entry.path(1))))
-            .toList();
+    List<JsonNode> wanted = all.stream().filter(entry -> subjects.isValue(entry.path(1))).toList();
     return all.isEmpty()
         ? "nothing"
         : firsts(

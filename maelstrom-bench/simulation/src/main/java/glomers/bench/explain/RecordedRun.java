@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Queries over what a run recorded. Messages are parsed once, when they are first needed. */
-public final class RecordedRun {
+final class RecordedRun {
 
   /** The shortest timeout that any client uses. */
   private static final long MIN_TIMEOUT_NANOS = 1_000_000_000;
@@ -26,32 +26,29 @@ public final class RecordedRun {
   private List<KvAccess> kvAccesses;
   private Map<String, List<Message>> bySender;
   private Map<String, List<Message>> byReceiver;
+  private Map<String, List<Operation>> byClient;
   private Set<String> answeredRequests;
+  private Set<Message> retries;
 
-  public RecordedRun(RunRecord result) {
+  RecordedRun(RunRecord result) {
     this.result = result;
   }
 
-  public RunRecord record() {
+  RunRecord record() {
     return result;
   }
 
-  public Stream<Operation> operations() {
+  Stream<Operation> operations() {
     return result.history().stream();
   }
 
   /** Returns the successful operations of one function. */
-  public Stream<Operation> succeeded(String function) {
+  Stream<Operation> succeeded(String function) {
     return operations().filter(one -> one.function().equals(function) && one.isOk());
   }
 
-  /** Returns the nodes that clients sent operations to. */
-  public List<String> nodes() {
-    return operations().map(Operation::node).distinct().toList();
-  }
-
   /** Returns the messages in the order of sending. */
-  public Stream<Message> messages() {
+  Stream<Message> messages() {
     if (messages == null) {
       messages = MessageLog.link(result.messages());
     }
@@ -178,12 +175,12 @@ public final class RecordedRun {
    * Returns whether every message was recorded. Only then can a report claim that something never
    * happened.
    */
-  public boolean isComplete() {
+  boolean isComplete() {
     return result.omittedMessages() == 0 && !result.messages().isEmpty();
   }
 
   /** Returns the messages among nodes and services. */
-  public Stream<Message> serverMessages() {
+  Stream<Message> serverMessages() {
     return messages().filter(message -> !message.traced().involvesClient());
   }
 
@@ -191,40 +188,61 @@ public final class RecordedRun {
    * Counts the messages among nodes and services. If the run was read from files without
    * statistics, it counts the recorded messages instead.
    */
-  public long serverMessageCount() {
+  long serverMessageCount() {
     long kept =
         result.messages().stream().filter(one -> !one.involvesClient() && !one.isCopy()).count();
     return Math.max(kept, result.network().servers().sendCount());
   }
 
-  public Stream<Message> peerMessages() {
+  Stream<Message> peerMessages() {
     return messages().filter(Message::isBetweenNodes);
   }
 
   /** Returns the requests to key-value services, in the order in which they took effect. */
-  public List<KvAccess> kvAccesses() {
+  List<KvAccess> kvAccesses() {
     if (kvAccesses == null) {
       kvAccesses = KvAccess.inOrder(messages());
     }
     return kvAccesses;
   }
 
-  /** Returns the events that kill nodes and those that restart them. */
-  public Stream<FaultEvent> kills() {
-    return result.faults().stream().filter(event -> event.kind() == NemesisKind.KILL);
+  /** Returns whether a message repeats a client's earlier request, possibly to another node. */
+  boolean isRetry(Message message) {
+    if (retries == null) {
+      Set<String> requests = new HashSet<>();
+      retries =
+          messages()
+              .filter(one -> one.isFromClient() && one.isRequest() && !one.isSetup())
+              .filter(one -> !requests.add(one.src() + " " + one.id()))
+              .collect(Collectors.toSet());
+    }
+    return retries.contains(message);
   }
 
-  /** Returns when a node was first killed within an interval. */
-  public Optional<Long> killedNanos(String node, long fromNanos, long toNanos) {
-    return kills()
-        .filter(event -> event.isStart() && event.nodes().contains(node))
-        .map(FaultEvent::timeNanos)
-        .filter(nanos -> nanos >= fromNanos && nanos <= toNanos)
+  /** Returns the operation during which a client sent a message; empty if the history has none. */
+  Optional<Operation> operationOf(Message request) {
+    if (byClient == null) {
+      byClient = operations().collect(Collectors.groupingBy(one -> "c" + one.process()));
+    }
+    return byClient.getOrDefault(request.src(), List.of()).stream()
+        .filter(one -> isDuring(one, request.sentNanos()))
+        .reduce((_, later) -> later);
+  }
+
+  static boolean isDuring(Operation operation, long nanos) {
+    return operation.invokedNanos() <= nanos && nanos <= operation.completedNanos();
+  }
+
+  /** Returns the next message that the sender of a message sent to the same receiver. */
+  Optional<Message> nextOnLink(Message message) {
+    return sentBy(message.src()).stream()
+        .filter(one -> one.dest().equals(message.dest()))
+        .filter(one -> one.traced().id() > message.traced().id())
         .findFirst();
   }
 
   /** Returns whether a node was down or paused at any time within an interval. */
-  public boolean wasStopped(String node, long fromNanos, long toNanos) {
+  boolean wasStopped(String node, long fromNanos, long toNanos) {
     Map<NemesisKind, FaultEvent> lastByKind = new HashMap<>();
     result.faults().stream()
         .filter(event -> event.kind() != NemesisKind.CLOCK)

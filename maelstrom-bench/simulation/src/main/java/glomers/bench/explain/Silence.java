@@ -1,7 +1,11 @@
 package glomers.bench.explain;
 
+import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.run.Event;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,13 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds a node that permanently stopped sending while requests kept arriving, as in a deadlock. */
 final class Silence {
 
   private static final int MIN_IGNORED_MESSAGES = 2;
-  private static final int MAX_QUOTED_TYPES = 2;
+  private static final int MAX_SHOWN_TYPES = 2;
   private static final int MAX_NAMED_NODES = 4;
 
   private final RecordedRun run;
@@ -72,47 +75,41 @@ final class Silence {
   }
 
   private Onset describe(List<Silence> others) {
-    List<String> lines = new ArrayList<>();
     Optional<Message> trigger = lastSent.map(_ -> ignored.getFirst()).filter(Message::isRequest);
+    List<String> lines = new ArrayList<>();
     lines.add(
         trigger.map(this::afterRequest).orElseGet(this::afterLastMessage) + otherNodes(others));
     lines.addAll(run.obstacles(node, true));
+
+    List<Event> events = new ArrayList<>();
+    trigger.ifPresent(request -> events.add(request.event()));
     lastSent
-        .filter(last -> !last.traced().involvesClient() && !last.isReply())
-        .ifPresent(last -> lines.add("Its last message was " + last.withOutcome() + "."));
+        .filter(last -> trigger.isEmpty() || !last.traced().involvesClient())
+        .ifPresent(last -> events.add(last.event("its last message")));
     Set<String> types = new HashSet<>();
-    List<Message> unanswered =
-        run.unansweredTail(node).stream()
-            .filter(one -> !one.isReply() && types.add(one.type()))
-            .limit(MAX_QUOTED_TYPES)
-            .toList();
-    if (!unanswered.isEmpty() && !trigger.equals(Optional.of(unanswered.getFirst()))) {
-      lines.add(
-          (lastSent.isPresent() ? "After its last reply, it received " : "It received ")
-              + unanswered.stream()
-                  .map(Message::withArrival)
-                  .collect(Collectors.joining(", and later "))
-              + ".");
-    }
-    return new Onset(startNanos(), node, lines, true);
+    run.unansweredTail(node).stream()
+        .filter(one -> !one.isReply() && types.add(one.type()))
+        .limit(MAX_SHOWN_TYPES)
+        .forEach(one -> events.add(one.event()));
+    return new Onset(
+        startNanos(), node, new Explanation(Topic.NO_REPLY, Onset.text(lines), events), true);
   }
 
   private String afterRequest(Message request) {
-    int later = ignored.size() - 1;
     return format(
-        "%s fell silent: it received %s and sent nothing for the rest of the run, although %,d more %s delivered to it.",
-        node, request.withArrival(), later, later == 1 ? "message was" : "messages were");
+        "%s fell silent: it received %s and sent nothing for the rest of the run, although it received %s.",
+        node, request.asReceived(), count(ignored.size() - 1, "more message"));
   }
 
   private String afterLastMessage() {
     return lastSent
         .map(last ->
             format(
-                "%s fell silent: it sent nothing after %s, although %,d more messages were delivered to it.",
-                node, last.sentNanos() < 0 ? "the setup" : last.sentAt(), ignored.size()))
+                "%s fell silent: it sent its last message%s, although it received %,d more messages.",
+                node, last.when(), ignored.size()))
         .orElse(
             format(
-                "%s stayed silent: it sent nothing at all, although %,d messages were delivered to it.",
+                "%s stayed silent: it sent nothing at all, although it received %,d messages.",
                 node, ignored.size()));
   }
 

@@ -12,30 +12,39 @@ import glomers.bench.run.Diagnostic;
 import glomers.bench.run.RunMetrics;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
+import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Formats the terminal summary of a run, verdict first. */
 public final class Summary {
 
-  /**
-   * The line limit for findings. With the verdict and five lines of titles, paths and commands, a
-   * summary then has at most 20 lines.
-   */
-  public static final int MAX_FINDING_LINES = 14;
+  /** The number of lines in which a failure is shown, from its verdict to its last command. */
+  public static final int MAX_LINES = 20;
 
-  /** The minimum number of lines that makes a trace or the evidence worth printing. */
-  private static final int MIN_SECTION_LINES = 3;
+  /** The line limit for findings, which leaves room for the verdict, the paths and the commands. */
+  public static final int MAX_FINDING_LINES = MAX_LINES - 6;
+
+  /** The reasons keep this many lines, even if the trace then exceeds the limit. */
+  private static final int MIN_REASON_LINES = 6;
+
+  /** An outline may be long, because a bug that needs adaptive faults takes several elections. */
+  private static final int MAX_OUTLINE_LINES = 100;
 
   private Summary() {}
+
+  public static String verdictLine(String title, RunVerdict verdict, boolean color) {
+    return verdict.validity().paint(verdict.words(), color) + "  " + title;
+  }
 
   /** Returns the verdict with its findings and, unless the run failed, its metrics. */
   public static List<String> lines(
       String title, RunVerdict verdict, RunRecord record, boolean color) {
     List<String> lines = new ArrayList<>();
-    lines.add(verdict.validity().paint(verdict.words(), color) + "  " + title);
+    lines.add(verdictLine(title, verdict, color));
     lines.addAll(findings(verdict, record, MAX_FINDING_LINES));
     if (!verdict.validity().isFailure()) {
       lines.addAll(metrics(verdict.results()));
@@ -43,50 +52,63 @@ public final class Summary {
     return lines;
   }
 
-  /** Returns the reasons for a verdict, and as much of the trace and the evidence as fits. */
+  /**
+   * Returns the reasons for a verdict, its trace and its advice, and as much evidence as fits. The
+   * result exceeds the limit only if the failure needs more events than fit.
+   */
   public static List<String> findings(RunVerdict verdict, RunRecord record, int maxLines) {
-    Optional<Anomaly> anomaly = verdict.decisiveAnomaly();
-    List<String> lines = new ArrayList<>();
-    int traceIndex = 0;
+    boolean isFailure = verdict.validity().isFailure();
+    Trace trace = isFailure ? Tracer.of(verdict, record) : new Trace("", List.of(), List.of());
+    List<String> advice =
+        verdict.sentences(Diagnostic.Kind.ADVICE).stream().map("  hint          "::concat).toList();
+
     // For a failed run, omit warnings and undecided checks, because they do not explain the
     // failure.
-    List<String> minor = new ArrayList<>();
-    if (verdict.validity().isFailure()) {
-      minor.addAll(verdict.sentences(Diagnostic.Kind.WARNING));
-      minor.addAll(verdict.sentences(Diagnostic.Kind.UNDECIDED));
+    List<String> warnings = isFailure ? verdict.sentences(Diagnostic.Kind.WARNING) : List.of();
+    List<String> undecided = isFailure ? verdict.sentences(Diagnostic.Kind.UNDECIDED) : List.of();
+    List<String> traced =
+        Stream.concat(
+                verdict.decisiveAnomaly().map(Anomaly::reason).stream(),
+                verdict.sentences(Diagnostic.Kind.ABORTED).stream())
+            .toList();
+    List<String> lines = new ArrayList<>();
+    int traceIndex = 0;
+    for (String reason : verdict.reasons()) {
+      if (!warnings.contains(reason) && !undecided.contains(reason)) {
+        lines.addAll(item(reason));
+        traceIndex = traced.contains(reason) ? lines.size() : traceIndex;
+      }
     }
-    for (String reason : verdict.reasons().stream().filter(not(minor::contains)).toList()) {
-      lines.addAll(item(reason));
-      traceIndex =
-          anomaly.map(Anomaly::reason).equals(Optional.of(reason)) ? lines.size() : traceIndex;
-    }
-    unlistedAnomalies(verdict).ifPresent(lines::add);
+    unlistedAnomalies(verdict)
+        .filter(_ -> lines.size() + trace.minLength() + advice.size() < maxLines)
+        .ifPresent(lines::add);
     CheckedModels.of(verdict, record.history())
         .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
         .ifPresent(models -> lines.add("  model         " + models.describe()));
-    if (lines.size() > maxLines) {
-      int omitted = lines.size() - maxLines + 1;
-      lines.subList(maxLines - 1, lines.size()).clear();
+    int maxReasonLines = Math.max(maxLines - advice.size() - trace.minLength(), MIN_REASON_LINES);
+    if (lines.size() > maxReasonLines) {
+      int omitted = lines.size() - maxReasonLines + 1;
+      lines.subList(maxReasonLines - 1, lines.size()).clear();
       lines.add(format("  … and %,d more lines", omitted));
-      return lines;
     }
-    if (anomaly.isPresent()) {
-      int room = maxLines - lines.size();
-      // If the first wrong event is known, give less room to the trace, which shows only a later
-      // symptom.
-      int share = verdict.has(Diagnostic.Kind.ONSET) ? room / 3 : 2 * room / 3;
-      int length = Math.max(share, room - verdict.evidence().lines().size());
-      if (room >= MIN_SECTION_LINES) {
-        List<String> trace =
-            trace(anomaly.get(), record, Math.max(length, MIN_SECTION_LINES), room);
-        lines.addAll(traceIndex, trace.stream().map(line -> "    " + line).toList());
-      }
-    }
-    verdict.evidence().lines(maxLines - lines.size()).forEach(line -> lines.add("  " + line));
-    verdict.sentences(Diagnostic.Kind.WARNING).stream()
-        .filter(minor::contains)
-        .limit(maxLines - lines.size())
+
+    int room = maxLines - advice.size() - lines.size();
+    int length =
+        Tracer.isOutlined(record)
+            ? MAX_OUTLINE_LINES
+            : Math.max(2 * room / 3, room - verdict.evidence().lines().size());
+    lines.addAll(
+        Math.min(traceIndex, lines.size()),
+        table(verdict).filter(table -> table.size() <= room).orElse(trace.text(length)).stream()
+            .map("    "::concat)
+            .toList());
+    verdict.evidence().lines(maxLines - advice.size() - lines.size()).stream()
+        .map("  "::concat)
+        .forEach(lines::add);
+    warnings.stream()
+        .limit(Math.max(0, maxLines - advice.size() - lines.size()))
         .forEach(warning -> lines.add("  - " + warning));
+    lines.addAll(advice);
     return lines;
   }
 
@@ -95,21 +117,18 @@ public final class Summary {
     return ("  - " + reason.replace("\n", "\n  ")).lines().toList();
   }
 
-  /** Returns the table of an anomaly's transactions if there is room for it, or else its trace. */
-  private static List<String> trace(Anomaly anomaly, RunRecord record, int length, int room) {
-    boolean areCommitted = anomaly.operations().stream().anyMatch(Operation::isOk);
-    List<String> table = areCommitted ? TxnTable.of(anomaly) : List.of();
-    return !table.isEmpty() && table.size() <= room && !isAboutReplication(anomaly)
-        ? table
-        : Tracer.of(anomaly, record).text(length);
-  }
-
   /**
-   * Returns whether an anomaly involves a final read. Such an anomaly shows diverged replicas,
-   * which are better explained by a trace of messages than by the table of transactions.
+   * Returns the table of the anomaly's transactions, if it can replace the trace. It cannot show
+   * other events, nor the messages that explain why final reads differ.
    */
-  private static boolean isAboutReplication(Anomaly anomaly) {
-    return anomaly.operations().stream().anyMatch(Operation::isFinal);
+  private static Optional<List<String>> table(RunVerdict verdict) {
+    return verdict
+        .decisiveAnomaly()
+        .filter(anomaly -> anomaly.operations().stream().anyMatch(Operation::isOk))
+        .filter(anomaly -> anomaly.operations().stream().noneMatch(Operation::isFinal))
+        .filter(_ -> verdict.evidence().events().isEmpty() && verdict.evidence().notes().isEmpty())
+        .map(TxnTable::of)
+        .filter(not(List::isEmpty));
   }
 
   private static Optional<String> unlistedAnomalies(RunVerdict verdict) {
@@ -150,9 +169,9 @@ public final class Summary {
     }
     lines.add(
         format(
-            "  availability  %.3f %% (%,d operations: %,d ok, %,d failed, %,d unknown)",
+            "  availability  %.3f %% (%s: %,d ok, %,d failed, %,d unknown)",
             100 * metrics.okFraction().orElseThrow(),
-            (Integer) stats.get("count"),
+            PlainText.count((Integer) stats.get("count"), "operation"),
             (Integer) stats.get("ok-count"),
             (Integer) stats.get("fail-count"),
             (Integer) stats.get("info-count")));

@@ -1,29 +1,22 @@
 package glomers.bench.explain;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.history.Operation;
 import glomers.bench.text.PlainText;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The events that led to an anomaly, in chronological order.
  *
  * @param title the description of the anomaly
  * @param lines the events; empty if none were selected
- * @param notes sentences that say what was left out
+ * @param notes sentences about what has no line
  */
 public record Trace(String title, List<Line> lines, List<String> notes) {
-
-  /** The number of lines that a terminal report shows. */
-  public static final int MAX_PRINTED = 24;
 
   /** The minimum and maximum width, in characters, of the column that precedes the fate. */
   private static final int MIN_COLUMN = 16;
@@ -33,6 +26,17 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
   public Trace {
     lines = List.copyOf(lines);
     notes = List.copyOf(notes);
+  }
+
+  /** How much a line matters. A trace that is too long loses its least relevant lines. */
+  public enum Relevance {
+    /** An explanation is about the event, or the failure needs it. The line is always shown. */
+    REQUIRED,
+    /** An operation or a fault that may have affected the anomaly. */
+    RELATED,
+    /** A message that a node sent or received while it handled an operation, or just after. */
+    REACTION,
+    BACKGROUND
   }
 
   public enum Arrow {
@@ -62,16 +66,23 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
       String fate,
       boolean isAnomalous,
       OptionalInt operation,
-      List<Long> messages) {
+      List<Long> messages,
+      Relevance relevance) {
 
-    /** Creates a line for a fault or for messages, without a fate. */
-    Line(long timeNanos, String who, Arrow arrow, String whom, String what, List<Long> messages) {
-      this(timeNanos, who, arrow, whom, what, "", false, OptionalInt.empty(), messages);
-    }
-
-    Line with(String otherFate, boolean isAnomalousThen) {
+    /** Returns a copy for the same time and route. */
+    Line with(
+        String otherWhat, String otherFate, List<Long> otherMessages, Relevance otherRelevance) {
       return new Line(
-          timeNanos, who, arrow, whom, what, otherFate, isAnomalousThen, operation, messages);
+          timeNanos,
+          who,
+          arrow,
+          whom,
+          otherWhat,
+          otherFate,
+          isAnomalous,
+          operation,
+          otherMessages,
+          otherRelevance);
     }
 
     /** Returns the sender and the receivers, for example {@code c1 → n1}. */
@@ -93,66 +104,52 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
     return !lines.isEmpty();
   }
 
+  public boolean shows(Operation operation) {
+    return lines.stream()
+        .anyMatch(line -> line.operation.equals(OptionalInt.of(operation.index())));
+  }
+
+  /** Returns the smallest number of lines that {@link #text} needs. */
+  int minLength() {
+    int required = (int) lines.stream().filter(one -> one.relevance == Relevance.REQUIRED).count();
+    return required + notes.size() + (required < lines.size() ? 1 : 0);
+  }
+
   /**
-   * Formats the trace and its notes. If they do not fit, the notes are left out first, and then the
-   * least important lines.
+   * Formats the trace and its notes. If they do not fit, the least relevant lines are left out. The
+   * result exceeds the limit if the required lines alone do.
    */
   public List<String> text(int maxLines) {
-    List<String> text;
-    if (lines.size() <= maxLines) {
-      text = Stream.concat(columns(lines).stream(), notes.stream()).limit(maxLines).toList();
-    } else {
-      List<Line> kept = mostImportant(maxLines - 1);
-      String note = "(" + (lines.size() - kept.size()) + " more events are not shown.)";
-      text = Stream.concat(columns(kept).stream(), Stream.of(note)).toList();
+    int room = Math.max(maxLines, minLength()) - notes.size();
+    List<Line> kept = mostRelevant(lines.size() <= room ? room : room - 1);
+
+    List<String> text = new ArrayList<>(columns(kept));
+    text.addAll(notes);
+    int omitted = lines.size() - kept.size();
+    if (omitted > 0) {
+      text.add(
+          PlainText.format(
+              "(%s not shown.)",
+              omitted == 1 ? "1 more event is" : PlainText.count(omitted, "more event") + " are"));
     }
     return text.stream().map(PlainText::line).toList();
   }
 
-  /**
-   * Selects the most important lines, and keeps their order. These are the first anomalous lines,
-   * the operations at the ends of the trace, and then the lines closest to them.
-   */
-  private List<Line> mostImportant(int count) {
-    List<Integer> all = IntStream.range(0, lines.size()).boxed().toList();
-    List<Integer> operations =
-        all.stream().filter(i -> lines.get(i).operation().isPresent()).toList();
-    Set<Integer> kept = new LinkedHashSet<>();
-    all.stream()
-        .filter(i -> lines.get(i).isAnomalous() && operations.contains(i))
-        .limit(1)
-        .forEach(kept::add);
-    all.stream()
-        .filter(i -> lines.get(i).isAnomalous() && !operations.contains(i))
-        .limit(2)
-        .forEach(kept::add);
-    // If no message went wrong, the operations near the wrong one explain it best.
-    boolean isAboutOperations = !kept.isEmpty() && operations.containsAll(kept);
-    if (!isAboutOperations) {
-      kept.add(operations.isEmpty() ? 0 : operations.getFirst());
-    }
-    // Several reads often show the same symptom, and one of them is enough.
-    Set<String> symptoms = kept.stream().map(i -> lines.get(i).fate()).collect(Collectors.toSet());
-    Predicate<Integer> isRedundant =
-        i ->
-            !kept.contains(i)
-                && operations.contains(i)
-                && lines.get(i).isAnomalous()
-                && symptoms.contains(lines.get(i).fate());
-    List<Integer> others = all.stream().filter(isRedundant.negate()).toList();
-    kept.add(
-        operations.size() > 1
-            ? others.stream().filter(operations::contains).toList().getLast()
-            : others.getLast());
-    List<Integer> anchors = List.copyOf(kept);
-    others.stream()
-        .sorted(
-            Comparator.comparing((Integer i) -> isAboutOperations && !operations.contains(i))
-                .thenComparingInt(i ->
-                    anchors.stream().mapToInt(anchor -> Math.abs(anchor - i)).min().orElseThrow()))
-        .forEach(kept::add);
-    kept.addAll(all);
-    return kept.stream().limit(count).sorted().map(lines::get).toList();
+  /** Returns the most relevant lines in their order, and prefers the earlier of equal ones. */
+  public List<Line> mostRelevant(int count) {
+    return IntStream.range(0, lines.size())
+        .boxed()
+        .sorted(Comparator.comparing(index -> lines.get(index).relevance))
+        .limit(count)
+        .sorted()
+        .map(lines::get)
+        .toList();
+  }
+
+  /** Formats the time of a line. The setup precedes the start of the clients, which is time 0. */
+  static String time(long nanos) {
+    long millis = Math.round(nanos / 1e6);
+    return millis < 0 ? "setup" : PlainText.format("%.3f s", millis / 1e3);
   }
 
   private static List<String> columns(List<Line> lines) {
@@ -163,17 +160,10 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
             .mapToInt(line -> line.what().length())
             .max()
             .orElse(0);
-    String format =
-        "%7.3f s  %-" + ends + "s  %-" + Math.clamp(what, MIN_COLUMN, MAX_COLUMN) + "s  %s";
+    String format = "%9s  %-" + ends + "s  %-" + Math.clamp(what, MIN_COLUMN, MAX_COLUMN) + "s  %s";
     return lines.stream()
         .map(line ->
-            String.format(
-                    Locale.ROOT,
-                    format,
-                    Math.round(line.timeNanos() / 1e6) / 1e3, // avoids printing -0.000
-                    line.ends(),
-                    line.what(),
-                    line.fate())
+            PlainText.format(format, time(line.timeNanos()), line.ends(), line.what(), line.fate())
                 .stripTrailing())
         .toList();
   }

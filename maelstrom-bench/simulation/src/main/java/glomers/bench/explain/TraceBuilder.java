@@ -1,110 +1,334 @@
 package glomers.bench.explain;
 
+import static glomers.bench.text.PlainText.format;
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.explain.Trace.Arrow;
 import glomers.bench.explain.Trace.Line;
-import glomers.bench.text.PlainText;
+import glomers.bench.explain.Trace.Relevance;
+import glomers.bench.history.Operation;
+import glomers.bench.json.JsonSummary;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.run.Event;
+import glomers.bench.run.FaultEvent;
+import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Sorts the lines of a trace by time, collapses periodic messages, and annotates relevant delays.
- */
+/** Turns events into the lines of a trace. It merges the events that can share a line. */
 final class TraceBuilder {
 
-  /**
-   * A group with more similar messages than this is collapsed into the line of its first message.
-   */
+  /** A group with more similar messages than this is folded into the line of its first message. */
   private static final int MAX_SIMILAR = 4;
 
   private static final long MIN_NOTED_DELAY_NANOS = 10_000_000;
 
+  /** A line, and when its event took effect. */
   private record Timed(Line line, long endNanos) {}
 
-  private final List<Timed> timed = new ArrayList<>();
-  private final boolean foldsRepeats;
+  private final RecordedRun run;
+  private final Anomaly anomaly;
+  private final Subjects subjects;
+  private final OperationText operationText;
 
-  TraceBuilder(boolean foldsRepeats) {
-    this.foldsRepeats = foldsRepeats;
+  private final Map<Operation, Relevance> operations = new LinkedHashMap<>();
+  private final Map<FaultEvent, Relevance> faults = new LinkedHashMap<>();
+  private final Map<TracedMessage, Relevance> messages = new HashMap<>();
+  private final Map<TracedMessage, Set<String>> remarks = new HashMap<>();
+
+  /** The remarks on the requests that started operations. */
+  private final Map<Operation, Set<String>> requestRemarks = new HashMap<>();
+
+  /** The messages that an explanation names, which are never folded into an earlier line. */
+  private final Set<TracedMessage> named = new HashSet<>();
+
+  /** The messages that share the line of a message, because a node sent them to several peers. */
+  private final Map<TracedMessage, List<TracedMessage>> bursts = new HashMap<>();
+
+  TraceBuilder(RecordedRun run, Anomaly anomaly) {
+    this.run = run;
+    this.anomaly = anomaly;
+    this.subjects = Subjects.of(anomaly.subject());
+    this.operationText = new OperationText(anomaly);
   }
 
-  /**
-   * Adds a line. {@code endNanos} is the time at which its event took effect, or its start time if
-   * the event never took effect.
-   */
-  void add(Line line, long endNanos) {
-    timed.add(new Timed(line, endNanos));
+  /** Adds an event that an explanation is about. */
+  void name(Event event) {
+    require(event);
+    if (event instanceof Event.Sent sent) {
+      named.add(sent.message());
+    }
   }
 
-  /** Returns whether a moment lies between the start of the first line and the end of the last. */
-  boolean spans(long nanos) {
-    return timed.stream().anyMatch(one -> one.line.timeNanos() <= nanos)
-        && timed.stream().anyMatch(one -> one.endNanos >= nanos);
+  /** Adds an event that must be shown, possibly in the line of a similar event. */
+  void require(Event event) {
+    switch (event) {
+      case Event.Invoked invoked -> add(invoked.operation(), Relevance.REQUIRED);
+      case Event.Fault fault -> add(fault.fault(), Relevance.REQUIRED);
+      case Event.Sent(TracedMessage message, String remark) -> {
+        add(message, Relevance.REQUIRED);
+        if (!remark.isEmpty()) {
+          remarks.computeIfAbsent(message, _ -> new LinkedHashSet<>()).add(remark);
+        }
+      }
+    }
   }
 
+  void add(Operation operation, Relevance relevance) {
+    operations.merge(operation, relevance, TraceBuilder::higher);
+  }
+
+  void add(FaultEvent fault, Relevance relevance) {
+    faults.merge(fault, relevance, TraceBuilder::higher);
+  }
+
+  void add(TracedMessage message, Relevance relevance) {
+    messages.merge(message, relevance, TraceBuilder::higher);
+  }
+
+  /** Adds equal messages as one line, except for those that have a line already. */
+  void addBurst(List<TracedMessage> equal) {
+    List<TracedMessage> rest = equal.stream().filter(not(messages::containsKey)).toList();
+    if (!rest.isEmpty()) {
+      add(rest.getFirst(), Relevance.REACTION);
+      bursts.put(rest.getFirst(), rest);
+    }
+  }
+
+  private static Relevance higher(Relevance one, Relevance other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  /** Returns the lines in chronological order. */
   List<Line> lines() {
+    List<Timed> timed = new ArrayList<>(messageLines()); // adds the operations of named requests
+    operations.forEach((operation, relevance) -> timed.add(line(operation, relevance)));
+    faults.forEach((fault, relevance) -> timed.add(line(fault, relevance)));
     return timed.stream()
-        .collect(groupingBy(one -> groupKey(one.line), LinkedHashMap::new, toList()))
-        .values()
-        .stream()
-        .flatMap(group -> foldsRepeats ? foldRepeats(group) : group.stream())
         .sorted(
             Comparator.comparingLong((Timed one) -> one.line.timeNanos())
-                .thenComparingInt(one -> rank(one.line)))
-        .map(this::withDelay)
+                .thenComparingInt(one -> rank(one.line))
+                .thenComparingLong(Timed::endNanos))
+        .map(one -> withDelay(one, timed))
         .toList();
   }
 
-  /** Orders simultaneous lines: faults first, and the anomalous operation last. */
+  /** Orders simultaneous lines: faults, then operations, then messages. */
   private static int rank(Line line) {
-    return line.arrow() == Arrow.NONE
-        ? 0
-        : line.operation().isEmpty() ? 2 : line.isAnomalous() ? 3 : 1;
+    return line.arrow() == Arrow.NONE ? 0 : line.operation().isPresent() ? 1 : 2;
   }
 
-  /** Groups messages by link, type and fate. */
-  private static String groupKey(Line line) {
-    return line.messages().isEmpty()
-        ? line.operation() + line.what()
-        : line.ends() + " " + line.what().split(" ", 2)[0] + "\n" + line.fate();
+  private Timed line(Operation operation, Relevance relevance) {
+    String flaw = "";
+    if (anomaly.noOrder().filter(order -> order.unplaced() == operation.index()).isPresent()) {
+      flaw = "cannot be linearized";
+    } else if (subjects.isMissingFrom(operation) && followsWrite(operation)) {
+      flaw =
+          (operation.isFinal() ? "still lacks " : "lacks ")
+              + JsonSummary.cut(JsonSummary.bare(subjects.element().orElseThrow()));
+    }
+    Line line =
+        new Line(
+            operation.invokedNanos(),
+            "c" + operation.process(),
+            Arrow.TO,
+            operation.node(),
+            operationText.of(operation),
+            withRemarks(flaw, requestRemarks.getOrDefault(operation, Set.of())),
+            !flaw.isEmpty(),
+            OptionalInt.of(operation.index()),
+            List.of(),
+            relevance);
+    return new Timed(
+        line, operation.isOk() ? operation.completedNanos() : operation.invokedNanos());
   }
 
+  private boolean followsWrite(Operation read) {
+    return operations.keySet().stream()
+        .anyMatch(one -> subjects.isWrittenBy(one) && one.invokedNanos() <= read.completedNanos());
+  }
+
+  private static Timed line(FaultEvent fault, Relevance relevance) {
+    long nanos = fault.timeNanos();
+    return new Timed(
+        new Line(
+            nanos,
+            "nemesis",
+            Arrow.NONE,
+            "",
+            fault.effect(),
+            "",
+            false,
+            OptionalInt.empty(),
+            List.of(),
+            relevance),
+        nanos);
+  }
+
+  private List<Timed> messageLines() {
+    List<Message> shown = run.messages().filter(one -> messages.containsKey(one.traced())).toList();
+    Set<Long> resends = MessageLog.resends(shown.stream().map(Message::traced).toList());
+    Set<Message> merged = new HashSet<>();
+    Map<Object, List<Timed>> similar = new LinkedHashMap<>();
+    for (Message message : shown) {
+      TracedMessage traced = message.traced();
+      Optional<Operation> operation = operationStartedBy(message);
+      if (operation.isPresent()) {
+        add(operation.get(), messages.get(traced));
+        requestRemarks.put(operation.get(), remarksOn(traced));
+        continue;
+      }
+      if (merged.contains(message)) {
+        continue;
+      }
+      Optional<Message> reply = message.reply().filter(this::sharesLineOfRequest);
+      reply.ifPresent(merged::add);
+      Timed timed = line(message, reply, resends.contains(traced.id()));
+      Object kind = List.of(timed.line.ends(), message.type(), timed.line.fate());
+      Object key = named.contains(traced) && similar.containsKey(kind) ? traced : kind;
+      similar.computeIfAbsent(key, _ -> new ArrayList<>()).add(timed);
+    }
+    return similar.values().stream().flatMap(TraceBuilder::foldRepeats).toList();
+  }
+
+  /** Returns the operation whose first request a message is. Its line stands for the message. */
+  private Optional<Operation> operationStartedBy(Message message) {
+    return Optional.of(message)
+        .filter(one -> one.isFromClient() && !run.isRetry(one))
+        .flatMap(run::operationOf)
+        .filter(one -> one.node().equals(message.dest()))
+        .filter(one -> one.began().equals(Seconds.of(message.sentNanos())))
+        .filter(one -> !message.type().equals("commit_offsets"));
+  }
+
+  /** Returns whether a reply is unremarkable. An outline shows each message by itself. */
+  private boolean sharesLineOfRequest(Message reply) {
+    return reply.hasArrived()
+        && bursts.isEmpty()
+        && !named.contains(reply.traced())
+        && reply.reply().isEmpty()
+        && reply.src().equals(reply.request().orElseThrow().dest());
+  }
+
+  private Timed line(Message message, Optional<Message> reply, boolean isResent) {
+    TracedMessage traced = message.traced();
+    List<TracedMessage> equal = bursts.getOrDefault(traced, List.of(traced));
+    String fate =
+        switch (traced.fate()) {
+          case DELIVERED -> "";
+          case LOST -> "lost";
+          case CUT -> "dropped by partition";
+          case GONE ->
+              "not delivered: "
+                  + (Packet.isClient(message.dest())
+                      ? "the client had stopped waiting"
+                      : equal.size() > 1 ? "they are down" : message.dest() + " is down");
+          case PENDING -> "in flight at the end";
+        };
+    String repeat =
+        run.isRetry(message)
+            ? ", retried"
+            : traced.isCopy() ? ", duplicate" : isResent ? ", resent" : "";
+    Set<String> allRemarks = new LinkedHashSet<>(remarksOn(traced));
+    reply.ifPresent(
+        one -> remarksOn(one.traced()).forEach(remark -> allRemarks.add("reply " + remark)));
+    Relevance relevance = messages.get(traced);
+    if (reply.filter(one -> messages.get(one.traced()) == Relevance.REQUIRED).isPresent()) {
+      relevance = Relevance.REQUIRED;
+    }
+
+    String text =
+        (message.isSetup() ? message.type() + " msg_id=" + message.id() : text(message))
+            + repeat
+            + reply.map(one -> " → " + text(one)).orElse("");
+    Line line =
+        new Line(
+            traced.isCopy() && !named.contains(traced) ? traced.endNanos() : traced.sentNanos(),
+            equal.stream().map(TracedMessage::src).distinct().sorted().collect(joining(" ")),
+            Arrow.TO,
+            equal.stream().map(TracedMessage::dest).distinct().collect(joining(" ")),
+            text,
+            withRemarks(fate, allRemarks),
+            !fate.isEmpty(),
+            OptionalInt.empty(),
+            Stream.concat(equal.stream(), reply.map(Message::traced).stream())
+                .map(TracedMessage::id)
+                .toList(),
+            relevance);
+    return new Timed(line, fate.isEmpty() ? traced.endNanos() : line.timeNanos());
+  }
+
+  private Set<String> remarksOn(TracedMessage message) {
+    return remarks.getOrDefault(message, Set.of());
+  }
+
+  private static String withRemarks(String fate, Set<String> remarks) {
+    return Stream.concat(Stream.of(fate), remarks.stream())
+        .filter(not(String::isEmpty))
+        .collect(joining(", "));
+  }
+
+  private String text(Message message) {
+    return MessageText.of(message.body(), subjects::isIn);
+  }
+
+  /** Folds many equal messages, and many similar ones of the same relevance. */
   private static Stream<Timed> foldRepeats(List<Timed> group) {
-    Map<String, List<Timed>> byText =
-        group.stream().collect(groupingBy(one -> one.line.what(), LinkedHashMap::new, toList()));
-    return byText.size() > MAX_SIMILAR
-        ? Stream.of(fold(group, group.getFirst().line.what() + " and similar"))
-        : byText.values().stream()
-            .flatMap(equal ->
-                equal.size() > MAX_SIMILAR
-                    ? Stream.of(fold(equal, equal.getFirst().line.what()))
-                    : equal.stream());
+    Map<Relevance, List<List<Timed>>> byRelevance =
+        group.stream()
+            .collect(groupingBy(one -> one.line.what(), LinkedHashMap::new, toList()))
+            .values()
+            .stream()
+            .collect(groupingBy(TraceBuilder::highest, TreeMap::new, toList()));
+    return byRelevance.values().stream()
+        .flatMap(texts ->
+            texts.size() > MAX_SIMILAR
+                ? Stream.of(fold(texts.stream().flatMap(List::stream).toList(), " and similar"))
+                : texts.stream()
+                    .flatMap(equal ->
+                        equal.size() > MAX_SIMILAR ? Stream.of(fold(equal, "")) : equal.stream()));
   }
 
-  private static Timed fold(List<Timed> similar, String text) {
+  private static Relevance highest(List<Timed> group) {
+    return group.stream()
+        .map(one -> one.line.relevance())
+        .reduce(TraceBuilder::higher)
+        .orElseThrow();
+  }
+
+  private static Timed fold(List<Timed> similar, String suffix) {
     Line first = similar.getFirst().line;
     List<Long> ids =
         similar.stream().flatMap(one -> one.line.messages().stream()).distinct().toList();
-    String counted = text + ", " + similar.size() + " times";
-    Line line = new Line(first.timeNanos(), first.who(), first.arrow(), first.whom(), counted, ids);
-    return new Timed(line.with(first.fate(), first.isAnomalous()), first.timeNanos());
+    String text = format("%s%s, %,d times", first.what(), suffix, similar.size());
+    return new Timed(first.with(text, first.fate(), ids, highest(similar)), first.timeNanos());
   }
 
   /**
    * Adds the arrival or reply time to a line, if another event happened at its receiver during the
    * delay.
    */
-  private Line withDelay(Timed one) {
+  private static Line withDelay(Timed one, List<Timed> all) {
     Line line = one.line;
     boolean matters =
         one.endNanos - line.timeNanos() >= MIN_NOTED_DELAY_NANOS
-            && timed.stream()
+            && all.stream()
                 .map(Timed::line)
                 .filter(
                     other -> other.who().equals(line.whom()) || other.whom().equals(line.whom()))
@@ -114,7 +338,8 @@ final class TraceBuilder {
       return line;
     }
     String verb = line.operation().isPresent() ? "answered" : "arrives";
-    String when = PlainText.format("%s at %.3f s", verb, one.endNanos / 1e9);
-    return line.with(line.fate().isEmpty() ? when : when + ", " + line.fate(), line.isAnomalous());
+    String when = format("%s at %.3f s", verb, one.endNanos / 1e9);
+    String fate = line.fate().isEmpty() ? when : when + ", " + line.fate();
+    return line.with(line.what(), fate, line.messages(), line.relevance());
   }
 }

@@ -1,42 +1,43 @@
 package glomers.bench.explain;
 
-import static glomers.bench.text.PlainText.format;
-import static java.util.Collections.disjoint;
 import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.toSet;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Anomaly.NoOrder;
 import glomers.bench.checker.AnomalyType;
-import glomers.bench.explain.Trace.Arrow;
-import glomers.bench.explain.Trace.Line;
+import glomers.bench.explain.Trace.Relevance;
 import glomers.bench.history.Operation;
-import glomers.bench.json.JsonSummary;
-import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.options.TestOptions.Adversity;
+import glomers.bench.run.Evidence;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.RunRecord;
-import java.util.Collection;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.text.PlainText;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Builds the trace of an anomaly: the operations that show it, the messages that carried its value,
- * the messages that its nodes exchanged while they handled those operations, and the faults at that
- * time. For a tiny run, the trace shows nearly all events.
+ * Selects the events of a trace. These are the events of the explanations, the operations that show
+ * the anomaly, and some context: the faults at that time, and the messages that the nodes exchanged
+ * around those operations. Messages are selected by their time and route, never by their contents.
+ * For a tiny run, the context is the whole run.
  */
 public final class Tracer {
+
+  /** An anomaly's description names at most this many operations. */
+  static final int MAX_REQUIRED_OPERATIONS = 4;
 
   private static final int MAX_OF_A_TYPE = 3;
   private static final int MAX_TINY_OPERATIONS = 8;
@@ -45,210 +46,177 @@ public final class Tracer {
   private static final int MAX_WRITES = 3;
   private static final int MAX_OPERATIONS = 10;
   private static final int MAX_FAILED_OPERATIONS = 2;
-  private static final int MAX_EXPANDED_OPERATIONS = 2;
-  private static final int MAX_MESSAGES = 6;
-  private static final int MAX_MESSAGES_PER_OPERATION = 4;
-  private static final int MAX_REMAINING = 3;
-  private static final int MAX_COMMITS = 2;
+  private static final int MAX_MESSAGES = 4;
   private static final int MAX_FAULTS = 6;
   private static final int MAX_NEAR_GAP = 5;
-
   private static final long MAX_REJECTED_AGE_NANOS = 5_000_000_000L;
 
-  /** The maximum number of messages that are parsed for one operation. */
-  private static final int MAX_WINDOW = 500;
-
+  private final RecordedRun run;
   private final Anomaly anomaly;
-  private final RunRecord run;
-  private final boolean isTiny;
-  private final Trail trail;
-  private final OperationText operationText;
+  private final Subjects subjects;
   private final TraceBuilder builder;
 
-  /** The IDs of the selected messages that repeat an earlier one, with the same {@code msg_id}. */
-  private Set<Long> resends = Set.of();
-
-  /**
-   * The time unit of the adaptive faults; empty unless the run is a small plan with such faults.
-   */
-  private final Optional<Long> paceNanos;
-
-  /** When the last operation that shows the anomaly completed. */
+  /** When the anomaly had occurred. Later events cannot have caused it. */
   private final long endNanos;
 
-  private Tracer(Anomaly anomaly, RunRecord run) {
-    this.anomaly = anomaly;
+  private Tracer(Anomaly anomaly, RecordedRun run) {
     this.run = run;
-    this.isTiny =
-        run.history().stream().filter(not(Operation::isFinal)).count() <= MAX_TINY_OPERATIONS
-            && run.messages().size() <= MAX_TINY_MESSAGES;
-    this.paceNanos =
-        run.plan()
-            .filter(plan -> plan.operations().size() <= MAX_OUTLINED_OPERATIONS)
-            .map(plan -> plan.options().adversity())
-            .filter(Adversity::isAdaptive)
-            .filter(_ -> run.messages().size() <= MAX_TINY_MESSAGES)
-            .map(adversity -> (long) (1e9 * adversity.nemesisIntervalSeconds()));
-    this.builder = new TraceBuilder(paceNanos.isEmpty());
-    this.trail = new Trail(anomaly.subject(), run);
-    this.operationText = new OperationText(anomaly);
+    this.anomaly = anomaly;
+    this.subjects = Subjects.of(anomaly.subject());
+    this.builder = new TraceBuilder(run, anomaly);
     this.endNanos =
-        unplaced()
-            .map(Operation::completedNanos)
-            .orElse(
-                anomaly.operations().stream()
-                    .mapToLong(Operation::completedNanos)
-                    .max()
-                    .orElse(Long.MAX_VALUE));
+        run.record().failure().isPresent() || anomaly.type().equals("unseen")
+            ? Long.MAX_VALUE
+            : FailedRun.operations(anomaly).stream()
+                .map(Operation::completedNanos)
+                .max(Long::compare)
+                .or(() ->
+                    run.record().logs().conflicts().stream()
+                        .map(conflict -> conflict.second().timeNanos())
+                        .findFirst())
+                .orElse(Long.MAX_VALUE);
   }
 
-  /** Returns a trace for each anomaly, in order. Only the first few of each type have lines. */
-  public static List<Trace> of(List<Anomaly> anomalies, RunRecord run) {
+  /** Returns the trace of a failed run, which shows the events of its explanations. */
+  public static Trace of(RunVerdict verdict, RunRecord record) {
+    Anomaly anomaly =
+        verdict
+            .decisiveAnomaly()
+            .orElseGet(() ->
+                new Anomaly(
+                    AnomalyType.ours("none"),
+                    record.failure().map(RunRecord.Failure::sentence).orElse(""),
+                    List.of()));
+    return new Tracer(anomaly, new RecordedRun(record)).build(verdict.evidence());
+  }
+
+  /**
+   * Returns a trace for each anomaly, in order. The first trace shows the events of the
+   * explanations, and only the first few of each type have lines.
+   */
+  public static List<Trace> ofAnomalies(RunVerdict verdict, RunRecord record) {
+    RecordedRun run = new RecordedRun(record);
     Map<AnomalyType, Integer> counts = new HashMap<>();
-    return anomalies.stream()
-        .map(anomaly ->
-            counts.merge(anomaly.kind(), 1, Integer::sum) <= MAX_OF_A_TYPE
-                ? of(anomaly, run)
-                : Trace.empty(anomaly))
-        .toList();
+    List<Trace> traces = new ArrayList<>();
+    for (Anomaly anomaly : verdict.anomalies()) {
+      Evidence evidence = traces.isEmpty() ? verdict.evidence() : Evidence.NONE;
+      traces.add(
+          counts.merge(anomaly.kind(), 1, Integer::sum) <= MAX_OF_A_TYPE
+              ? new Tracer(anomaly, run).build(evidence)
+              : Trace.empty(anomaly));
+    }
+    return traces;
   }
 
-  public static Trace of(Anomaly anomaly, RunRecord run) {
-    return new Tracer(anomaly, run).build();
+  /** Returns whether a run is a small plan with adaptive faults, whose trace is an outline. */
+  static boolean isOutlined(RunRecord record) {
+    return record.messages().size() <= MAX_TINY_MESSAGES
+        && record
+            .plan()
+            .filter(plan -> plan.operations().size() <= MAX_OUTLINED_OPERATIONS)
+            .filter(plan -> plan.options().adversity().isAdaptive())
+            .isPresent();
   }
+
+  private Trace build(Evidence evidence) {
+    evidence.explanations().forEach(one -> one.events().forEach(builder::name));
+    boolean isOutlined = isOutlined(run.record());
+    evidence.disturbances().forEach(builder::require);
+    List<Operation> operations = addOperations();
+    run.record().failure().ifPresent(failure -> addLastReceived(failure.ended()));
+
+    List<Operation> ordinary = run.operations().filter(not(Operation::isFinal)).toList();
+    boolean isTiny =
+        ordinary.size() <= MAX_TINY_OPERATIONS
+            && run.record().messages().size() <= MAX_TINY_MESSAGES;
+    if (isTiny || isOutlined) {
+      List<Operation> earlier =
+          ordinary.stream().filter(one -> one.invokedNanos() <= endNanos).toList();
+      earlier.forEach(one -> builder.add(one, Relevance.RELATED));
+      run.record().faults().stream()
+          .filter(event -> event.timeNanos() <= endNanos)
+          .forEach(event -> builder.add(event, Relevance.RELATED));
+      if (isOutlined) {
+        addOutline();
+      } else {
+        addAllMessages(earlier, operations);
+      }
+    } else {
+      List<Message> messages = selectMessages(operations).toList();
+      messages.forEach(one -> builder.add(one.traced(), Relevance.REACTION));
+      selectFaults(operations, messages).forEach(one -> builder.add(one, Relevance.RELATED));
+    }
+
+    List<String> notes =
+        evidence.notes().isEmpty()
+            ? List.of()
+            : List.of("(In this run, " + PlainText.list(evidence.notes(), MAX_MESSAGES) + ".)");
+    return new Trace(anomaly.description(), builder.lines(), notes);
+  }
+
+  // ------------------------------------------------------------------------------------ operations
 
   /**
-   * Summarizes the run up to the anomaly: its operations, its faults, and the nodes' role changes.
+   * Adds the anomaly's own operations, the writes of its values, and other reads that lack them.
    */
-  private Trace outline(long pace) {
-    long end =
-        run.logs().conflicts().isEmpty() || !anomaly.operations().isEmpty()
-            ? endNanos
-            : run.logs().conflicts().getFirst().second().timeNanos();
-    Stream.concat(
-            run.history().stream().filter(one -> !one.isFinal() && one.invokedNanos() <= end),
-            selectOperations())
-        .distinct()
-        .forEach(this::add);
-    run.faults().stream()
-        .filter(event -> event.timeNanos() <= end && !isReplacedAtOnce(event))
-        .forEach(this::add);
-    List<TracedMessage> messages = serverMessages().filter(one -> one.sentNanos() <= end).toList();
-    Collection<List<TracedMessage>> groups =
-        KeyMessages.select(messages, pace, Set.copyOf(trail.carriers()));
-    int more = messages.size() - groups.stream().mapToInt(List::size).sum();
-    if (more <= MAX_REMAINING) {
-      messages.forEach(this::add);
-      return new Trace(anomaly.description(), builder.lines(), List.of());
-    }
-    groups.forEach(this::add);
-    String note = format("(%,d more messages between nodes are not shown.)", more);
-    return new Trace(anomaly.description(), builder.lines(), List.of(note));
-  }
+  private List<Operation> addOperations() {
+    List<Operation> own =
+        FailedRun.operations(anomaly).stream().filter(not(this::isWriteOfAnother)).toList();
+    List<Operation> required =
+        own.stream().noneMatch(Operation::isOk)
+            ? own.stream().limit(MAX_FAILED_OPERATIONS).toList()
+            : Stream.concat(own.stream().limit(MAX_REQUIRED_OPERATIONS - 1), last(own, 1).stream())
+                .toList();
+    required.forEach(one -> builder.add(one, Relevance.REQUIRED));
 
-  /** Returns whether an event ends a partition that is immediately replaced by another. */
-  private boolean isReplacedAtOnce(FaultEvent end) {
-    return !end.isStart()
-        && end.nodes().isEmpty()
-        && run.faults().stream()
-            .anyMatch(next ->
-                next.isStart()
-                    && next.kind() == end.kind()
-                    && next.timeNanos() >= end.timeNanos()
-                    && next.timeNanos() - end.timeNanos() <= 1_000_000);
-  }
-
-  private Trace build() {
-    if (paceNanos.isPresent()) {
-      return outline(paceNanos.get());
-    }
-    List<Operation> operations = selectOperations().distinct().toList();
-    operations.forEach(this::add);
-    List<TracedMessage> messages = withRemainingCarriers(selectMessages());
-    resends = MessageLog.resends(messages);
-    messages.forEach(this::add);
-    (isTiny ? run.faults().stream() : selectFaults(operations, messages))
-        .toList()
-        .forEach(this::add);
-    Set<TracedMessage> shown = new HashSet<>(messages);
-    long more = trail.carriers().stream().filter(not(shown::contains)).count();
-    String note =
-        format(
-            "(%,d more messages contain %s.)",
-            more, (trail.hasValues() ? "" : "key ") + trail.names());
-    return new Trace(anomaly.description(), builder.lines(), more > 0 ? List.of(note) : List.of());
-  }
-
-  /**
-   * Adds the remaining messages that carried the value, if there are only a few. Otherwise, adds
-   * the last such message that was dropped, which is the most likely to explain the anomaly.
-   */
-  private List<TracedMessage> withRemainingCarriers(List<TracedMessage> selected) {
-    Set<TracedMessage> shown = new HashSet<>(selected);
-    List<TracedMessage> rest = trail.carriers().stream().filter(not(shown::contains)).toList();
-    List<TracedMessage> dropped =
-        rest.stream()
-            .filter(one -> one.fate().isMissed() && !trail.hasReached(one.dest()))
-            .toList();
-    return Stream.concat(
-            selected.stream(), (rest.size() <= MAX_REMAINING ? rest : last(dropped, 1)).stream())
-        .toList();
-  }
-
-  /** Returns the operation that cannot be linearized, if the anomaly has one. */
-  private Optional<Operation> unplaced() {
-    return anomaly
-        .noOrder()
-        .flatMap(order ->
-            anomaly.operations().stream()
-                .filter(one -> one.index() == order.unplaced())
-                .findFirst());
-  }
-
-  private boolean isAboutFailedOperations() {
-    return !anomaly.operations().isEmpty()
-        && anomaly.operations().stream().noneMatch(Operation::isOk);
-  }
-
-  /**
-   * Selects the anomaly's own operations, the last writes before the anomaly, and the final reads.
-   */
-  private Stream<Operation> selectOperations() {
-    if (anomaly.noOrder().isPresent() && !isTiny) {
-      return Stream.concat(nearTheGap(anomaly.noOrder().get()), rejectedWrites());
-    }
     Map<String, Operation> lacking = new LinkedHashMap<>();
-    run.history().stream()
-        .filter(one -> one.isFinal() && trail.isMissingFrom(one))
+    run.operations()
+        .filter(one -> one.isFinal() && lacksSubject(one))
         .forEach(one -> lacking.put(one.node(), one));
+    own.forEach(one -> lacking.remove(one.isFinal() ? one.node() : ""));
     List<Operation> writes =
-        trail.writes().stream().filter(one -> one.invokedNanos() <= endNanos).toList();
-    Stream<Operation> selected =
+        run.operations()
+            .filter(one -> one.invokedNanos() <= endNanos && subjects.isWrittenBy(one))
+            .toList();
+    List<Operation> all =
         Stream.of(
-                last(writes.isEmpty() ? trail.writes() : writes, MAX_WRITES).stream(),
-                anomaly.operations().stream()
-                    .filter(not(trail::isWriteOfAnother))
-                    .limit(isAboutFailedOperations() ? MAX_FAILED_OPERATIONS : MAX_OPERATIONS),
-                lacking.values().stream())
+                required.stream(),
+                anomaly.noOrder().stream().flatMap(this::nearTheGap),
+                rejectedWrites(),
+                last(writes, MAX_WRITES).stream(),
+                own.stream().filter(Operation::isOk).limit(MAX_OPERATIONS),
+                lacking.values().stream().limit(MAX_WRITES))
             .flatMap(some -> some)
             .distinct()
-            .limit(MAX_OPERATIONS);
-    return isTiny
-        ? Stream.concat(run.history().stream().filter(not(Operation::isFinal)), selected)
-        : selected;
+            .sorted(Comparator.comparingLong(Operation::invokedNanos))
+            .toList();
+    all.forEach(one -> builder.add(one, Relevance.RELATED));
+    return all;
+  }
+
+  /** Returns whether an operation adds an element other than the one that the trace follows. */
+  private boolean isWriteOfAnother(Operation operation) {
+    return subjects.element().isPresent()
+        && Set.of("broadcast", "add").contains(operation.function())
+        && !subjects.isWrittenBy(operation);
+  }
+
+  /** Returns whether a read lacks the anomaly's element, or is a poll for its unseen message. */
+  private boolean lacksSubject(Operation read) {
+    return subjects.isMissingFrom(read)
+        || anomaly.type().equals("unseen")
+            && read.function().equals("poll")
+            && subjects.keys().stream().anyMatch(read.input().path("offsets")::has);
   }
 
   private static <T> List<T> last(List<T> all, int count) {
     return all.subList(Math.max(0, all.size() - count), all.size());
   }
 
-  /**
-   * Selects the operation that cannot be linearized, the last operations that were ordered before
-   * it, and the operations concurrent with it.
-   */
+  /** Selects the last operations that could be linearized, and those concurrent with the next. */
   private Stream<Operation> nearTheGap(NoOrder order) {
     List<Integer> near =
-        Stream.of(List.of(order.unplaced()), order.prefix().reversed(), order.concurrent())
+        Stream.of(order.prefix().reversed(), order.concurrent())
             .flatMap(some -> some.stream().limit(MAX_NEAR_GAP))
             .toList();
     return anomaly.operations().stream().filter(one -> near.contains(one.index()));
@@ -260,264 +228,192 @@ public final class Tracer {
    * writes did not happen.
    */
   private Stream<Operation> rejectedWrites() {
-    return unplaced().stream()
-        .flatMap(unplaced -> {
-          JsonNode observed =
-              unplaced.function().equals("cas")
-                  ? unplaced.input().path(1).path(0)
-                  : unplaced.output().path(1);
-          List<Operation> rejected =
-              run.history().stream()
-                  .filter(one ->
-                      one.outcome() == Operation.Outcome.FAIL
-                          && one.errorKind() == Operation.ErrorKind.REFUSED)
-                  .filter(one -> one.invokedNanos() >= endNanos - MAX_REJECTED_AGE_NANOS)
-                  .filter(one ->
-                      one.invokedNanos() <= endNanos
-                          && one.input().path(0).equals(unplaced.input().path(0)))
-                  .filter(one ->
-                      observed.isValueNode()
-                          && !observed.isNull()
-                          && observed.equals(
-                              one.function().equals("cas")
-                                  ? one.input().path(1).path(1)
-                                  : one.input().path(1)))
-                  .toList();
-          return last(rejected, MAX_FAILED_OPERATIONS).stream();
-        });
-  }
-
-  private void add(Operation operation) {
-    String flaw = "";
-    if (anomaly.noOrder().filter(order -> order.unplaced() == operation.index()).isPresent()) {
-      flaw = "cannot be linearized";
-    } else if (trail.isMissingFrom(operation)) {
-      flaw = (operation.isFinal() ? "still lacks " : "lacks ") + trail.names();
+    if (anomaly.noOrder().isEmpty() || FailedRun.operations(anomaly).isEmpty()) {
+      return Stream.of();
     }
-    Line line =
-        new Line(
-            operation.invokedNanos(),
-            "c" + operation.process(),
-            Arrow.TO,
-            operation.node(),
-            operationText.of(operation),
-            flaw,
-            !flaw.isEmpty(),
-            OptionalInt.of(operation.index()),
-            List.of());
-    builder.add(line, operation.isOk() ? operation.completedNanos() : operation.invokedNanos());
-  }
-
-  private Stream<TracedMessage> serverMessages() {
-    return run.messages().stream().filter(not(TracedMessage::involvesClient));
-  }
-
-  private List<TracedMessage> selectMessages() {
-    if (isTiny) {
-      Set<String> requests = new HashSet<>();
-      // Show a client's retries as messages, because they do not appear in the history as
-      // operations.
-      Stream<TracedMessage> retries =
-          run.messages().stream()
-              .filter(message -> Packet.isClient(message.src()) && message.sentNanos() >= 0)
-              .filter(message ->
-                  !requests.add(message.src() + JsonSummary.body(message.json()).path("msg_id")));
-      return Stream.concat(
-              trail.carriers().isEmpty() ? serverMessages() : trail.carriers().stream(), retries)
-          .toList();
-    }
-    if (anomaly.operations().isEmpty()) {
-      return spread();
-    }
-    if (isAboutFailedOperations()) {
-      return during(anomaly.operations().getFirst()).stream().limit(MAX_MESSAGES).toList();
-    }
-    if (!anomaly.subject().hasItems()) {
-      // For a counter, show the messages that precede the first impossible read.
-      Operation first = anomaly.operations().getFirst();
-      Operation wrong = first.function().equals("read") ? first : anomaly.operations().getLast();
-      return last(
-          serverMessages()
-              .filter(
-                  one -> one.sentNanos() <= wrong.completedNanos() && involves(one, wrong.node()))
-              .toList(),
-          MAX_MESSAGES);
-    }
-    List<TracedMessage> handling =
-        unplaced().map(List::of).orElse(anomaly.operations()).stream()
-            .filter(one -> trail.hasKeys() && !one.isFinal())
-            .map(one -> last(aboutTheKey(during(one)), MAX_MESSAGES_PER_OPERATION))
-            .filter(not(List::isEmpty))
-            .limit(MAX_EXPANDED_OPERATIONS)
-            .flatMap(List::stream)
+    Operation unplaced = FailedRun.operations(anomaly).getFirst();
+    boolean isCas = unplaced.function().equals("cas");
+    JsonNode observed = isCas ? unplaced.input().path(1).path(0) : unplaced.output().path(1);
+    List<Operation> rejected =
+        run.operations()
+            .filter(one -> one.outcome() == Operation.Outcome.FAIL)
+            .filter(one -> one.errorKind() == Operation.ErrorKind.REFUSED)
+            .filter(one -> one.invokedNanos() >= endNanos - MAX_REJECTED_AGE_NANOS)
+            .filter(one -> one.invokedNanos() <= endNanos)
+            .filter(one -> one.input().path(0).equals(unplaced.input().path(0)))
+            .filter(one -> !observed.isNull() && observed.equals(valueWritten(one)))
             .toList();
-    List<TracedMessage> carriers =
-        trail.hasValues()
-            ? spread()
-            : last(
-                trail.carriers().stream().filter(one -> one.sentNanos() <= endNanos).toList(),
-                MAX_MESSAGES);
-    int room = handling.isEmpty() ? MAX_MESSAGES : MAX_MESSAGES_PER_OPERATION;
-    return Stream.of(handling.stream(), carriers.stream().limit(room), commits().stream())
+    return last(rejected, MAX_FAILED_OPERATIONS).stream();
+  }
+
+  private static JsonNode valueWritten(Operation write) {
+    JsonNode value = write.input().path(1);
+    return write.function().equals("cas") ? value.path(1) : value;
+  }
+
+  // -------------------------------------------------------------------------------------- messages
+
+  private Stream<Message> serverMessages() {
+    return run.serverMessages().filter(one -> one.sentNanos() <= endNanos);
+  }
+
+  /** Adds what a node received, and did not answer, just before it exited. */
+  private void addLastReceived(String node) {
+    for (Message message : last(run.unansweredTail(node), MAX_MESSAGES)) {
+      builder.add(message.traced(), Relevance.RELATED);
+      message.request().ifPresent(request -> builder.add(request.traced(), Relevance.RELATED));
+    }
+  }
+
+  /** Adds every message between servers, and the clients' retries, which are not operations. */
+  private void addAllMessages(List<Operation> ordinary, List<Operation> shown) {
+    serverMessages().forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
+    Stream.concat(
+            run.messages().filter(run::isRetry),
+            serverMessages().filter(one -> one.traced().fate().isMissed()))
+        .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
+
+    Stream.of(
+            ordinary.stream().flatMap(one -> Stream.concat(during(one), firstSentAfter(one))),
+            shown.stream().flatMap(one -> last(during(one).toList(), MAX_MESSAGES).stream()),
+            commits(shown))
         .flatMap(some -> some)
-        .distinct()
-        .toList();
+        .forEach(one -> builder.add(one.traced(), Relevance.REACTION));
+  }
+
+  /** Adds the messages with which nodes take new roles, as in an election. */
+  private void addOutline() {
+    Set<TracedMessage> reactions =
+        run.operations().flatMap(this::firstSentAfter).map(Message::traced).collect(toSet());
+    long paceNanos = (long) (1e9 * run.record().options().adversity().nemesisIntervalSeconds());
+    KeyMessages.select(serverMessages().map(Message::traced).toList(), paceNanos, reactions)
+        .forEach(builder::addBurst);
+  }
+
+  /** Selects a few of the messages around the operations of a large run. */
+  private Stream<Message> selectMessages(List<Operation> operations) {
+    List<Operation> own = FailedRun.operations(anomaly);
+    if (own.stream().noneMatch(Operation::isOk)) {
+      return own.stream().limit(1).flatMap(this::during).limit(MAX_MESSAGES);
+    }
+    Operation wrong = own.getLast();
+    List<String> readers = last(own, 2).stream().map(Operation::node).toList();
+    Stream<Message> handling =
+        last(own, 2).stream()
+            .flatMap(one ->
+                last(during(one).filter(not(Message::isReply)).toList(), MAX_MESSAGES).stream());
+    Stream<Message> spreading =
+        operations.stream()
+            .filter(
+                one -> subjects.isWrittenBy(one) && !readers.stream().allMatch(one.node()::equals))
+            .limit(1)
+            .flatMap(write -> spreading(write, readers));
+
+    // A counter's read reflects all earlier updates, so the latest ones are the most telling.
+    Stream<Message> latest =
+        last(
+            serverMessages()
+                .filter(one -> subjects.items().isEmpty() && one.isBetweenNodes() && !one.isReply())
+                .filter(one -> one.dest().equals(wrong.node()))
+                .toList(),
+            MAX_MESSAGES)
+            .stream();
+    return Stream.of(handling, spreading, latest, commits(operations)).flatMap(some -> some);
+  }
+
+  /** Selects the first messages after a write, from its node and to the nodes that read. */
+  private Stream<Message> spreading(Operation write, List<String> readers) {
+    Predicate<Message> isToReader =
+        one -> readers.contains(one.dest()) && !one.dest().equals(write.node());
+    return Stream.concat(
+        firstSentAfter(write)
+            .sorted(Comparator.comparing(one -> !isToReader.test(one)))
+            .limit(MAX_MESSAGES),
+        firstOnEachLink(write, isToReader)
+            .sorted(Comparator.comparing(Message::hasArrived))
+            .limit(MAX_MESSAGES));
+  }
+
+  /** Returns the messages that a node exchanged with servers while it handled an operation. */
+  private Stream<Message> during(Operation operation) {
+    return serverMessages()
+        .filter(one -> RecordedRun.isDuring(operation, one.sentNanos()))
+        .filter(one -> one.src().equals(operation.node()) || one.dest().equals(operation.node()));
+  }
+
+  /** Returns the first message that an operation's node sent to each peer after the request. */
+  private Stream<Message> firstSentAfter(Operation operation) {
+    return firstOnEachLink(operation, one -> one.src().equals(operation.node()));
+  }
+
+  private Stream<Message> firstOnEachLink(Operation since, Predicate<Message> filter) {
+    Set<String> links = new HashSet<>();
+    return serverMessages()
+        .filter(one -> one.sentNanos() >= since.invokedNanos() && filter.test(one))
+        .filter(one -> one.isBetweenNodes() && !one.isReply() && links.add(one.link()));
   }
 
   /**
    * Selects the last offset commits for the anomaly's key during the anomaly. They are shown as
    * messages, because they are not separate operations in the history.
    */
-  private List<TracedMessage> commits() {
-    if (anomaly.type().equals("lost-write")) {
-      return List.of(); // its time span lasts until the final polls, whose commits are irrelevant
+  private Stream<Message> commits(List<Operation> operations) {
+    if (operations.isEmpty() || Set.of("lost-write", "unseen").contains(anomaly.type())) {
+      return Stream.of(); // these last until the final polls, whose commits are irrelevant
     }
-    long startNanos =
-        anomaly.operations().stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
-    return last(
-        run.messages().stream()
-            .filter(one ->
-                Packet.isClient(one.src())
-                    && one.sentNanos() >= startNanos
-                    && one.sentNanos() <= endNanos)
-            .filter(one -> isCommit(one) && trail.namesKey(JsonSummary.body(one.json())))
-            .toList(),
-        MAX_COMMITS);
+    List<Message> commits =
+        run.messages()
+            .filter(one -> one.isFromClient() && one.type().equals("commit_offsets"))
+            .filter(one -> one.sentNanos() >= operations.getFirst().invokedNanos())
+            .filter(one -> one.sentNanos() <= endNanos)
+            .filter(one -> subjects.keys().stream().anyMatch(one.body().path("offsets")::has))
+            .toList();
+    return last(commits, 2).stream();
   }
 
-  private static boolean isCommit(TracedMessage message) {
-    return message.json().contains("\"type\":\"commit_offsets\"");
-  }
-
-  private static boolean involves(TracedMessage message, String node) {
-    return message.src().equals(node) || message.dest().equals(node);
-  }
-
-  /**
-   * Returns the messages that an operation's node exchanged with servers while the operation was in
-   * progress.
-   */
-  private List<TracedMessage> during(Operation operation) {
-    return serverMessages()
-        .filter(one ->
-            one.sentNanos() >= operation.invokedNanos()
-                && one.sentNanos() <= operation.completedNanos())
-        .filter(one -> involves(one, operation.node()))
-        .limit(MAX_WINDOW)
-        .toList();
-  }
-
-  /** Keeps the messages that name one of the anomaly's keys, and the replies to them. */
-  private List<TracedMessage> aboutTheKey(List<TracedMessage> messages) {
-    return MessageLog.link(messages).stream()
-        .filter(one -> trail.namesKey(one.request().orElse(one).body()))
-        .map(Message::traced)
-        .toList();
-  }
-
-  /**
-   * Selects the messages that show how the value spread. For each link and each fate, it takes the
-   * first message that carried the value. Messages to nodes that the value never reached come
-   * first, followed by the messages that first brought the value to a node.
-   */
-  private List<TracedMessage> spread() {
-    Set<String> links = new HashSet<>();
-    return trail.carriers().stream()
-        .filter(one -> links.add(one.src() + " " + one.dest() + " " + one.fate()))
-        .sorted(
-            Comparator.comparing((TracedMessage one) -> trail.hasReached(one.dest()))
-                .thenComparing(one -> !trail.firstDelivery(one.dest()).equals(Optional.of(one))))
-        .limit(MAX_MESSAGES)
-        .toList();
-  }
-
-  private void add(TracedMessage message) {
-    add(List.of(message));
-  }
-
-  /** Adds a single line for a group of equal messages. */
-  private void add(List<TracedMessage> equal) {
-    TracedMessage message = equal.getFirst();
-    long sentNanos = message.isCopy() ? message.endNanos() : message.sentNanos();
-    String fate =
-        switch (message.fate()) {
-          case DELIVERED -> "";
-          case LOST -> "lost";
-          case CUT -> "dropped by partition";
-          case GONE ->
-              "not delivered: "
-                  + (equal.size() > 1 ? "they are" : message.dest() + " is")
-                  + " down";
-          case PENDING -> "in flight at the end";
-        };
-    String text =
-        isTiny && Packet.isClient(message.src())
-            ? JsonSummary.type(JsonSummary.body(message.json())) + ", retried"
-            : MessageText.of(JsonSummary.body(message.json()), trail::mentions)
-                + (message.isCopy()
-                    ? ", duplicate"
-                    : resends.contains(message.id()) ? ", resent" : "");
-    Line line =
-        new Line(
-            sentNanos,
-            equal.stream()
-                .map(TracedMessage::src)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(" ")),
-            Arrow.TO,
-            equal.stream().map(TracedMessage::dest).distinct().collect(Collectors.joining(" ")),
-            text,
-            equal.stream().map(TracedMessage::id).toList());
-    builder.add(line.with(fate, !fate.isEmpty()), fate.isEmpty() ? message.endNanos() : sentNanos);
-  }
+  // ---------------------------------------------------------------------------------------- faults
 
   /**
    * Selects the faults of the nodes involved, the partitions that dropped a selected message, and
    * the partitions during which a failed or misordered operation began.
    */
-  private Stream<FaultEvent> selectFaults(
-      List<Operation> operations, List<TracedMessage> messages) {
-    boolean isAboutOrder = !anomaly.dependencies().isEmpty() || anomaly.noOrder().isPresent();
+  private Stream<FaultEvent> selectFaults(List<Operation> operations, List<Message> messages) {
+    boolean partitionsMatter =
+        !anomaly.dependencies().isEmpty()
+            || anomaly.noOrder().isPresent()
+            || operations.stream().noneMatch(Operation::isOk);
+    Predicate<FaultEvent> isRelevantPartition =
+        event ->
+            messages.stream()
+                    .filter(message -> message.traced().fate() == Fate.CUT)
+                    .anyMatch(message -> isActive(event, message.arrivedNanos()))
+                || partitionsMatter
+                    && operations.stream().anyMatch(one -> isActive(event, one.invokedNanos()));
+    Predicate<FaultEvent> isRelevantNodeFault =
+        event ->
+            operations.stream()
+                .filter(one -> event.nodes().contains(one.node()))
+                .anyMatch(one ->
+                    isActive(event, one.invokedNanos())
+                        || event.timeNanos() >= operations.getFirst().invokedNanos());
     Set<String> effects = new HashSet<>(); // a repeated fault is shown once
-    return run.faults().stream()
+    return run.record().faults().stream()
+        .filter(event -> event.timeNanos() <= endNanos)
         .filter(event ->
-            event.nodes().isEmpty()
-                ? messages.stream()
-                        .filter(message -> message.fate() == Fate.CUT)
-                        .anyMatch(message -> isAdjacent(event, message.endNanos()))
-                    || (isAboutOrder || isAboutFailedOperations())
-                        && operations.stream().anyMatch(one -> beganDuring(one, event))
-                : operations.stream()
-                        .filter(one -> event.nodes().contains(one.node()))
-                        .anyMatch(
-                            one -> builder.spans(event.timeNanos()) || beganDuring(one, event))
-                    && effects.add(event.effect()))
+            (event.nodes().isEmpty() ? isRelevantPartition : isRelevantNodeFault).test(event))
+        .filter(event -> event.nodes().isEmpty() || effects.add(event.effect()))
         .limit(MAX_FAULTS);
   }
 
-  private boolean beganDuring(Operation operation, FaultEvent event) {
-    return event.isStart()
-        && event.timeNanos() <= operation.invokedNanos()
-        && isAdjacent(event, operation.invokedNanos());
-  }
-
-  /**
-   * Returns whether an event immediately precedes or follows the given time, among the events with
-   * the same kind of fault and the same nodes.
-   */
-  private boolean isAdjacent(FaultEvent event, long nanos) {
-    boolean isBefore = event.timeNanos() <= nanos;
-    return run.faults().stream()
-        .filter(other -> other.kind() == event.kind())
-        .filter(other -> event.nodes().isEmpty() || !disjoint(event.nodes(), other.nodes()))
-        .filter(other -> other.timeNanos() <= nanos == isBefore)
-        .noneMatch(
-            other -> Math.abs(other.timeNanos() - nanos) < Math.abs(event.timeNanos() - nanos));
-  }
-
-  private void add(FaultEvent event) {
-    Line line = new Line(event.timeNanos(), "nemesis", Arrow.NONE, "", event.effect(), List.of());
-    builder.add(line, event.timeNanos());
+  /** Returns whether an event starts a fault that has not ended by the given time. */
+  private boolean isActive(FaultEvent start, long nanos) {
+    return start.isStart()
+        && start.timeNanos() <= nanos
+        && run.record().faults().stream()
+            .filter(other -> other.kind() == start.kind())
+            .filter(other ->
+                start.nodes().isEmpty() || !Collections.disjoint(start.nodes(), other.nodes()))
+            .noneMatch(
+                other -> other.timeNanos() > start.timeNanos() && other.timeNanos() <= nanos);
   }
 }

@@ -3,6 +3,9 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.network.TracedMessage;
+import glomers.bench.run.Event;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
@@ -65,10 +68,7 @@ final class UnansweredRequest {
             .findFirst()
             .or(() -> startOfStreak(run));
     return (run.record().isDisturbed() ? lasting.or(() -> first) : first.or(() -> lasting))
-        .map(request -> new UnansweredRequest(run, request).describe())
-        // If the setup was aborted, the abort message already names the request, so report it only
-        // if there are further details.
-        .filter(onset -> onset.lines().size() > 1 || !run.record().history().isEmpty());
+        .map(request -> new UnansweredRequest(run, request).describe());
   }
 
   private static boolean isOverdue(RecordedRun run, Message message) {
@@ -124,30 +124,44 @@ final class UnansweredRequest {
 
   private Onset describe() {
     List<String> lines = new ArrayList<>();
-    lines.add(
+    List<Event> events = new ArrayList<>(List.of(request.event()));
+    String outcome =
         request
-                .reply()
-                .map(reply ->
-                    format(
-                        "%s received %s, and replied only %s later, with %s.",
-                        node, request.withArrival(), Seconds.of(delayNanos(reply)), reply.text()))
-                .orElse(
-                    format(
-                        "%s received %s, and had not replied when the run ended %s later.",
-                        node,
-                        request.withArrival(),
-                        Seconds.of(run.endNanos() - request.arrivedNanos())))
-            + laterRequests());
-    Optional<String> unmatched = unmatchedReply();
+            .reply()
+            .map(reply ->
+                format(
+                    "replied only %s later, with %s", Seconds.of(delayNanos(reply)), reply.text()))
+            .orElse("sent no matching reply before the run ended");
+    lines.add(
+        format("%s received %s, and %s.", node, request.asReceived(), outcome) + laterRequests());
+
+    Optional<Message> unmatched = unmatchedReply();
     if (unmatched.isPresent()) {
-      lines.add(unmatched.get());
+      Message sent = unmatched.get();
+      events.add(sent.event());
+      String flaw =
+          !sent.dest().equals(request.src())
+              ? "but the request had come from " + request.src()
+              : sent.inReplyTo().isEmpty()
+                  ? "without in_reply_to"
+                  : format(
+                      "with in_reply_to %s; %s's request had msg_id %s",
+                      sent.inReplyTo(), request.src(), request.id());
+      lines.add(format("%s, %s.", sent.asSent(), flaw));
+
     } else {
       lines.addAll(run.obstacles(node, false));
       reaction()
           .ifPresent(next ->
-              lines.add("Right after that request, " + node + " sent " + next.withOutcome() + "."));
+              events.add(
+                  next.event(
+                      next.isRequest() && next.hasArrived() && next.reply().isEmpty()
+                          ? "no reply"
+                          : "")));
     }
-    return new Onset(request.arrivedNanos(), node, lines, unmatched.isPresent());
+    Topic topic = unmatched.isPresent() ? Topic.PROTOCOL : Topic.NO_REPLY;
+    var explanation = new Explanation(topic, Onset.text(lines), events);
+    return new Onset(request.arrivedNanos(), node, explanation, unmatched.isPresent());
   }
 
   private String laterRequests() {
@@ -171,10 +185,7 @@ final class UnansweredRequest {
         .filter(one -> one.sentNanos() <= request.arrivedNanos() + MAX_REACTION_NANOS);
   }
 
-  /**
-   * Returns the first message that the node sent to a server after the request. The node may be
-   * waiting for the reply to that message.
-   */
+  /** Returns the first message that the node sent to a server after the request. */
   private Optional<Message> reaction() {
     return sentSoonAfter()
         .filter(
@@ -183,27 +194,16 @@ final class UnansweredRequest {
   }
 
   /**
-   * Describes a message that was meant as the reply, but that the client cannot recognize as one.
+   * Finds a message that answers no request, and that either goes to the waiting client or has the
+   * type and the ID of its reply.
    */
-  private Optional<String> unmatchedReply() {
-    for (Message sent : sentSoonAfter().filter(one -> one.request().isEmpty()).toList()) {
-      if (sent.dest().equals(request.src())) {
-        return Optional.of(
-            format(
-                "It sent the client %s %s. A reply needs \"in_reply_to\":%s in its body.",
-                sent.text(),
-                sent.inReplyTo().isEmpty()
-                    ? "without in_reply_to"
-                    : "with \"in_reply_to\":" + sent.inReplyTo(),
-                request.id()));
-      }
-      if (sent.type().equals(request.type() + "_ok") && sent.inReplyTo().equals(request.id())) {
-        return Optional.of(
-            format(
-                "It sent %s with that request's ID to %s instead of %s.",
-                sent.type(), sent.dest(), request.src()));
-      }
-    }
-    return Optional.empty();
+  private Optional<Message> unmatchedReply() {
+    return sentSoonAfter()
+        .filter(one -> one.request().isEmpty())
+        .filter(one ->
+            one.dest().equals(request.src())
+                || one.type().equals(request.type() + "_ok")
+                    && one.inReplyTo().equals(request.id()))
+        .findFirst();
   }
 }

@@ -1,2 +1,2 @@
-/** Explains a failed run: the recorded facts, a trace of the relevant events, and a hint. */
+/** Explains a failed run: its tested cause, the recorded facts, and a trace of their events. */
 package glomers.bench.explain;

@@ -24,6 +24,7 @@ import static glomers.bench.options.Setting.TIME_LIMIT;
 import static glomers.bench.options.Setting.WORKLOAD;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.explain.Summary;
 import glomers.bench.flag.Flags;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Latency;
@@ -37,7 +38,6 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.CheckedModels;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlanFile;
 import glomers.bench.run.SeedTest;
@@ -471,21 +471,25 @@ public final class Seeds {
     lines.add(
         "%s  %s, seed %s of %s"
             .formatted(run.verdict().words(), options.workload(), seed, range()));
-    run.verdict().reasons().stream().limit(3).forEach(reason -> lines.add("  - " + reason));
-    CheckedModels.of(run.verdict(), run.record().history())
-        .ifPresent(models -> lines.add("  model         " + models.describe()));
-    lines.add("  reproduce     " + command);
+    Optional<Shrunk> shrunk = failure.shrink(Shrinker.Progress.NONE);
+    lines.addAll(
+        shrunk
+            .map(Shrunk::text)
+            .orElseGet(
+                () -> Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES)));
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
-
-    archive.ifPresent(kept ->
-        lines.add(page(kept, folder, command, run, run.record().plan().orElseThrow(), List.of())));
-    if (failure.shrink(Shrinker.Progress.NONE).orElse(null) instanceof Shrunk small) {
-
-      lines.addAll(small.text());
+    archive.ifPresent(kept -> {
+      String original =
+          page(kept, folder, command, run, run.record().plan().orElseThrow(), List.of());
       Path inner = folder.resolve("shrunk");
-      archive.ifPresent(kept ->
-          lines.add(page(kept, inner, command, small.run(), small.plan(), small.takenAway())));
-    }
+      lines.add(
+          shrunk
+              .map(
+                  small -> page(kept, inner, command, small.run(), small.plan(), small.takenAway()))
+              .orElse(original));
+    });
+    lines.add("  reproduce     " + command);
+
     fail(String.join("\n", lines));
   }
 

@@ -24,13 +24,13 @@ public record Diagnostic(Kind kind, String sentence, String type) {
   }
 
   public enum Kind {
-    /** The first incorrect event of a failed run, followed by lines of details. */
+    /** An {@link Explanation} without which the run passes. */
+    CAUSE,
+    /** An {@link Explanation} that states what a failed run recorded. */
     ONSET,
-    /**
-     * A common bug that was recognized in the nodes' behavior. In a failed run, this bug is the
-     * cause.
-     */
+    /** Suspicious or wasteful behavior in a valid run. */
     HINT,
+
     /** The run was aborted. */
     ABORTED,
     /** A checker could not reach a verdict. */
@@ -46,7 +46,9 @@ public record Diagnostic(Kind kind, String sentence, String type) {
     /** In a run on Maelstrom, one of its checkers failed. */
     MAELSTROMS_CHECKER,
     /** The nodes did something questionable that breaks no guarantee. */
-    WARNING;
+    WARNING,
+    /** Where to read about this kind of failure. It is not a reason for the verdict. */
+    ADVICE;
 
     /** Returns the name under which {@code results.json} stores this kind. */
     public String label() {

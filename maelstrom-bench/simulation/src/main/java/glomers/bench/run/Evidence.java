@@ -2,19 +2,25 @@ package glomers.bench.run;
 
 import glomers.bench.text.PlainText;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * What a failed run recorded, summarized for a report.
+ * What the bench found out about a failed run.
  *
- * @param onsetNanos when the first incorrect event happened, if one was found
- * @param sections the sections, ordered by importance. A section is a single line, or a heading
- *     followed by its lines in order of importance
+ * @param explanations the tested cause, if there is one, and then the most telling recorded fact
+ * @param disturbances the faults, drops and delays that shrinking could not remove
+ * @param notes descriptions of the other decisions that it could not remove, such as preemptions
+ * @param sections summaries of the messages and logs, ordered by importance. A section is a single
+ *     line, or a heading followed by its lines in order of importance
  */
-public record Evidence(OptionalLong onsetNanos, List<List<String>> sections) {
+public record Evidence(
+    List<Explanation> explanations,
+    List<Event> disturbances,
+    List<String> notes,
+    List<List<String>> sections) {
 
-  public static final Evidence NONE = new Evidence(OptionalLong.empty(), List.of());
+  public static final Evidence NONE = new Evidence(List.of(), List.of(), List.of(), List.of());
 
   public Evidence {
     sections =
@@ -24,7 +30,14 @@ public record Evidence(OptionalLong onsetNanos, List<List<String>> sections) {
             .toList();
   }
 
-  /** Returns all lines. */
+  /** Returns the events that a trace must show, starting with those of the first explanation. */
+  public List<Event> events() {
+    return Stream.concat(
+            explanations.stream().flatMap(one -> one.events().stream()), disturbances.stream())
+        .toList();
+  }
+
+  /** Returns the lines of all sections. */
   public List<String> lines() {
     return sections.stream().flatMap(List::stream).toList();
   }

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * All decisions of a run. Anything unspecified takes its default: no loss, delay or fault. On
@@ -114,6 +115,11 @@ public record Plan(
         clock, options, arguments, clients, operations, faults, decisions, endNanos, false);
   }
 
+  public Plan withFinalPhase() {
+    return new Plan(
+        clock, options, arguments, clients, operations, faults, decisions, endNanos, true);
+  }
+
   /** Returns the names of the non-default decisions of the given kinds. */
   public List<DecisionName> named(Collection<Kind> kinds) {
     return decisions.keySet().stream().filter(name -> kinds.contains(name.kind())).toList();
@@ -128,6 +134,15 @@ public record Plan(
 
   public Plan without(Collection<DecisionName> some) {
     return deciding(all -> some.forEach(all::remove));
+  }
+
+  /** Returns a copy with one more client, whose operations follow all others. */
+  public Plan withClient(int client, String node, List<PlannedOperation> its) {
+    Map<Integer, String> more = new LinkedHashMap<>(clients);
+    more.put(client, node);
+    List<PlannedOperation> all = Stream.concat(operations.stream(), its.stream()).toList();
+    return new Plan(
+        clock, options, arguments, more, all, faults, decisions, endNanos, hasFinalPhase);
   }
 
   public Plan withClients(Predicate<Integer> isKept) {

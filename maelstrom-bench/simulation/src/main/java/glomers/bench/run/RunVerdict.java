@@ -36,9 +36,6 @@ public record RunVerdict(
   /** Later anomalies are usually consequences of the first, so they are only counted. */
   private static final int MAX_LISTED_ANOMALIES = 2;
 
-  private static final List<Diagnostic.Kind> CAUSES =
-      List.of(Diagnostic.Kind.ONSET, Diagnostic.Kind.HINT);
-
   /** Creates a verdict without evidence. */
   public RunVerdict(
       RuleSet rules,
@@ -64,9 +61,9 @@ public record RunVerdict(
     return new RunVerdict(rules, validities, diagnostics, anomalies, anomalyCounts, results, other);
   }
 
-  /** Returns a copy with a diagnostic in front of the others. */
-  public RunVerdict with(Diagnostic first) {
-    List<Diagnostic> all = Stream.concat(Stream.of(first), diagnostics.stream()).toList();
+  /** Returns a copy with one more diagnostic. */
+  public RunVerdict with(Diagnostic last) {
+    List<Diagnostic> all = Stream.concat(diagnostics.stream(), Stream.of(last)).toList();
     return new RunVerdict(rules, validities, all, anomalies, anomalyCounts, results, evidence);
   }
 
@@ -91,9 +88,10 @@ public record RunVerdict(
   /** Returns the reasons why the run is not valid, starting with its causes. */
   public List<String> reasons() {
     List<String> reasons = new ArrayList<>(causes());
+    reasons.addAll(sentences(Diagnostic.Kind.HINT));
     listedAnomalies().forEach(anomaly -> reasons.add(anomaly.reason()));
     for (Diagnostic.Kind kind : Diagnostic.Kind.values()) {
-      if (!CAUSES.contains(kind)) {
+      if (kind != Diagnostic.Kind.HINT && kind != Diagnostic.Kind.ADVICE) {
         reasons.addAll(sentences(kind));
       }
     }
@@ -158,9 +156,9 @@ public record RunVerdict(
     return warnings;
   }
 
-  /** Returns the descriptions of the first incorrect event and of the hint, if they are known. */
+  /** Returns the sentences of the explanations. */
   public List<String> causes() {
-    return CAUSES.stream().flatMap(kind -> sentences(kind).stream()).toList();
+    return evidence.explanations().stream().map(Explanation::sentence).toList();
   }
 
   /** Returns the first line of the first cause. */
@@ -168,12 +166,11 @@ public record RunVerdict(
     return causes().stream().flatMap(String::lines).findFirst();
   }
 
-  /** Returns a copy with a hint, and with the anomaly that the hint explains listed first. */
-  public RunVerdict because(String hint, Optional<Anomaly> first) {
+  /** Returns a copy in which the given anomaly is listed first. */
+  public RunVerdict startingWith(Anomaly first) {
     List<Anomaly> sorted = new ArrayList<>(anomalies);
-    sorted.sort(Comparator.comparing(one -> !first.equals(Optional.of(one))));
-    return new RunVerdict(rules, validities, diagnostics, sorted, anomalyCounts, results, evidence)
-        .with(new Diagnostic(Diagnostic.Kind.HINT, hint));
+    sorted.sort(Comparator.comparing(one -> !one.equals(first)));
+    return new RunVerdict(rules, validities, diagnostics, sorted, anomalyCounts, results, evidence);
   }
 
   /** Returns the anomaly that is the first reason for the verdict, if any. */

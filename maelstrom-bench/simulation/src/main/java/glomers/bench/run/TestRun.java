@@ -16,6 +16,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.Workload;
@@ -397,7 +398,10 @@ public final class TestRun {
         phase.isEmpty() ? format("%.0f of %d s", elapsedNanos() / 1e9, timeLimit) : phase;
     String fault = nemesis.present();
     return format(
-        "%s, %,d operations, %,d not ok%s",
-        where, completed, failures, fault.isEmpty() ? "" : ", " + fault);
+        "%s, %s, %,d not ok%s",
+        where,
+        PlainText.count(completed, "operation"),
+        failures,
+        fault.isEmpty() ? "" : ", " + fault);
   }
 }

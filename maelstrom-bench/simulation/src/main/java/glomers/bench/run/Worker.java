@@ -87,7 +87,10 @@ final class Worker {
     private final long invokedNanos = run.elapsedNanos();
     private final long timeoutNanos = run.workload.callTimeout().toNanos();
     private JsonNode input;
-    private String answeredBy = node;
+
+    /** The node that the client asked. If it asked two, this is the one whose reply counted. */
+    private String target = node;
+
     private boolean isOpen = true;
 
     OpenOperation(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
@@ -105,7 +108,7 @@ final class Worker {
       return new Operation(
           index,
           process,
-          answeredBy,
+          target,
           function,
           input,
           invokedNanos,
@@ -138,7 +141,7 @@ final class Worker {
     private void take(Result result, ReplyShape shape, Consumer<ObjectNode> onReply) {
       switch (result) {
         case Result.Answered(ObjectNode answer, String by) -> {
-          answeredBy = by;
+          repliedFrom(by);
           shape
               .flaw(answer)
               .ifPresentOrElse(
@@ -153,8 +156,15 @@ final class Worker {
       }
     }
 
+    /**
+     * Ignores a sender to which a node forwarded the request, because the client did not ask it.
+     */
+    private void repliedFrom(String sender) {
+      target = rpc.hasAsked(sender) ? sender : node;
+    }
+
     private void refused(Result.Refused refusal) {
-      answeredBy = refusal.node();
+      repliedFrom(refusal.node());
       String name = refusal.known().map(PlainText::label).orElse("error " + refusal.code());
       ErrorKind kind =
           switch (refusal.known().orElse(null)) {

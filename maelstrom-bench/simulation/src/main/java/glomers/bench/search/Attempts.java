@@ -52,7 +52,7 @@ final class Attempts {
 
   private final ProgramSource program;
   private final Symptom symptom;
-  private final long deadlineNanos;
+  private final TimeLimit limit;
   private final Shrinker.Progress progress;
   private final boolean isSimulated;
   private final AtomicInteger count = new AtomicInteger();
@@ -61,21 +61,17 @@ final class Attempts {
   /** The run of the smallest failing plan so far. The plan is stored in the run's record. */
   private volatile SeedRun best;
 
-  /**
-   * Starts from a failed run, whose record must include its plan.
-   *
-   * @param deadlineNanos the value of {@link System#nanoTime} at which runs are aborted
-   */
+  /** Starts from a failed run, whose record must include its plan. */
   Attempts(
       ProgramSource program,
       SeedRun failed,
       Symptom symptom,
-      long deadlineNanos,
+      TimeLimit limit,
       Shrinker.Progress progress) {
     this.program = program;
     this.best = failed;
     this.symptom = symptom;
-    this.deadlineNanos = deadlineNanos;
+    this.limit = limit;
     this.progress = progress;
     this.isSimulated = program.clock() == Clock.VIRTUAL;
   }
@@ -93,7 +89,7 @@ final class Attempts {
   }
 
   boolean isTimeUp() {
-    return System.nanoTime() - deadlineNanos >= 0;
+    return limit.isUp(System.nanoTime());
   }
 
   boolean accept(Plan candidate) {
@@ -135,7 +131,7 @@ final class Attempts {
       int index = 0;
       for (Iterator<Optional<SeedRun>> each = results.iterator(); each.hasNext(); index++) {
         Optional<SeedRun> failed = each.next();
-        failed.ifPresent(run -> best = run);
+        failed.ifPresent(this::adopt);
         progress.update(plan(), count());
         if (failed.isPresent()) {
           return OptionalInt.of(index);
@@ -143,6 +139,14 @@ final class Attempts {
       }
     }
     return OptionalInt.empty();
+  }
+
+  private void adopt(SeedRun run) {
+    int before = Shrunk.elements(plan());
+    best = run;
+    if (Shrunk.elements(plan()) < before) {
+      limit.gained(System.nanoTime());
+    }
   }
 
   private Optional<SeedRun> attempt(Plan candidate) {
@@ -174,26 +178,30 @@ final class Attempts {
     count.incrementAndGet();
     var earlyStop = new EarlyStop(test.options(), symptom, maxOperations);
     boolean hasMessages =
-        !isSimulated || program.isCostlyToSimulate() || symptom.cause().isPresent();
+        !isSimulated || program.isCostlyToSimulate() || best.record().failure().isPresent();
     Optional<SeedRun> failed =
-        run(test, hasMessages, earlyStop).filter(run -> symptom.in(run).isPresent());
+        run(test, hasMessages, new Deadline(earlyStop, limit.deadlineNanos()))
+            .filter(run -> symptom.in(run).isPresent());
     // If the clients were stopped early, verify the recorded plan by replaying it. Events at the
     // time of the stop may be ordered differently in a replay.
     return failed.isPresent() && earlyStop.hasStopped() && isSimulated
         ? run(
                 SeedTest.of(failed.get().record().plan().orElseThrow(), program),
                 hasMessages,
-                RunObserver.NONE)
+                new Deadline(RunObserver.NONE, limit.deadlineNanos()))
             .filter(run -> symptom.in(run).isPresent())
         : failed;
   }
 
-  /** Returns whether a plan passes. Returns false if the time limit expires first. */
-  boolean passes(Plan plan) {
-    return !isTimeUp()
-        && run(SeedTest.of(plan, program), false, RunObserver.NONE)
-            .filter(run -> run.verdict().validity() == Validity.VALID)
-            .isPresent();
+  /**
+   * Simulates a plan as an experiment, and returns its verdict.
+   *
+   * @param endNanos the value of {@link System#nanoTime} at which to give up with UNKNOWN
+   */
+  Validity verdictOf(Plan plan, long endNanos) {
+    return run(SeedTest.of(plan, program), false, new Deadline(RunObserver.NONE, endNanos))
+        .map(run -> run.verdict().validity())
+        .orElse(Validity.UNKNOWN);
   }
 
   /** Returns a run's record with its messages. Reruns the test if they were not recorded. */
@@ -205,8 +213,7 @@ final class Attempts {
         : record;
   }
 
-  private Optional<SeedRun> run(SeedTest test, boolean hasMessages, RunObserver observer) {
-    Deadline deadline = new Deadline(observer);
+  private Optional<SeedRun> run(SeedTest test, boolean hasMessages, Deadline deadline) {
     try {
       RunRecord record =
           test.record(deadline, hasMessages ? new MessageJournal() : new MessageJournal(0));
@@ -222,12 +229,14 @@ final class Attempts {
   private final class Deadline implements RunObserver {
 
     private final RunObserver next;
+    private final long endNanos;
     private EventLoop loop;
     private long events;
     private boolean hasExpired;
 
-    Deadline(RunObserver next) {
+    Deadline(RunObserver next, long endNanos) {
       this.next = next;
+      this.endNanos = endNanos;
     }
 
     @Override
@@ -235,7 +244,7 @@ final class Attempts {
       next.starts(run);
       loop = run.loop();
       if (!isSimulated) {
-        loop.after(Math.max(0, deadlineNanos - System.nanoTime()), this::expire);
+        loop.after(Math.max(0, endNanos - System.nanoTime()), this::expire);
       }
     }
 
@@ -246,7 +255,8 @@ final class Attempts {
 
     @Override
     public void saw(Packet packet, Fate fate, long nowNanos) {
-      if ((++events > MAX_UNTIMED_EVENTS || program.isCostlyToSimulate()) && isTimeUp()) {
+      if ((++events > MAX_UNTIMED_EVENTS || program.isCostlyToSimulate())
+          && System.nanoTime() - endNanos >= 0) {
         expire();
       }
     }

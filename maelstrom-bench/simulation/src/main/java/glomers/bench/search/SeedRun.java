@@ -1,7 +1,7 @@
 package glomers.bench.search;
 
 import glomers.bench.engine.EventLoop;
-import glomers.bench.explain.Hints;
+import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Trace;
 import glomers.bench.explain.Tracer;
 import glomers.bench.network.MessageJournal;
@@ -36,7 +36,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
    * @param progress receives each checker's name when it starts
    */
   public static SeedRun check(RunRecord record, Consumer<String> progress) {
-    return new SeedRun(record, Hints.explained(RunChecker.check(record, false, progress), record));
+    return new SeedRun(
+        record, Explainer.explained(RunChecker.check(record, false, progress), record));
   }
 
   public TestOptions options() {
@@ -87,7 +88,7 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
       return recorded(test);
     }
     boolean isExplained = detail == Detail.FULL || record.isAbortedStorm();
-    return new SeedRun(record, isExplained ? Hints.explained(verdict, record) : verdict);
+    return new SeedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
   }
 
   /** Checks that a run is reproducible. If the check is cancelled, the run keeps its verdict. */
@@ -154,8 +155,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     }
   }
 
-  /** Returns the trace of the anomaly that decides the verdict, if any. */
-  public Optional<Trace> trace() {
-    return verdict().decisiveAnomaly().map(anomaly -> Tracer.of(anomaly, record));
+  /** Returns the trace of a failed run. */
+  public Trace trace() {
+    return Tracer.of(verdict, record);
   }
 }

@@ -2,12 +2,17 @@ package glomers.bench.search;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.explain.Explainer;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.DecisionName;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
+import glomers.bench.run.RunChecker;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.search.Shrunk.Extent;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +63,11 @@ public final class Shrinker {
   private static final int SEEDS_PER_DEEP_SIZE = 600;
   private static final int SEEDS_PER_REMOVAL = 100;
 
+  /** The experiments on the smallest run may take one part in this many of the time limit. */
+  private static final int EXPERIMENT_SHARE = 4;
+
   private final Attempts attempts;
+  private final TimeLimit limit;
   private final Symptom symptom;
   private final long startNanos;
   private final long budgetNanos;
@@ -80,7 +89,8 @@ public final class Shrinker {
     this.symptom = symptom;
     this.startNanos = startNanos;
     this.budgetNanos = TimeUnit.SECONDS.toNanos(maxSeconds);
-    this.attempts = new Attempts(program, failed, symptom, startNanos + budgetNanos, progress);
+    this.limit = new TimeLimit(startNanos, budgetNanos);
+    this.attempts = new Attempts(program, failed, symptom, limit, progress);
     this.isSimulated = program.clock() == Clock.VIRTUAL;
     this.isCostly = program.isCostlyToSimulate();
     this.canLose = !plan().named(Set.of(Kind.LOSS)).isEmpty() && !plan().hasAdaptiveDrops();
@@ -110,12 +120,14 @@ public final class Shrinker {
   }
 
   private Shrunk shrink() {
+    SeedRun original = attempts.best();
     takeBigSteps();
     Optional<SeedRun> minimal = Optional.empty();
     for (Plan before = null; !plan().equals(before) && !attempts.isTimeUp(); ) {
       removeAllThatCanGo();
       if (!attempts.isTimeUp()) {
         minimal = Optional.of(attempts.best());
+        expectLittleGain();
       }
       before = plan();
       if (isSimulated) {
@@ -132,18 +144,39 @@ public final class Shrinker {
             .filter(run ->
                 Shrunk.elements(run.record().plan().orElseThrow()) <= Shrunk.elements(plan()))
             .orElse(attempts.best());
-    Plan plan = smallest.record().plan().orElseThrow();
-    Plan calm = plan.withFaults(List.of()).without(plan.named(Set.of(Kind.LOSS, Kind.COPY)));
-    boolean passesWithoutFaults = isSimulated && !calm.equals(plan) && attempts.passes(calm);
-    SeedRun explained = SeedRun.check(attempts.withMessages(smallest), _ -> {});
+    boolean isMinimal = minimal.filter(run -> run == smallest).isPresent();
+    SeedRun explained = explain(smallest, isMinimal);
     return new Shrunk(
-        plan,
+        smallest.record().plan().orElseThrow(),
         explained,
         symptom.in(explained).orElseThrow(),
         attempts.count(),
         (System.nanoTime() - startNanos) / 1e9,
-        minimal.filter(run -> run == smallest).isPresent(),
-        passesWithoutFaults);
+        isMinimal ? Extent.MINIMAL : smallest == original ? Extent.NONE : Extent.PARTIAL);
+  }
+
+  /**
+   * Lets shrinking end early. An attempt on real time is too slow for that, and under adaptive
+   * faults a long search with other seeds still removes operations.
+   */
+  private void expectLittleGain() {
+    if (isSimulated && !isAdaptive()) {
+      limit.expectLittleGain(System.nanoTime());
+    }
+  }
+
+  /** Explains a run. The experiments have their own time limit, because shrinking may use all. */
+  private SeedRun explain(SeedRun run, boolean isMinimal) {
+    RunRecord record = attempts.withMessages(run);
+    SeedRun checked = new SeedRun(record, RunChecker.check(record));
+    RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
+    long endNanos = System.nanoTime() + budgetNanos / EXPERIMENT_SHARE;
+    return new SeedRun(
+        record,
+        isSimulated
+            ? Explainer.tested(
+                verdict, record, plan -> attempts.verdictOf(plan, endNanos), isMinimal)
+            : Explainer.explained(verdict, record));
   }
 
   // ------------------------------------------------------------------------------------ big steps
@@ -277,6 +310,9 @@ public final class Shrinker {
       }
       keepSome(plan -> plan.options().nodes(), Plan::withNodes);
       keepFewer(Plan::operations, Plan::withOperations);
+      if (plan().operations().size() <= 1) {
+        expectLittleGain();
+      }
       keepFewer(Plan::faults, Plan::withFaults);
       attempts.accept(Simplifications.withoutIdleClients(plan()));
       keepFewer(
@@ -363,7 +399,8 @@ public final class Shrinker {
         keepFewer(
             Plan::operations, (plan, kept) -> plan.withOperations(kept).withOptions(reseeded));
       }
-    } else if (all.size() > 2) {
+    } else if (!attempts.accept(Simplifications.withEarlierStaleResponse(before))
+        && all.size() > 2) {
       for (int one = 0; one < all.size() - 1 && plan() == before; one++) {
         int first = one;
         attempts.accept(

@@ -48,6 +48,9 @@ final class Simplifications {
           Set.of(Kind.LATENCY),
           Set.of(Kind.PAUSE));
 
+  /** How many requests to a service a removed operation is assumed to have caused, at most. */
+  private static final int MAX_REQUESTS_PER_OPERATION = 3;
+
   private Simplifications() {}
 
   static Plan withoutTiming(Plan plan) {
@@ -141,6 +144,30 @@ final class Simplifications {
         .filter(other -> other.number() < name.number() && !plan.decisions().containsKey(other))
         .map(other -> plan.deciding(decisions -> decisions.put(other, decisions.remove(name))))
         .toList();
+  }
+
+  /**
+   * Returns plans that lack one operation, and in which the only stale response comes a few
+   * requests earlier. A stale response is identified by its index among the service's requests, so
+   * removing an earlier operation alone makes that index refer to another request.
+   */
+  static List<Plan> withEarlierStaleResponse(Plan plan) {
+    List<DecisionName> lags = plan.named(Set.of(Kind.LAG));
+    List<Plan> plans = new ArrayList<>();
+    if (lags.size() != 1) {
+      return plans;
+    }
+    DecisionName lag = lags.getFirst();
+    for (int shift = 1; shift <= Math.min(MAX_REQUESTS_PER_OPERATION, lag.number()); shift++) {
+      DecisionName earlier = lag.at(lag.subject(), lag.number() - shift);
+      Plan shifted = plan.deciding(all -> all.put(earlier, all.remove(lag)));
+      for (int index = 0; index < plan.operations().size(); index++) {
+        List<PlannedOperation> rest = new ArrayList<>(plan.operations());
+        rest.remove(index);
+        plans.add(shifted.withOperations(rest));
+      }
+    }
+    return plans;
   }
 
   /**

@@ -4,9 +4,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
-import glomers.bench.explain.FailedRun;
-import glomers.bench.explain.Hint;
-import glomers.bench.explain.Hints;
+import glomers.bench.explain.Explainer;
 import glomers.bench.history.Operation;
 import glomers.bench.run.RunRecord;
 import glomers.bench.workload.WorkloadKind;
@@ -20,12 +18,11 @@ import java.util.OptionalLong;
  *
  * @param type the type of the decisive anomaly
  * @param variant distinguishes different bugs that have the same type of anomaly
- * @param cause the hint that explains the anomaly, if there is one
  * @param needsFinalPhase whether the final phase reveals the anomaly. If so, that phase and the
  *     preceding recovery time are kept: a node can be blamed for missing an update only after it
  *     has had time to receive it
  */
-record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean needsFinalPhase) {
+record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
 
   /**
    * Returns a run's symptom; empty if the run did not fail, or if a correct node could also fail a
@@ -39,10 +36,7 @@ record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean n
         .filter(anomaly -> survivesShrinking(anomaly, run.record()))
         .map(anomaly ->
             new Symptom(
-                anomaly.kind(),
-                variant(anomaly, run.record()),
-                cause(anomaly, run.record()),
-                endNanos(anomaly, run.record()).isEmpty()));
+                anomaly.kind(), variant(anomaly, run), endNanos(anomaly, run.record()).isEmpty()));
   }
 
   /**
@@ -56,16 +50,6 @@ record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean n
         || !run.isDisturbed() && WorkloadKind.of(run.options()) != WorkloadKind.LIN_KV;
   }
 
-  /**
-   * Returns the hint that explains an anomaly. Hints that are independent of the anomaly, such as
-   * the hint about a message storm, are ignored.
-   */
-  private static Optional<Hint> cause(Anomaly anomaly, RunRecord run) {
-    FailedRun failed = new FailedRun(run, List.of(anomaly));
-    return Hints.shownBy(failed)
-        .filter(hint -> hint.in(new FailedRun(failed.recorded(), List.of())).isEmpty());
-  }
-
   /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
   private static List<Anomaly> anomalies(SeedRun run) {
     return run.record()
@@ -77,13 +61,15 @@ record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean n
         .orElse(run.verdict().anomalies());
   }
 
-  private static String variant(Anomaly anomaly, RunRecord run) {
+  private static String variant(Anomaly anomaly, SeedRun failed) {
+    RunRecord run = failed.record();
     if (run.failure().isPresent()) {
       // Ignore the numbers in an exception, such as indexes, lengths and addresses, which vary
-      // between runs.
+      // between runs. Keep a wrong reply that precedes the abort.
       return run.exceptions()
-          .getOrDefault(run.failure().get().ended(), "")
-          .replaceAll("0x\\p{XDigit}+|\\d+", "");
+              .getOrDefault(run.failure().get().ended(), "")
+              .replaceAll("0x\\p{XDigit}+|\\d+", "")
+          + Explainer.anomalyBeforeAbort(failed.verdict(), run).map(Anomaly::type).orElse("");
     }
     if (anomaly.type().equals("wrong-sum") && !anomaly.operations().isEmpty()) {
       long acknowledged =
@@ -124,12 +110,7 @@ record Symptom(AnomalyType type, String variant, Optional<Hint> cause, boolean n
   /** Returns the run's first anomaly that has this symptom, if any. */
   Optional<Anomaly> in(SeedRun run) {
     return anomalies(run).stream()
-        .filter(anomaly ->
-            anomaly.kind().equals(type) && variant(anomaly, run.record()).equals(variant))
-        .findFirst()
-        .filter(anomaly ->
-            cause.stream()
-                .allMatch(
-                    hint -> hint.in(new FailedRun(run.record(), List.of(anomaly))).isPresent()));
+        .filter(anomaly -> anomaly.kind().equals(type) && variant(anomaly, run).equals(variant))
+        .findFirst();
   }
 }

@@ -2,11 +2,9 @@ package glomers.bench.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.checker.Subject;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.Scenes;
 import glomers.bench.fixture.SmallNode;
-import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.SeedTest;
@@ -59,8 +57,9 @@ final class OnsetTest {
             });
 
     assertThat(screen(run).get(1)).startsWith("  - n1 stayed silent: it sent nothing at all");
-    assertThat(screen(run).get(2))
-        .contains("It received init, and later {\"type\":\"vote\"} from n0");
+    assertThat(String.join("\n", screen(run)))
+        .containsPattern("→ n1 +init")
+        .containsPattern("n0 → n1 +vote");
     assertThat(screen(run))
         .noneMatch(line -> line.contains("availability") || line.contains("workload"));
   }
@@ -80,7 +79,7 @@ final class OnsetTest {
                                 .formatted(init.src, node.name))));
 
     assertThat(String.join("\n", screen(run)))
-        .contains("swap src and dest")
+        .contains("A node sent init_ok with \"src\":\"c", "a reply swaps src and dest")
         .doesNotContain("silent");
   }
 
@@ -94,8 +93,8 @@ final class OnsetTest {
 
     assertThat(screen(run).get(1))
         .containsPattern(
-            "read.* had not replied .* It replied to none of the \\d+ later read requests");
-    assertThat(run.verdict().evidence().onsetNanos().orElseThrow()).isLessThan(2_000_000_000L);
+            "read.* sent no matching reply .* It replied to none of the \\d+ later read requests");
+    assertThat(run.verdict().evidence().events().getFirst().timeNanos()).isLessThan(2_000_000_000L);
   }
 
   @Test
@@ -104,7 +103,7 @@ final class OnsetTest {
     sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
     sent(2, "c1", "n0", "{'type':'add','delta':1,'msg_id':1}");
 
-    assertThat(scenes.report()).doesNotContain("silent", "not replied");
+    assertThat(scenes.report()).doesNotContain("silent", "no matching reply");
   }
 
   @Test
@@ -116,65 +115,7 @@ final class OnsetTest {
     sent(9_001, "n0", "c1", "{'type':'read_ok','value':-1,'in_reply_to':1}");
 
     assertThat(scenes.report(scenes.anomaly("wrong-sum", "Too low.", 1)))
-        .doesNotContain("not replied");
-  }
-
-  /** Delivers a delta of 5 twice, and returns the report for a later read. */
-  private String reportAfterTwoDeliveries(int secondId, Fate ofFirstReply, int read) {
-    scenes.succeeded(1, 0, "n0", "add", "5", "null");
-    scenes.succeeded(100, 1, "n1", "read", "null", "" + read);
-    sent(2, "n0", "n1", "{'type':'plus','delta':5,'msg_id':1}");
-    sent(3, "n1", "n0", ofFirstReply, "{'type':'plus_ok','in_reply_to':1}");
-    sent(50, "n0", "n1", "{'type':'plus','delta':5,'msg_id':" + secondId + "}");
-    return scenes.report(scenes.anomaly("overcount", "Too high.", 1));
-  }
-
-  @Test
-  void a_resent_message_explains_an_overcount() {
-    assertThat(reportAfterTwoDeliveries(1, Fate.CUT, 10))
-        .startsWith(
-            "n1 received {\"type\":\"plus\",\"delta\":5} from n0 twice with the same msg_id, at 0.002 s and 0.05 s."
-                + " The first reply was dropped by a partition.");
-  }
-
-  @Test
-  void a_retry_with_a_new_id_is_recognized_by_the_lost_reply() {
-    assertThat(reportAfterTwoDeliveries(2, Fate.LOST, 10)).contains("twice, at 0.002 s and 0.05 s");
-  }
-
-  @Test
-  void two_equal_messages_that_were_both_acknowledged_are_not_a_retry() {
-    assertThat(reportAfterTwoDeliveries(2, Fate.DELIVERED, 10)).doesNotContain("twice");
-  }
-
-  @Test
-  void a_retry_is_not_named_as_the_cause_of_a_larger_overcount() {
-    assertThat(reportAfterTwoDeliveries(1, Fate.CUT, 11)).contains("twice").doesNotContain("Hint");
-  }
-
-  @Test
-  void a_client_retry_explains_an_overcount() {
-    scenes.succeeded(1, 0, "n0", "add", "5", "null").succeeded(100, 0, "n0", "read", "null", "10");
-    sent(1, "c0", "n0", "{'type':'add','delta':5,'msg_id':1}");
-    sent(2, "c0", "n0", "{'type':'add','delta':5,'msg_id':1}");
-
-    assertThat(scenes.report(scenes.anomaly("overcount", "Too high.", 1)))
-        .contains("twice", "The client retried it.");
-  }
-
-  @Test
-  void receiving_a_value_from_two_peers_explains_a_duplicate_in_a_read() {
-    scenes
-        .succeeded(1, 0, "n0", "broadcast", "7", "null")
-        .finalOk(100, 2, "n2", "read", "null", "[7,7]");
-    sent(2, "n0", "n1", "{'type':'gossip','message':7}");
-    sent(3, "n0", "n2", "{'type':'gossip','message':7}");
-    sent(4, "n1", "n2", "{'type':'gossip','message':7}");
-
-    assertThat(
-            scenes.report(
-                scenes.anomaly("duplicated", "Twice.", 1).about(Subject.ofValue(Json.number(7)))))
-        .startsWith("n2 received value 7 from n0 at 0.003 s, and again from n1 at 0.004 s.");
+        .doesNotContain("no matching reply");
   }
 
   @Test
@@ -190,34 +131,7 @@ final class OnsetTest {
         new SeedTest(
             TestOptions.defaults("echo", 2).withSeed(1), SmallNode.program(bounce), List.of());
 
-    assertThat(Runs.outcome(test).reason()).startsWith("Message storm:").contains("ball");
-  }
-
-  @Test
-  void a_duplicate_full_state_message_is_not_blamed_for_an_overcount() {
-    scenes
-        .succeeded(1, 0, "n0", "add", "5", "null")
-        .succeeded(2, 1, "n1", "add", "3", "null")
-        .succeeded(100, 1, "n1", "read", "null", "11");
-    sent(5, "n0", "n1", "{'type':'state','counts':{'n0':5,'n1':3},'msg_id':1}");
-    sent(6, "n0", "n1", "{'type':'state','counts':{'n0':5,'n1':3},'msg_id':1}");
-
-    assertThat(scenes.report(scenes.anomaly("overcount", "Too high.", 2))).doesNotContain("Hint");
-  }
-
-  @Test
-  void flooding_is_not_blamed_if_a_read_has_more_copies_than_were_delivered() {
-    scenes
-        .succeeded(1, 0, "n0", "broadcast", "0", "null")
-        .finalOk(100, 2, "n2", "read", "null", "[0,0,0,0,1,2]");
-    sent(2, "n0", "n1", "{'type':'gossip','message':0}");
-    sent(3, "n0", "n2", "{'type':'gossip','message':0}");
-    sent(4, "n1", "n2", "{'type':'gossip','message':0}");
-
-    assertThat(
-            scenes.report(
-                scenes.anomaly("duplicated", "Twice.", 1).about(Subject.ofValue(Json.number(0)))))
-        .doesNotContain("Hint");
+    assertThat(Runs.outcome(test).reason()).startsWith("Message storm").contains("ball");
   }
 
   @Test
@@ -233,7 +147,7 @@ final class OnsetTest {
   }
 
   @Test
-  void a_crash_is_reported_with_only_the_messages_that_followed_the_last_reply() {
+  void the_trace_of_a_crash_shows_the_last_message_that_the_node_received() {
     SeedRun run =
         simulate(
             "echo",
@@ -259,9 +173,7 @@ final class OnsetTest {
                   });
             });
 
-    assertThat(screen(run))
-        .anyMatch(line -> line.startsWith("    {\"type\":\"read_ok\""))
-        .noneMatch(line -> line.startsWith("    {\"type\":\"write_ok\""));
+    assertThat(screen(run)).anyMatch(line -> line.contains("read 1 → read_ok 2"));
   }
 
   @Test

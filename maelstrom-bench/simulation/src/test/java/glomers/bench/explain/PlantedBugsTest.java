@@ -2,14 +2,16 @@ package glomers.bench.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.Explanations;
+import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.fixture.SmallNode.Incoming;
 import glomers.bench.json.Json;
+import glomers.bench.junit.Seeds;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun;
+import glomers.bench.search.Shrunk;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +36,9 @@ import tools.jackson.databind.JsonNode;
 @Tag("thorough")
 final class PlantedBugsTest {
 
+  /** No time limit, so that the results do not depend on the machine's speed. */
+  private static final int MAX_SECONDS = Integer.MAX_VALUE;
+
   /**
    * A planted bug.
    *
@@ -52,17 +57,19 @@ final class PlantedBugsTest {
       return new Bug(name, options, node, said, words);
     }
 
-    /** Returns the first screen of the report. */
-    String top() {
+    SeedTest test() {
       String[] words = options.split(" ", 2);
       TestOptions test =
           TestOptions.defaults(words[0], 3).withSeed(1).with("--recovery 2 " + words[1]);
+      return new SeedTest(test, SmallNode.program(node), List.of());
+    }
+
+    /** Returns the screen, which explains the smallest run if the failure can be shrunk. */
+    String top() {
       SeedRun run =
-          SeedRun.of(
-              new SeedTest(test, SmallNode.program(node), List.of()),
-              Repetition.NEVER,
-              SeedRun.Detail.FULL,
-              RunObserver.NONE);
+          Runs.shrink(test(), MAX_SECONDS)
+              .map(Shrunk::run)
+              .orElseGet(() -> SeedRun.recorded(test()));
       List<String> lines = Summary.lines(name, run.verdict(), run.record(), false);
       assertThat(lines).hasSizeLessThanOrEqualTo(1 + Summary.MAX_FINDING_LINES);
       return String.join("\n", lines);
@@ -201,23 +208,27 @@ final class PlantedBugsTest {
                         (value, _) ->
                             node.others.forEach(
                                 other -> node.send(other, Json.object().set("message", value)))))
-            .says("a message without a type", "give each body a \"type\""),
+            .says(
+                "n0 sent {\"message\":1} to n1 at 0 s, a body without a \"type\" string",
+                "A body has a type"),
         bug(
                 "a whole message as the body of another",
                 "broadcast --time-limit 3",
                 node -> {
-                  values(node, (_, _) -> {});
+                  Set<JsonNode> values = values(node, (_, _) -> {});
                   node.on(
                       "broadcast",
                       message -> {
+                        values.add(message.get("message"));
                         JsonNode whole =
                             Json.object().put("src", message.src).set("body", message.body);
                         node.others.forEach(other -> node.send(other, whole));
                         message.reply();
                       });
                 })
-            .says("wrapped twice")
-            .not("give each body"),
+            .says(
+                "n0 sent {\"src\":\"c1\",\"body\":{\"type\":\"broadcast\"",
+                "a body without a \"type\" string"),
         bug(
                 "a request of a type that no node handles",
                 "unique-ids --time-limit 8 --availability total --nemesis partition",
@@ -231,7 +242,7 @@ final class PlantedBugsTest {
                     node.on(
                         "echo",
                         message -> node.send(message.src, "echo_ok", "echo", message.get("echo"))))
-            .says("without in_reply_to. A reply needs")
+            .says("to c1 at 0 s, without in_reply_to.", "names its request in in_reply_to")
             .not("lock"),
         bug(
                 "a reply to the wrong destination",
@@ -247,13 +258,13 @@ final class PlantedBugsTest {
                                 message.get("echo"),
                                 "in_reply_to",
                                 message.get("msg_id"))))
-            .says("It sent echo_ok with that request's ID to n")
+            .says("to n0 at 0 s, but the request had come from c1")
             .not("lock"),
         bug(
                 "a reply to init that goes to another node",
                 "echo --time-limit 3",
                 node -> node.on("init", init -> node.send(node.others.getFirst(), "init_ok")))
-            .says("sent init_ok to"),
+            .says("sent init_ok with \"src\":\"n2\" and \"dest\":\"n0\""),
         bug(
                 "the same msg_id for all requests",
                 "g-counter --time-limit 3",
@@ -291,7 +302,7 @@ final class PlantedBugsTest {
                               "in_reply_to",
                               message.get("msg_id")));
                 })
-            .says("14 error 10 (not supported)"),
+            .says("n0 sent “gossip 1” to n1 at 0 s, which replied “error 10: not supported”"),
         bug(
                 "a node that exits on a read",
                 "broadcast --time-limit 3 --rate 1000",
@@ -306,27 +317,33 @@ final class PlantedBugsTest {
                         read.reply("messages", values);
                       });
                 })
-            .says("\"type\":\"read\""),
+            .says("not JSON serializable", "c2 → n2  read\n"),
         bug(
                 "a line that is too long for the peer's reader",
-                "kafka --node-count 2 --concurrency 2n --rate 300 --time-limit 10 --value-bytes 500",
+                "broadcast --node-count 2 --rate 20 --time-limit 3 --value-bytes 20000",
                 node -> {
-                  Logs logs = log(node);
+                  Set<JsonNode> values = values(node, (_, _) -> {});
                   node.every(
                       1000,
                       () ->
                           node.others.forEach(
-                              other -> node.send(other, "journal", "logs", logs.logs)));
+                              other -> node.send(other, "journal", "values", values)));
+
                   node.on(
                       "journal",
                       journal -> {
                         if (journal.body.toString().length() > 65_536) {
                           node.exit("bufio.Scanner: token too long");
                         }
+                        journal.get("values").forEach(values::add);
                       });
                 })
-            .says("{\"type\":\"journal\"", "token too long", "at most 65,536")
-            .not("{\"type\":\"poll\""));
+            .says(
+                "n1 received “journal",
+                "a line of 80,073 characters",
+                "token too long",
+                "at most 65,536")
+            .not("received “read"));
   }
 
   static List<Bug> repeating() {
@@ -338,7 +355,10 @@ final class PlantedBugsTest {
                   values(node, (value, _) -> sendToOthers(node, value));
                   node.on("share", share -> sendToOthers(node, share.get("message")));
                 })
-            .says("Message storm: share", "cycle n1 → n0 → n1", "only the first time"),
+            .says(
+                "Message storm of 20,478 share messages: n2 sent “share 0” to n0",
+                "n0 and n1 sent the same body",
+                "forward what they have already seen"),
         bug(
                 "one deadline for all attempts",
                 "broadcast --time-limit 10 --nemesis partition --nemesis-interval 3",
@@ -347,7 +367,7 @@ final class PlantedBugsTest {
                         node,
                         (value, _) ->
                             node.others.forEach(other -> persist(node, other, value, 500))))
-            .says("Message storm: n2 sent n0 the same message", "Delivered: 1.")
+            .says("n2 sent “share 0” to n0 at 0.001 s, and 1,314 more times")
             .not("hold no lock"),
         bug(
                 "an acknowledgement that is ignored",
@@ -372,8 +392,14 @@ final class PlantedBugsTest {
                 "a cas that is retried with the same old value",
                 "g-counter --time-limit 3",
                 node ->
-                    storedSum(node, "seq-kv", (message, found) -> swap(node, message, found, true)))
-            .says("sent seq-kv the same message", "current value 13 is not 6"));
+                    storedSum(
+                        node,
+                        "seq-kv",
+                        (message, found) -> swap(node, "seq-kv", message, found, true)))
+            .says(
+                "n1 sent “cas key=sum from=6 to=10” to seq-kv",
+                "5,952 more times",
+                "current value 9 is not 6"));
   }
 
   private static void persist(SmallNode node, String other, JsonNode value, int millis) {
@@ -393,14 +419,15 @@ final class PlantedBugsTest {
     }
   }
 
-  private static void swap(SmallNode node, Incoming add, long found, boolean isStubborn) {
+  private static void swap(
+      SmallNode node, String store, Incoming add, long found, boolean isStubborn) {
     node.ask(
-        "seq-kv",
+        store,
         answer -> {
           if (answer.path("type").stringValue().equals("cas_ok") || !isStubborn) {
             add.reply();
           } else {
-            swap(node, add, found, true);
+            swap(node, store, add, found, true);
           }
         },
         "cas",
@@ -429,7 +456,9 @@ final class PlantedBugsTest {
                         message.reply("id", (last[0] - 1_700_000_000_000L) << 22 | last[1]);
                       });
                 })
-            .says("no node repeated an ID of its own")
+            .says(
+                "The generate at n1 and the generate at n0 overlapped",
+                "An ID must differ between nodes")
             .not("2^53"),
         bug(
                 "numbers that JavaScript rounds",
@@ -452,7 +481,7 @@ final class PlantedBugsTest {
                 "unique-ids --rate 5000 --concurrency 4n --time-limit 3",
                 node ->
                     node.on("generate", message -> message.reply("id", node.name + node.millis())))
-            .says("one node returned the same ID for two requests that were less than 1 ms apart"),
+            .says("Two generate operations at n0 started within 1 ms of each other"),
         bug(
                 "an ID counter that is reset by a restart",
                 "unique-ids --nemesis kill --nemesis-interval 2 --time-limit 10",
@@ -460,14 +489,16 @@ final class PlantedBugsTest {
                   int[] count = new int[1];
                   node.on("generate", message -> message.reply("id", node.name + "-" + count[0]++));
                 })
-            .says("every duplicate follows a restart"));
+            .says(
+                "The nemesis killed n1 at 0.001 s. Without this fault, the same run passes.",
+                "n1 restarted with empty memory"));
   }
 
   static List<Bug> values() {
     return List.of(
         bug(
                 "a line topology",
-                "broadcast --node-count 12 --latency 100 --time-limit 3",
+                "broadcast --node-count 12 --latency 100 --time-limit 3 --rate 100 --concurrency 12",
                 node ->
                     values(
                         node,
@@ -479,12 +510,12 @@ final class PlantedBugsTest {
                             }
                           }
                         }))
-            .says("hops", "use one with fewer"),
+            .says("propagation   median 676 ms, maximum 1,114"),
         bug(
                 "flooding a complete graph",
                 "broadcast --node-count 12 --latency 100 --time-limit 3",
                 node -> values(node, (value, _) -> sendToOthers(node, value)))
-            .says("delivered about 11 times per node"),
+            .says("30.800 per operation (924 between servers)"),
         bug(
                 "a value that is not stored",
                 "broadcast --time-limit 3",
@@ -492,7 +523,7 @@ final class PlantedBugsTest {
                   values(node, (_, _) -> {});
                   node.on("broadcast", Incoming::reply);
                 })
-            .says("No read returned any data")
+            .says("n0 acknowledged it at 0 s, but no node has it", "acknowledged-not-stored")
             .not("sent no messages"),
         bug("no replication", "broadcast --time-limit 3", node -> values(node, (_, _) -> {}))
             .says("The nodes sent no messages to each other"),
@@ -516,7 +547,8 @@ final class PlantedBugsTest {
                 "no retry after a partition",
                 "broadcast --time-limit 10 --nemesis partition --nemesis-interval 3",
                 node -> values(node, (value, _) -> sendToOthers(node, value)))
-            .says("a partition dropped it", "retry until acknowledged"),
+            .says(
+                "a partition dropped it. n0 sent nothing more to n1. Without this fault, the same run passes."),
         bug(
                 "a node that does not forward values",
                 "broadcast --time-limit 3 --node-count 3",
@@ -528,7 +560,7 @@ final class PlantedBugsTest {
                             node.send("n1", "share", "message", value);
                           }
                         }))
-            .says("No node sent n2 any message"),
+            .says("The nodes sent no messages", "n1 acknowledged it at 0 s, but n2 still lacks it"),
         bug(
                 "a node that has no neighbours after its restart",
                 "broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill --nemesis-interval 4",
@@ -557,7 +589,8 @@ final class PlantedBugsTest {
                         message.reply();
                       });
                 })
-            .says("topology"),
+            .says(
+                "The nemesis killed n1", "n1 received only init after its restart", "no topology"),
         bug(
                 "a value that is received but not stored",
                 "broadcast --time-limit 3",
@@ -565,7 +598,7 @@ final class PlantedBugsTest {
                   values(node, (value, _) -> sendToOthers(node, value));
                   node.on("share", _ -> {});
                 })
-            .says("n2 received", "but its read at 5 s lacks 0"));
+            .says("n0 → n1  share 1\n", "n1 still lacks it", "1 delivered"));
   }
 
   static List<Bug> counters() {
@@ -586,7 +619,9 @@ final class PlantedBugsTest {
                                 "sum",
                                 "value",
                                 found + message.get("delta").asLong())))
-            .says("use cas"),
+            .says(
+                "The add at n1 and the add at n0 overlapped",
+                "n0 wrote 2 to key \"sum\" in lin-kv at 0.021 s, after n1 had written 1"),
         bug(
                 "an initialization that overwrites the sum",
                 "g-counter --time-limit 5 --rate 1000 --latency 50 --latency-dist exponential --seed 35",
@@ -656,19 +691,25 @@ final class PlantedBugsTest {
                       });
                   node.on("read", read -> read.reply("value", 0));
                 })
-            .says("never read a key that they wrote"),
+            .says("write key=n0 value=1 → write_ok", "n0 ended with 0 instead of 1")
+            .not("seq-kv  read"),
         bug(
                 "a stale read from seq-kv",
                 "g-counter --time-limit 5 --rate 100 --seed 5",
                 node -> storedSum(node, "seq-kv", (message, _) -> retried(node, message)))
-            .says("got a stale result, 357", "seq-kv may return stale values"),
+            .says(
+                "n1 read key \"sum\" in seq-kv at 2.001 s and got no value, although n0 had written 1",
+                "If the service always uses its latest state, the same run passes."),
         bug(
                 "a failed cas that is not retried",
                 "g-counter --time-limit 5 --rate 100 --latency 10",
                 node ->
                     storedSum(
-                        node, "seq-kv", (message, found) -> swap(node, message, found, false)))
-            .says("of its cas requests failed"),
+                        node,
+                        "lin-kv",
+                        (message, found) -> swap(node, "lin-kv", message, found, false)))
+            .says(
+                "The add at n1 and the add at n0 overlapped", "cas key=sum from=0 to=1 → error 22"),
         bug(
                 "a single sum that is merged with max",
                 "g-counter --time-limit 5 --rate 100",
@@ -686,7 +727,11 @@ final class PlantedBugsTest {
                       250,
                       () -> node.others.forEach(other -> node.send(other, "sum", "sum", sum[0])));
                 })
-            .says("wrong-sum", "sum=")
+            .says(
+                "started within 1 ms of each other",
+                "n0 → n1  sum 2",
+                "n1 → n0  sum 1",
+                "n0 ended with 2 instead of 3")
             .not("counts nothing of the other nodes"),
         bug(
                 "an addition that is sent only once",
@@ -708,7 +753,7 @@ final class PlantedBugsTest {
                           read.reply(
                               "value", sums.values().stream().mapToLong(Long::longValue).sum()));
                 })
-            .says("a partition dropped it", "no update after that"));
+            .says("a partition dropped it. n1 sent nothing more to n0."));
   }
 
   private static void retried(SmallNode node, Incoming add) {
@@ -744,7 +789,7 @@ final class PlantedBugsTest {
     String two = "kafka --node-count 2 --concurrency 2n --time-limit 5 ";
     return List.of(
         bug("offsets that each node assigns on its own", two + "--rate 20", PlantedBugsTest::log)
-            .says("assigned offset 0", "sent no messages to each other")
+            .says("offset 0 holds different messages", "sent no messages to each other")
             .not("its reply to a poll"),
         bug(
                 "pairs with the message first",
@@ -767,7 +812,10 @@ final class PlantedBugsTest {
                         poll.reply("msgs", found);
                       });
                 })
-            .says("each pair is [offset, message]"),
+            .says(
+                "send 1 to key 8, acknowledged at offset 0",
+                "→ 0 at offset 1",
+                "A poll returns [offset, message] pairs"),
         bug(
                 "a poll that skips the requested offset",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5",
@@ -786,7 +834,7 @@ final class PlantedBugsTest {
                         poll.reply("msgs", found);
                       });
                 })
-            .says("a poll starts at the requested offset"),
+            .says("poll key 9 from offset 0 → 2 at offset 1", "from the requested offset on"),
         bug(
                 "polls that return nothing",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5",
@@ -794,7 +842,7 @@ final class PlantedBugsTest {
                   log(node);
                   node.on("poll", poll -> poll.reply("msgs", Map.of()));
                 })
-            .says("No read returned any data"),
+            .says("poll key 9 from offset 0 → nothing", "51 poll_ok (msgs={})"),
         bug(
                 "a poll that returns unrequested keys",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5 --rate 200",
@@ -822,7 +870,7 @@ final class PlantedBugsTest {
                 "transactions that are echoed without being applied",
                 two + "--consistency-models read-committed",
                 node -> node.on("txn", message -> message.reply("txn", message.get("txn"))))
-            .says("No read returned any data"),
+            .says("T0 wrote key 1 = 2, but then read that key as null"),
         bug(
                 "writes that others see before their transaction is done",
                 two
@@ -845,7 +893,10 @@ final class PlantedBugsTest {
                                 node,
                                 message.get("txn").valueStream().map(one -> one.path(1)).toList(),
                                 () -> message.reply("txn", message.get("txn")))))
-            .says("n1's last", "n1 set that key to \"taken\"", "never changed again"),
+            .says(
+                "n0 sent “cas key=\"lock 1\" from=free to=taken”",
+                "Then 50 cas requests of n0 on that key failed",
+                "with no write in between"),
         bug(
                 "transactions that are not replicated",
                 two,
@@ -911,7 +962,9 @@ final class PlantedBugsTest {
                           node.on("add", _ -> {});
                           node.on("read", _ -> {});
                         }))
-            .says("fell silent", "to seq-kv at", "was delivered"));
+            .says(
+                "n0 received “add 1” from c2 at 0 s, and sent no matching reply",
+                "n0 → seq-kv  read sum → error 20"));
   }
 
   static List<Bug> all() {
@@ -936,6 +989,24 @@ final class PlantedBugsTest {
     assertThat(top).contains(bug.said).doesNotContainIgnoringCase("perhaps");
     if (!bug.unsaid.isEmpty()) {
       assertThat(top).doesNotContain(bug.unsaid);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void every_named_event_is_in_the_trace_and_every_cause_passes_its_experiment(Bug bug) {
+    for (long seed = 1; seed <= Seeds.times(2); seed++) {
+      SeedTest test = bug.test().withSeed(seed);
+      SeedRun original = SeedRun.recorded(test);
+      Explanations.assertTraced(original);
+      Explanations.assertCausesConfirmed(original, test.program());
+      Runs.shrink(test, MAX_SECONDS)
+          .map(Shrunk::run)
+          .ifPresent(smallest -> {
+            Explanations.assertTraced(smallest);
+            Explanations.assertDisturbancesTraced(smallest);
+            Explanations.assertCausesConfirmed(smallest, test.program());
+          });
     }
   }
 }

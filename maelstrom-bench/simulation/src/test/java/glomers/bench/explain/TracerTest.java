@@ -57,7 +57,8 @@ final class TracerTest {
         .finalOk(5000, 1, "n1", "read", "null", "[7]");
     Anomaly lost =
         scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
-    assertThat(scenes.trace(lost).text(Integer.MAX_VALUE))
+
+    assertThat(scenes.amongOthers().trace(lost).text(Integer.MAX_VALUE))
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
             "  0.001 s  n1 → n2  gossip 7          lost",
@@ -240,10 +241,12 @@ final class TracerTest {
     for (int i = 1; i <= 29; i++) {
       scenes.sent(i, i, "n0", "n" + i, Fate.DELIVERED, "{\"type\":\"sum\"}");
     }
-    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 0)).text(14))
+    scenes.succeeded(30, 0, "n0", "read", "null", "0");
+
+    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text(14))
         .hasSize(14)
         .startsWith("  0.000 s  c0 → n0   add 1, acknowledged")
-        .endsWith("  0.029 s  n0 → n29  sum", "(17 more events are not shown.)");
+        .endsWith("  0.030 s  c0 → n0   read → 0", "(18 more events are not shown.)");
   }
 
   @Test
@@ -252,7 +255,9 @@ final class TracerTest {
     for (int i = 1; i <= 29; i++) {
       scenes.sent(i, i, "n0", "n" + i, i == 15 ? Fate.CUT : Fate.DELIVERED, "{\"type\":\"sum\"}");
     }
-    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 0)).text(4))
+    scenes.succeeded(30, 0, "n0", "read", "null", "0");
+
+    assertThat(scenes.trace(scenes.anomaly("wrong-sum", "The sum is wrong.", 1)).text(4))
         .hasSize(4)
         .anyMatch(line -> line.contains("n15") && line.endsWith("dropped by partition"));
   }

@@ -3,14 +3,15 @@ package glomers.bench.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class EvidenceTest {
 
   private final Evidence evidence =
       new Evidence(
-          OptionalLong.empty(),
+          List.of(),
+          List.of(),
+          List.of(),
           List.of(
               List.of("fact"),
               List.of("table", "a", "b", "c"),

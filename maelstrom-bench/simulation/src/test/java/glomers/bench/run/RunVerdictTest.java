@@ -45,13 +45,19 @@ final class RunVerdictTest {
   }
 
   @Test
-  void further_anomalies_are_only_counted_if_a_hint_explains_the_cause() {
+  void further_anomalies_are_only_counted_if_the_failure_has_an_explanation() {
     RunVerdict verdict =
         verdict(
-            RuleSet.ALL,
-            List.of(ours("a", "1"), ours("b", "2")),
-            Map.of("a", 1L, "b", 3L),
-            List.of(new Diagnostic(Diagnostic.Kind.HINT, "n0 forgot to")));
+                RuleSet.ALL,
+                List.of(ours("a", "1"), ours("b", "2")),
+                Map.of("a", 1L, "b", 3L),
+                List.of())
+            .with(
+                new Evidence(
+                    List.of(new Explanation(Explanation.Topic.OTHER, "n0 forgot to", List.of())),
+                    List.of(),
+                    List.of(),
+                    List.of()));
     assertThat(verdict.reasons()).containsExactly("n0 forgot to", "a (stricter than Maelstrom): 1");
     assertThat(verdict.unlistedCounts()).isEqualTo(Map.of("b", 3L));
   }

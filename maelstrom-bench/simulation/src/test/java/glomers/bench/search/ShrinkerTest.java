@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.CounterFixtures;
+import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RegisterFixtures;
 import glomers.bench.fixture.Runs;
@@ -88,7 +89,7 @@ final class ShrinkerTest {
   void a_message_storm_is_aborted_and_not_shrunk() {
     SeedTest storm = test("broadcast", BroadcastFixtures.PASSES_ON_FOR_EVER);
     SeedRun run = SeedRun.of(storm, Repetition.NEVER, SeedRun.Detail.FULL, RunObserver.NONE);
-    assertThat(run.verdict().reasons().getFirst()).contains("Message storm", "in the cycle");
+    assertThat(run.verdict().reasons().getFirst()).contains("Message storm", "sent the same body");
     assertThat(run.record().failure().orElseThrow().sentence())
         .startsWith("the simulation was aborted");
     assertThat(Runs.shrink(storm, MAX_SECONDS)).isEmpty();
@@ -103,7 +104,10 @@ final class ShrinkerTest {
     assertThat(shrunk.run().verdict().anomalies()).contains(shrunk.anomaly());
     assertThat(shrunk.plan().operations()).hasSizeLessThanOrEqualTo(operations);
     assertThat(shrunk.plan().options().nodes()).hasSizeLessThanOrEqualTo(nodes);
-    assertThat(shrunk.trace().hasLines()).isTrue();
+    assertThat(shrunk.run().trace().hasLines()).isTrue();
+    Explanations.assertTraced(shrunk.run());
+    Explanations.assertDisturbancesTraced(shrunk.run());
+    Explanations.assertCausesConfirmed(shrunk.run(), test.program());
   }
 
   @Tag("thorough")
@@ -121,12 +125,12 @@ final class ShrinkerTest {
   }
 
   @Test
-  void a_partly_shrunk_run_is_not_reported_as_smallest_and_lists_no_delays() {
+  void a_run_is_reported_as_not_shrunk_if_time_runs_out_before_the_first_attempt() {
     SeedTest failure = firstFailure(test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY));
     Shrunk unfinished = Runs.shrink(failure, 0).orElseThrow();
     assertThat(unfinished.attempts()).isZero();
     assertThat(unfinished.text().getFirst())
-        .startsWith("Partly shrunk failing run: 4 nodes")
+        .startsWith("Not shrunk: 4 nodes")
         .doesNotContain("delay");
   }
 
@@ -344,7 +348,7 @@ final class ShrinkerTest {
     Shrunk shrunk =
         shrunk(new SeedTest(options.withAdversity(adversity), test.program(), List.of()));
     assertThat(shrunk.takenAway().getFirst()).isEqualTo("2 nodes, 2 operations, 1 fault");
-    assertThat(shrunk.text()).contains("  Without this fault, the same run passes.");
+    assertThat(shrunk.text().get(1)).endsWith("Without this fault, the same run passes.");
   }
 
   @Test

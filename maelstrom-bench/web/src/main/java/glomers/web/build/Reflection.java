@@ -13,7 +13,10 @@ public final class Reflection extends SimpleReflectionPolicy {
           "glomers.bench.network.Latency",
           "glomers.bench.network.LinkFaults",
           "glomers.bench.network.TracedMessage",
+          "glomers.bench.network.Partition",
           "glomers.bench.run.DecisionName",
+          "glomers.bench.run.FaultSpan",
+          "glomers.bench.run.PlannedOperation",
           "glomers.bench.client.Invocation",
           "glomers.bench.runner.Limits",
           "glomers.counter.SeqKvNode$StampedSum");

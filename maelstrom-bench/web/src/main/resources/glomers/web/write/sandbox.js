@@ -68,10 +68,9 @@ class Bench {
   /**
    * Selects the test that the following requests refer to.
    * @param {Test} test
-   * @param {string[]} [nodes] the nodes of the live cluster
    */
-  begin({ flags, limits, isExploratory }, nodes) {
-    this.ask("begin", JSON.stringify({ flags: parseFlags(flags), limits: parseFlags(limits), isExploratory, nodes })).then((reply) => reply.problem && this.#fail(reply));
+  begin({ flags, limits, isExploratory }) {
+    this.ask("begin", JSON.stringify({ flags: parseFlags(flags), limits: parseFlags(limits), isExploratory })).then((reply) => reply.problem && this.#fail(reply));
   }
 
   /**

@@ -52,7 +52,7 @@ function messageList(lines) {
     // The odd parts are the message types.
     const parts = line.slice(2).replaceAll(',"', ', "').split(/(?<="type":)("\w+")/);
     const body = create("code", "", ...parts.map((part, index) => (index % 2 === 1 ? create("b", "function", part) : part)));
-    return create("li", isReceived ? "received" : "sent", isReceived ? "→ " : "← ", body);
+    return create("li", line.includes('"in_reply_to"') ? "reply" : "request", isReceived ? "→ " : "← ", body);
   };
   return create("ul", "messages", ...lines.map(item));
 }

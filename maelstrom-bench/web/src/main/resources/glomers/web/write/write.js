@@ -154,14 +154,14 @@ async function playIt(isNew = false) {
   if (!script) {
     return;
   }
-  const { choices, nodes } = isNew ? { choices: [] } : (run.view ?? { choices: story });
+  const { choices } = isNew ? { choices: [] } : (run.view ?? { choices: story });
   bench?.end();
   bench = startBench(script, number);
   playedText = editor.getValue();
   figure.setAttribute("aria-busy", "true");
-  bench.begin(challenge(), nodes);
+  bench.begin(challenge());
   run.isBusy = false;
-  await run.go(choices, isNew ? [] : run.future, { program: challenge().lesson });
+  await run.go(choices, isNew ? [] : run.future, { program: challenge().lesson, ...(isNew && { nodeCount: 0, recording: null }) });
 }
 
 // ---------------------------------------------------------------------------------------------------------- judging
@@ -272,7 +272,7 @@ async function showFailure(one, text, outcome, title) {
   const opening = (cause) => [
     heading(title),
     advice ? atLine(advice.text) : null,
-    paragraph(withoutAnomalyNames(cause)),
+    ...withoutAnomalyNames(cause).split("\n").map((sentence) => paragraph(sentence)),
     isValidByOtherRules ? remark("Maelstrom, the original test tool, does not check this property, so it would accept the run.") : null,
   ];
   const finishUnshrunk = () => finish(...opening(why), reason.endsWith(why) ? null : report(reason), controls(hintButton));
@@ -280,15 +280,14 @@ async function showFailure(one, text, outcome, title) {
   checks.get(one).stop(worker);
   tell(one, "bad", ...opening(why), remark("Looking for the smallest run that fails…"), controls(hintButton, button("Stop", finishUnshrunk)));
   const smallest = await worker.ask("shrink", seed);
-  if (!smallest.size) {
-    return smallest.cause ? finish(...opening(smallest.cause), report(smallest.report), controls(hintButton)) : finishUnshrunk();
+  if (!smallest.cause) {
+    return finishUnshrunk();
   }
-  const { choices, done } = await worker.ask("play", JSON.stringify({ program: "", step: "", nodeCount: 0, hasDisk: false, choices: [], chosenIn: "", wish: "", tried: 0 }));
-  const isShown = one === number && done?.at(-1).isBroken;
+  const isShown = one === number && Boolean(smallest.replay);
   isShown && checks.get(one).release(worker);
   finish(
     ...opening(smallest.cause),
-    remark(`${smallest.size}.${isShown ? " Select Next in the cluster to replay it." : " The cluster cannot replay this run, so read the report below."}`),
+    remark(smallest.size ? `${smallest.size}. ` : "", isShown ? "Select Next in the cluster to replay the run." : "The cluster cannot replay this run, so read the report below."),
     report(smallest.report, !isShown),
     controls(isShown ? button("Go to the cluster", () => figure.scrollIntoView({ block: "nearest" }), { class: "to-cluster" }) : null, hintButton),
   );
@@ -298,7 +297,7 @@ async function showFailure(one, text, outcome, title) {
     bench = worker;
     playedText = text;
     run.isBusy = false;
-    await run.go([], choices, { program: challenge().lesson });
+    await run.go([], [], { program: challenge().lesson, ...smallest.replay });
   }
 }
 
@@ -379,8 +378,8 @@ function choose(one) {
 
 /** Where one of the lesson's steps plays the cluster's run. Its nodes count from n0 there, whichever a smallest run has kept. */
 function sameRunIn(step) {
-  const { nodes = [], choices = [] } = run.view ?? {};
-  const address = Address.of({ program: challenge().lesson, step, nodeCount: nodes.length, choices }, run.future);
+  const { nodes = [], choices = [], replay } = run.view ?? {};
+  const address = Address.of({ program: challenge().lesson, step, nodeCount: nodes.length, choices, replay }, run.future);
   return `play.html#${address.replace(/\bn\d+\b/g, (name) => `n${nodes.indexOf(name)}`)}`;
 }
 

@@ -118,7 +118,7 @@ final class EditorTest {
             "'cas', key, from, to, create_if_not_exists: true", "'write', key, value: to"));
     site.click("Check my node");
     assertThat(site.await("#judged", FINISHED))
-        .contains("Failed the quick check", "Smallest failing run", "assigned offset");
+        .contains("Failed the quick check", "Smallest failing run", "the same run passes");
   }
 
   @Test
@@ -162,20 +162,12 @@ final class EditorTest {
   }
 
   @Test
-  void the_report_is_open_if_the_cluster_cannot_replay_the_smallest_run() throws Exception {
-    site.open("write.html#2");
-    site.run(
-        "editor.setValue(BEGINNING + HELPERS + %s)",
-        "handlers.generate = (m) => reply(m, { type: 'generate_ok', id: nodeId + Date.now() });");
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED)).contains("cannot replay this run");
-    assertThat(site.run("document.querySelector('#judged details').open")).isEqualTo("true");
-  }
-
-  @Test
-  void a_message_storm_is_explained() throws Exception {
+  void a_message_storm_is_explained_in_an_open_report_because_it_cannot_be_replayed()
+      throws Exception {
     startCheck("3b", "storm");
-    assertThat(site.await("#judged", FINISHED)).contains("Message storm", "forward");
+    assertThat(site.await("#judged", FINISHED))
+        .contains("Message storm", "forward", "cannot replay this run");
+    assertThat(site.run("document.querySelector('#judged details').open")).isEqualTo("true");
   }
 
   @ParameterizedTest

@@ -77,7 +77,8 @@ final class SiteTest {
     browser.evaluate("document.querySelector('.call').click()");
     await("bad");
     assertThat(browser.evaluate("document.querySelector('.verdict').innerText").asString())
-        .contains("it was never resent");
+        .contains(
+            "the network lost it. n0 sent nothing more to n2. If that message arrives, the same run passes.");
     while (!look().equals("good")) { // A click has no effect during an animation.
       browser.evaluate("document.querySelector('.next').click()");
       Thread.sleep(50);

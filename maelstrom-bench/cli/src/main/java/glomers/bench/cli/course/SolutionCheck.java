@@ -14,11 +14,12 @@ import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.engine.Clock;
-import glomers.bench.explain.Summary;
 import glomers.bench.launch.Programs;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.network.Packet;
 import glomers.bench.node.Guest;
+import glomers.bench.node.LogLine;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
@@ -52,6 +53,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import picocli.CommandLine.ParameterException;
 
 /** Checks the solutions of one or several challenges, and prints the results. */
@@ -63,6 +65,9 @@ final class SolutionCheck {
    * threads, which is most useful in that run because its operations overlap the most.
    */
   private static final long FIRST_SEED = 0;
+
+  private static final Pattern USAGE =
+      Pattern.compile("\\b(usage|argv|args|subcommand)\\b", Pattern.CASE_INSENSITIVE);
 
   private final CourseCommand command;
   private final Session session;
@@ -139,20 +144,26 @@ final class SolutionCheck {
 
   private void explain(Result.Failure failure, Solution solution, ChallengeRun run) {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
-    output(solution).explain(failure, Summary.MAX_FINDING_LINES);
-    run.intermittence().ifPresent(sentence -> terminal.println("  intermittent  " + sentence));
-    boolean hasNotStarted =
-        failure
-            .run()
-            .map(SeedRun::record)
-            .filter(record ->
-                !record.haveClientsBegun()
-                    && record.failure().filter(RunRecord.Failure::isCrash).isPresent())
-            .isPresent();
-    if (hasNotStarted && solution.flags.arguments.isEmpty()) {
-      terminal.println(
-          "If the program needs arguments, add them after --, and record them with --save.");
+    output(solution).explain(failure, 2, () -> remarks(failure, solution, run));
+  }
+
+  private static List<String> remarks(Result.Failure failure, Solution solution, ChallengeRun run) {
+    List<String> remarks = new ArrayList<>();
+    run.intermittence().ifPresent(sentence -> remarks.add("  intermittent  " + sentence));
+    if (solution.flags.arguments.isEmpty()
+        && failure.run().map(SeedRun::record).filter(SolutionCheck::mayNeedArguments).isPresent()) {
+      remarks.add(
+          "  If the program needs arguments, add them after --, and record them with --save.");
     }
+    return remarks;
+  }
+
+  /** Returns whether a node exited before its first message, silently or with a usage text. */
+  private static boolean mayNeedArguments(RunRecord record) {
+    List<LogLine> log = record.logs().lines();
+    return record.failure().filter(failure -> !failure.ended().isEmpty()).isPresent()
+        && record.messages().stream().allMatch(message -> Packet.isClient(message.src()))
+        && (log.isEmpty() || log.stream().anyMatch(line -> USAGE.matcher(line.text()).find()));
   }
 
   private FailureOutput output(Solution solution) {

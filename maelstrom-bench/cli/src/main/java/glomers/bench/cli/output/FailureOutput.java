@@ -1,5 +1,7 @@
 package glomers.bench.cli.output;
 
+import static glomers.bench.text.PlainText.count;
+
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
@@ -9,19 +11,22 @@ import glomers.bench.search.SeedRun;
 import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
 import glomers.bench.store.RunFolder;
-import glomers.bench.store.RunReport;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Prints and saves a failed run, and the smallest run that fails in the same way.
+ * Saves and shrinks a failed run, and prints one explanation, from the smallest run that there is.
  *
  * @param store where to save runs; empty to save nothing
  */
@@ -31,23 +36,51 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   private static final long LOG_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * Prints why a run is not valid, shrinks it, and ends with its report and the command that
-   * reproduces it.
+   * Saves a failed run, and explains it below its verdict.
+   *
+   * @param linesAbove how many lines the caller has printed, counted from the verdict
+   * @param remarks returns lines to print between the explanation and the closing commands
    */
-  public void explain(Result.Failure failure, int maxLines) {
-    List<String> findings =
-        failure
-            .run()
-            .map(run -> Summary.findings(run.verdict(), run.record(), maxLines))
-            .orElse(List.of("  - " + failure.outcome().reason()));
-    findings.forEach(terminal::println);
-    Optional<Path> folder = save(failure);
-    boolean isShrunk = failure.trial().test().isSimulated() && shrink(failure, folder, false);
-    if (!isShrunk || folder.isEmpty()) {
-      folder.ifPresent(
-          path -> terminal.println("  report        " + path.resolve(PageWriter.NAME)));
-      terminal.println("  reproduce     " + program.testCommand(failure.trial().test()));
-    }
+  public void explain(Result.Failure failure, int linesAbove, Supplier<List<String>> remarks) {
+    String command = program.testCommand(failure.trial().test());
+    explain(failure, save(failure), command, linesAbove, remarks);
+  }
+
+  /**
+   * Explains a failed run that has been saved already. A simulated run is shrunk first.
+   *
+   * @param command the command that reproduces the original run
+   */
+  public void explain(
+      Result.Failure failure,
+      Optional<Path> folder,
+      String command,
+      int linesAbove,
+      Supplier<List<String>> remarks) {
+    Optional<Shrunk> shrunk =
+        failure.trial().test().isSimulated() ? shrink(failure) : Optional.empty();
+    shrunk.ifPresent(small -> terminal.println(small.headline()));
+    List<String> closing = new ArrayList<>(remarks.get());
+    closing.addAll(
+        shrunk
+            .flatMap(small -> folder.flatMap(original -> save(small, original)))
+            .orElseGet(() -> closing(folder, command)));
+    int room = Summary.MAX_LINES - linesAbove - (shrunk.isPresent() ? 1 : 0) - closing.size();
+    shrunk
+        .map(Shrunk::run)
+        .or(failure::run)
+        .map(run -> Summary.findings(run.verdict(), run.record(), room))
+        .orElse(List.of("  - " + failure.outcome().reason()))
+        .forEach(terminal::println);
+    closing.forEach(terminal::println);
+  }
+
+  private static List<String> closing(Optional<Path> folder, String command) {
+    Optional<Path> page = folder.map(path -> path.resolve(PageWriter.NAME)).filter(Files::exists);
+    return Stream.concat(
+            page.stream().map(path -> "  report        " + path),
+            Stream.of("  reproduce     " + command))
+        .toList();
   }
 
   /** Saves the files of a failed run, and returns their folder; empty if nothing was saved. */
@@ -73,22 +106,22 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   /**
-   * Shrinks a failure and prints the result. Returns false if the failure cannot be shrunk.
-   *
-   * @param original the original run's folder, in which to save the shrunk run
-   * @param hasEvidence whether to print the evidence, because that of the original run was not
+   * Shrinks a stored run, which may have used processes, and explains the result. Returns false if
+   * the failure cannot be shrunk.
    */
-  public boolean shrink(Result.Failure failure, Optional<Path> original, boolean hasEvidence) {
-    Optional<Shrunk> shrunk;
-    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
-      shrunk = failure.shrink(progress());
-    }
+  public boolean shrinkStored(Result.Failure failure, Path folder) {
+    Optional<Shrunk> shrunk = shrink(failure);
     shrunk.ifPresent(small -> {
-      terminal.println("");
-      small.text(hasEvidence).forEach(terminal::println);
-      original.ifPresent(folder -> save(small, folder.resolve("shrunk")));
+      small.text().forEach(terminal::println);
+      save(small, folder).orElse(List.of()).forEach(terminal::println);
     });
     return shrunk.isPresent();
+  }
+
+  private Optional<Shrunk> shrink(Result.Failure failure) {
+    try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
+      return failure.shrink(progress());
+    }
   }
 
   private Shrinker.Progress progress() {
@@ -98,29 +131,31 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         shownNanos.set(System.nanoTime());
         terminal.progress(
             PlainText.format(
-                "  shrinking: %s, %,d operations, %,d faults after %,d attempts",
-                RunReport.nodes(smallest.options().nodes()),
-                smallest.operations().size(),
-                smallest.faults().size(),
-                attempts));
+                "  shrinking: %s, %s, %s after %s",
+                count(smallest.options().nodes().size(), "node"),
+                count(smallest.operations().size(), "operation"),
+                count(smallest.faults().size(), "fault"),
+                count(attempts, "attempt")));
       }
     };
   }
 
-  private void save(Shrunk shrunk, Path folder) {
+  /** Saves a shrunk run within the original's folder, and returns the closing lines for it. */
+  private Optional<List<String>> save(Shrunk shrunk, Path original) {
+    Path folder = original.resolve("shrunk");
     String plan = folder.resolve(RunFolder.PLAN).toString();
     String command = program.node().replayCommand("test", program.bin(), plan);
     try {
-      Path page =
-          new RunFiles().keep(folder, command, shrunk.run(), shrunk.plan(), shrunk.takenAway());
-      terminal.println("  report        " + page);
-      terminal.println("  reproduce     " + command);
-      if (shrunk.plan().clock() == Clock.VIRTUAL) {
-        terminal.println(
-            "  play          " + program.node().replayCommand("play", program.bin(), plan));
-      }
+      new RunFiles().keep(folder, command, shrunk.run(), shrunk.plan(), shrunk.takenAway());
     } catch (IOException e) {
       terminal.println(RunFiles.NOT_WRITTEN + e);
+      return Optional.empty();
     }
+    List<String> lines = new ArrayList<>(closing(Optional.of(folder), command));
+    if (shrunk.plan().clock() == Clock.VIRTUAL) {
+      lines.addFirst(
+          "  play          " + program.node().replayCommand("play", program.bin(), plan));
+    }
+    return Optional.of(lines);
   }
 }

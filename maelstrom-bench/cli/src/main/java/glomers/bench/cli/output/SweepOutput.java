@@ -38,8 +38,10 @@ public final class SweepOutput implements Runner.Listener {
   /** The maximum number of failures to shrink, which keeps the output short enough to read. */
   private static final int MAX_SHRUNK = 3;
 
-  /** Fewer lines than for a single run, because the sweep's verdict is printed as well. */
-  private static final int MAX_FINDING_LINES = 12;
+  /**
+   * The lines of the verdict, of one failure with its command, and of the explanation's heading.
+   */
+  private static final int LINES_ABOVE_EXPLANATION = 5;
 
   /** One test of the sweep: how the results file identifies it, and its program. */
   private record Subject(SeedLine.Test line, TestedProgram program) {}
@@ -78,13 +80,16 @@ public final class SweepOutput implements Runner.Listener {
 
   public void announce(String what, Shard shard) {
     terminal.println(
-        "Simulating %s, on %d cores%s".formatted(what, SeedPool.cores(), shard.diagnostic()));
+        "Simulating %s, on %s%s"
+            .formatted(what, PlainText.count(SeedPool.cores(), "core"), shard.diagnostic()));
   }
 
   public void announce(String what, long firstSeed, int count, Shard shard) {
-    announce(
-        "%s with %d seeds, %d to %d".formatted(what, count, firstSeed, firstSeed + count - 1),
-        shard);
+    String seeds =
+        count == 1
+            ? "seed " + firstSeed
+            : "%d seeds, %d to %d".formatted(count, firstSeed, firstSeed + count - 1);
+    announce(what + " with " + seeds, shard);
   }
 
   /**
@@ -133,7 +138,8 @@ public final class SweepOutput implements Runner.Listener {
     seeds++;
     failures += run.preventsPass() ? 1 : 0;
     if (terminal.isInteractive()) {
-      terminal.progress("  " + seeds + " seeds, " + failures + " failures");
+      terminal.progress(
+          "  " + PlainText.count(seeds, "seed") + ", " + PlainText.count(failures, "failure"));
     }
     if (hasFile) {
       try {
@@ -180,10 +186,13 @@ public final class SweepOutput implements Runner.Listener {
       terminal.println("");
       terminal.println(
           PlainText.format(
-              "Seed %d before shrinking: %s, %,d operations",
-              seed, RunReport.nodes(run.options().nodes()), run.history().size()));
+              "Seed %d before shrinking: %s, %s",
+              seed,
+              RunReport.nodes(run.options().nodes()),
+              PlainText.count(run.history().size(), "operation")));
       TestedProgram program = subjects.get(failure.trial().series().name()).program;
-      new FailureOutput(terminal, program, store).explain(failure, MAX_FINDING_LINES);
+      new FailureOutput(terminal, program, store)
+          .explain(failure, LINES_ABOVE_EXPLANATION, List::of);
     }
   }
 

@@ -66,8 +66,7 @@ public final class ShrinkCommand extends Subcommand {
     }
     var output = new FailureOutput(terminal, new TestedProgram(bin, node), Optional.empty());
     boolean isShrunk =
-        result.failures().stream()
-            .anyMatch(failure -> output.shrink(failure, Optional.of(folder), true));
+        result.failures().stream().anyMatch(failure -> output.shrinkStored(failure, folder));
 
     if (!isShrunk) {
       print(

@@ -40,11 +40,13 @@ import glomers.bench.suite.Course;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.UsageException;
+import glomers.bench.text.PlainText;
 import glomers.bench.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -133,8 +135,10 @@ public final class TestCommand extends Subcommand {
     output.printFailures(result.validity());
     if (!sweeping.areGiven() && output.results.missing() > 0) {
       print(
-          "Every run so far was aborted, so the remaining %,d seeds are skipped.",
-          output.results.missing());
+          "Every run so far was aborted, so the remaining %s skipped.",
+          output.results.missing() == 1
+              ? "seed is"
+              : PlainText.count(output.results.missing(), "seed") + " are");
     }
     RuleSet others = options.demands().rules() == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
     output.printVerdict(result, Optional.of(others), "");
@@ -196,16 +200,32 @@ public final class TestCommand extends Subcommand {
     Optional<Plan> plan = failure.flatMap(_ -> run.record().plan());
     String historyHash =
         write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
-    print(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
-    if (!verdict.validity().isFailure()) {
-      print(Course.compareWithLimits(options, RunMetrics.of(failure.isEmpty(), verdict.results())));
+    Optional<Path> path = folder.map(RunFolder::path);
+    if (verdict.validity().isFailure() && failure.isPresent()) {
+      List<String> files = new ArrayList<>();
+      path.ifPresent(where -> files.add("  files         " + where));
+      if (isSimulated) {
+        files.add("  history hash  " + historyHash);
+      } else if (path.isPresent() && verdict.validity() == Validity.INVALID) {
+        files.add(
+            "  shrink        "
+                + CommandText.of("shrink", path.get().toString(), "--bin", flags.bin.toString()));
+      }
+      print(Summary.verdictLine(title, verdict, terminal.hasColor()));
+      new FailureOutput(terminal, flags.program(), flags.store())
+          .explain(failure.get(), path, command, 1, () -> files);
+      return result.validity();
     }
-    folder.map(RunFolder::path).ifPresent(path -> printFiles(path, verdict, isSimulated));
+
+    print(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
+    print(Course.compareWithLimits(options, RunMetrics.of(failure.isEmpty(), verdict.results())));
+    path.ifPresent(where -> print("  files         " + where));
+    path.map(where -> where.resolve(PageWriter.NAME))
+        .filter(Files::exists)
+        .ifPresent(page -> print("  report        " + page));
     if (isSimulated) {
       print("  reproduce     " + command);
       print("  history hash  " + historyHash);
-      var output = new FailureOutput(terminal, flags.program(), flags.store());
-      failure.ifPresent(failed -> output.shrink(failed, folder.map(RunFolder::path), false));
     }
     if (failure.isEmpty()) {
       recommendSearch(options);
@@ -234,16 +254,5 @@ public final class TestCommand extends Subcommand {
       }
     }
     return HistoryWriter.write(report.run().record().history(), OutputStream.nullOutputStream());
-  }
-
-  private void printFiles(Path folder, RunVerdict verdict, boolean isSimulated) {
-    print("  files         " + folder);
-    if (!isSimulated && verdict.validity() == Validity.INVALID) {
-      String later = CommandText.of("shrink", folder.toString(), "--bin", flags.bin.toString());
-      print("  shrink        " + later);
-    }
-    if (Files.exists(folder.resolve(PageWriter.NAME))) {
-      print("  report        " + folder.resolve(PageWriter.NAME));
-    }
   }
 }

@@ -31,6 +31,7 @@ import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.UsageException;
+import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.io.Reader;
@@ -102,7 +103,9 @@ public final class CheckCommand extends Subcommand {
     SeedRun run = SeedRun.check(record, terminal.analysis(record.history().size(), false));
     String tested = run.options().workload();
     String title =
-        format("%s, %,d operations of %s", tested, run.record().history().size(), source);
+        format(
+            "%s, %s of %s",
+            tested, PlainText.count(run.record().history().size(), "operation"), source);
     List<String> lines =
         new ArrayList<>(Summary.lines(title, run.verdict(), run.record(), terminal.hasColor()));
     if (!noStore) {

@@ -1,0 +1,144 @@
+package glomers.bench.explain;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.history.Operation;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
+import glomers.bench.workload.WorkloadKind;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A general remark on a kind of failure, which makes no claim about the program under test.
+ *
+ * @param section the section of a lesson that treats this kind of failure
+ */
+public record Advice(String sentence, Section section) {
+
+  /** The sections that advice refers to. */
+  public enum Section {
+    PROTOCOL("echo", "the-protocol"),
+    ERRORS("echo", "when-a-request-fails"),
+    IDS("unique-ids", "no-coordination-counting"),
+    INCARNATIONS("unique-ids", "surviving-a-restart-incarnation"),
+    FLOODING("broadcast", "3b-five-nodes-flood"),
+    RETRIES("broadcast", "3c-a-partitioned-network-retry"),
+    RECOVERY("broadcast", "beyond-the-course-hub"),
+    SEQ_KV("g-counter", "one-number-in-a-shared-store-seq-kv"),
+    SLOTS("g-counter", "a-slot-per-node-g-counter"),
+    DUPLICATES("g-counter", "retries-and-restarts-turns"),
+    LOGS("kafka-log", "5a-one-node-list"),
+    LIN_KV("kafka-log", "5b-two-nodes-lin-kv"),
+    ACKNOWLEDGEMENTS("kafka-log", "replicate-before-acknowledging-leader"),
+    WRITE_ORDER("txn-rw-register", "6b-two-nodes-last-writer"),
+    ISOLATION("txn-rw-register", "the-levels");
+
+    private final String folder;
+    private final String anchor;
+
+    Section(String folder, String anchor) {
+      this.folder = folder;
+      this.anchor = anchor;
+    }
+
+    /** Returns the section's address within the repository. */
+    @Override
+    public String toString() {
+      return folder + "/README.md#" + anchor;
+    }
+  }
+
+  /** Returns the advice on the first explanation that has some, or else on the anomaly. */
+  static Optional<Advice> of(
+      List<Explanation> explanations, Optional<Anomaly> anomaly, WorkloadKind workload) {
+    return explanations.stream()
+        .flatMap(one -> of(one.topic(), workload).stream())
+        .findFirst()
+        .or(() -> anomaly.flatMap(one -> of(one, workload)));
+  }
+
+  private static Optional<Advice> of(Topic topic, WorkloadKind workload) {
+    boolean isCounter = workload == WorkloadKind.G_COUNTER || workload == WorkloadKind.PN_COUNTER;
+    return switch (topic) {
+      case PROTOCOL ->
+          advice(
+              "A body has a type, and a reply swaps src and dest and names its request in in_reply_to.",
+              Section.PROTOCOL);
+      case LONG_LINE ->
+          advice(
+              "A message has no size limit, but Go's bufio.Scanner reads at most 65,536 bytes by default.",
+              Section.PROTOCOL);
+      case NO_REPLY -> advice("Every request needs a reply or an error.", Section.ERRORS);
+      case STORM ->
+          advice(
+              "Messages multiply if nodes forward what they have already seen, reply to replies, or retry without a pause.",
+              Section.FLOODING);
+      case NO_REPLICATION ->
+          advice(
+              "Nodes share no memory, so an update reaches another node only in a message.",
+              isCounter
+                  ? Section.SEQ_KV
+                  : workload == WorkloadKind.KAFKA
+                      ? Section.LIN_KV
+                      : workload.isTransactional() ? Section.WRITE_ORDER : Section.FLOODING);
+      case LOSS ->
+          advice(
+              "The network may drop any message, whether request or reply, without notice.",
+              Section.RETRIES);
+      case DUPLICATION -> advice("A message may be delivered more than once.", Section.DUPLICATES);
+      case RESTART ->
+          advice(
+              "A restarted node has lost its memory, and may receive init but no topology.",
+              switch (workload) {
+                case UNIQUE_IDS -> Section.INCARNATIONS;
+                case BROADCAST, G_SET -> Section.RECOVERY;
+                default -> isCounter ? Section.DUPLICATES : Section.ACKNOWLEDGEMENTS;
+              });
+      case STALE_READ ->
+          advice("Of the key-value services, only lin-kv rules out stale reads.", Section.SEQ_KV);
+      case DELAY ->
+          advice(
+              "A message may arrive after a timeout, and after messages that were sent later.",
+              Section.ERRORS);
+      case RACE ->
+          isCounter || workload == WorkloadKind.KAFKA
+              ? advice(
+                  "Concurrent updates that start from the same state can overwrite each other.",
+                  isCounter ? Section.SEQ_KV : Section.LIN_KV)
+              : Optional.empty();
+      case OTHER -> Optional.empty();
+    };
+  }
+
+  private static Optional<Advice> of(Anomaly anomaly, WorkloadKind workload) {
+    if (anomaly.operations().stream().noneMatch(Operation::isOk)) {
+      return Optional.empty();
+    }
+    return switch (workload) {
+      case UNIQUE_IDS ->
+          advice("An ID must differ between nodes, and between one node's requests.", Section.IDS);
+      case G_COUNTER, PN_COUNTER ->
+          advice("Every node must count every addition exactly once.", Section.SLOTS);
+      case KAFKA ->
+          advice(
+              "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
+              Section.LOGS);
+      case TXN_RW_REGISTER, TXN_LIST_APPEND ->
+          anomaly.type().equals("divergence")
+              ? advice(
+                  "Replicas converge only if they agree on the order of writes.",
+                  Section.WRITE_ORDER)
+              : advice("Each isolation level forbids certain anomalies.", Section.ISOLATION);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Advice> advice(String sentence, Section section) {
+    return Optional.of(new Advice(sentence, section));
+  }
+
+  @Override
+  public String toString() {
+    return sentence + " See " + section;
+  }
+}

@@ -1,0 +1,337 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.count;
+import static glomers.bench.text.PlainText.format;
+import static java.util.stream.Collectors.joining;
+
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.history.Operation;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.run.DecisionName;
+import glomers.bench.run.Event;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
+import glomers.bench.run.FaultEvent;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlannedOperation;
+import glomers.bench.run.Validity;
+import glomers.bench.text.Seconds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the cause of a failure by experiment. A candidate is a cause only if the same run without
+ * it passes (Zeller, "Isolating Cause-Effect Chains from Computer Programs", 2002).
+ */
+final class Causes {
+
+  /** A sentence describes this many events, and only counts a larger number. */
+  private static final int MAX_NAMED = 3;
+
+  /** The pauses that separate the operations of a race. Periodic gossip may need the longer one. */
+  private static final List<Long> GAPS_NANOS = List.of(1_000_000_000L, 5_000_000_000L);
+
+  /** Spacing out more operations than this would make the experiment too long. */
+  private static final int MAX_SPACED_OPERATIONS = 12;
+
+  private static final Set<Kind> STALENESS = Set.of(Kind.LAG, Kind.REPLICAS);
+
+  /** The decisions that shift events by small amounts, as scheduling does on a real machine. */
+  private static final Set<Kind> JITTER =
+      Set.of(
+          Kind.LATENCY,
+          Kind.HANDLING,
+          Kind.REACTION,
+          Kind.LATENESS,
+          Kind.START,
+          Kind.PAUSE,
+          Kind.SYNC,
+          Kind.THREAD_ORDER,
+          Kind.PREEMPTION);
+
+  private final FailedRun failed;
+  private final RecordedRun run;
+  private final Plan plan;
+  private final List<Disturbance> disturbances;
+  private final Function<Plan, Validity> experiment;
+
+  Causes(FailedRun failed, List<Disturbance> disturbances, Function<Plan, Validity> experiment) {
+    this.failed = failed;
+    this.run = failed.recorded();
+    this.plan = run.record().plan().orElseThrow();
+    this.disturbances = disturbances;
+    this.experiment = experiment;
+  }
+
+  /** Tries the most conspicuous candidates first, and returns the first one that is confirmed. */
+  Optional<Explanation> find() {
+    if (!run.isComplete()) {
+      return Optional.empty();
+    }
+    return faults()
+        .or(this::staleReplies)
+        .or(() -> timing(Set.of(Kind.HOLD), Topic.DELAY))
+        .or(this::race)
+        .or(this::earlyStart)
+        .or(() -> timing(JITTER, Topic.RACE));
+  }
+
+  /** Simulates a variant of the plan, and returns the variant if it passes. */
+  private Optional<Plan> passing(Plan control) {
+    Validity validity = control.equals(plan) ? Validity.INVALID : experiment.apply(control);
+    // Most checkers cannot pass a run without final reads, which shrinking may have removed.
+    return validity == Validity.UNKNOWN && !control.hasFinalPhase()
+        ? passing(control.withFinalPhase())
+        : Optional.of(control).filter(_ -> validity == Validity.VALID);
+  }
+
+  private static Explanation confirmed(Explanation fact, String condition, Plan control) {
+    return new Explanation(
+        fact.topic(),
+        fact.sentence() + " " + condition + ", the same run passes.",
+        fact.events(),
+        Optional.of(control));
+  }
+
+  // ---------------------------------------------------------------------------------------- faults
+
+  private Optional<Explanation> faults() {
+    List<DecisionName> decisions = plan.named(Set.of(Kind.LOSS, Kind.COPY));
+    int faults = plan.faults().size();
+    String condition =
+        faults + decisions.size() > 1
+            ? "Without these faults"
+            : faults == 1
+                ? "Without this fault"
+                : plan.named(Set.of(Kind.LOSS)).isEmpty()
+                    ? "Without the duplicate"
+                    : "If that message arrives";
+    return passing(plan.withFaults(List.of()).without(decisions))
+        .flatMap(control -> describeFaults().map(fact -> confirmed(fact, condition, control)));
+  }
+
+  private Optional<Explanation> describeFaults() {
+    List<Message> cut = messages(one -> one.fate() == Fate.CUT);
+    List<Message> lost = messages(one -> one.fate() == Fate.LOST);
+    List<Message> copies = messages(TracedMessage::isCopy);
+    List<FaultEvent> starts =
+        run.record().faults().stream()
+            .filter(one -> one.isStart() && (cut.isEmpty() || !one.isPartition()))
+            .toList();
+
+    List<String> sentences = new ArrayList<>();
+    List<Event> events = new ArrayList<>();
+    if (starts.size() > MAX_NAMED) {
+      sentences.add(format("The nemesis injected %s.", count(plan.faults().size(), "fault")));
+    } else {
+      starts.forEach(start -> sentences.add(describe(start)));
+      starts.forEach(start -> events.add(new Event.Fault(start)));
+    }
+    String partitions =
+        run.record().faults().stream().filter(one -> one.isStart() && one.isPartition()).count() > 1
+            ? "partitions"
+            : "a partition";
+    describe(cut, partitions + " dropped", sentences, events);
+    describe(lost, "the network lost", sentences, events);
+    describe(
+        copies,
+        copies.stream().allMatch(Message::isFromClient)
+            ? "the client retried"
+            : "the network duplicated",
+        sentences,
+        events);
+    Stream.concat(cut.stream(), lost.stream())
+        .flatMap(dropped -> Facts.silenceAfter(dropped, failed).stream())
+        .findFirst()
+        .ifPresent(sentences::add);
+
+    Topic topic =
+        starts.stream().anyMatch(one -> one.kind().takesMemory())
+            ? Topic.RESTART
+            : !cut.isEmpty() || !lost.isEmpty()
+                ? Topic.LOSS
+                : copies.isEmpty() ? Topic.OTHER : Topic.DUPLICATION;
+    return Optional.of(new Explanation(topic, String.join(" ", sentences), events))
+        .filter(_ -> !sentences.isEmpty());
+  }
+
+  private List<Message> messages(Predicate<TracedMessage> filter) {
+    return run.messages().filter(one -> filter.test(one.traced())).toList();
+  }
+
+  private static String describe(FaultEvent start) {
+    String nodes = String.join(" and ", start.nodes());
+    String time = Seconds.of(start.timeNanos());
+    return switch (start.kind()) {
+      case KILL -> format("The nemesis killed %s at %s.", nodes, time);
+      case PAUSE -> format("The nemesis paused %s at %s.", nodes, time);
+      default -> format("A fault began at %s (%s).", time, start.effect());
+    };
+  }
+
+  /**
+   * Adds a sentence about messages that had the same fate. It quotes a message only if there is no
+   * other, because the experiment does not show which of several messages matter.
+   */
+  private static void describe(
+      List<Message> messages, String action, List<String> sentences, List<Event> events) {
+    if (messages.isEmpty()) {
+      return;
+    }
+    Message first = messages.getFirst();
+    events.add(first.event());
+    if (messages.size() == 1) {
+      sentences.add(format("%s, and %s it.", first.asSent(), action));
+      return;
+    }
+    boolean isOneLink = messages.stream().allMatch(one -> one.link().equals(first.link()));
+    sentences.add(
+        format(
+            "%s %s%s, the first%s.",
+            capitalized(action),
+            count(messages.size(), "message"),
+            isOneLink ? format(" from %s to %s", first.src(), first.dest()) : "",
+            first.when()));
+  }
+
+  private static String capitalized(String clause) {
+    boolean startsWithName = Character.isDigit(clause.charAt(1)) || clause.matches("\\w+-\\w+ .*");
+    return startsWithName ? clause : Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
+  }
+
+  // ------------------------------------------------------------------------------------- decisions
+
+  private Optional<Explanation> staleReplies() {
+    List<KvAccess> stale = run.kvAccesses().stream().filter(KvAccess::isStaleRead).toList();
+    if (stale.size() != 1) {
+      return without(STALENESS, Topic.STALE_READ, "If the service always uses its latest state");
+    }
+    return passing(plan.without(plan.named(STALENESS)))
+        .map(control ->
+            confirmed(
+                stale.getFirst().explainStaleRead(),
+                "If the service always uses its latest state",
+                control));
+  }
+
+  private Optional<Explanation> timing(Set<Kind> kinds, Topic topic) {
+    return without(kinds, topic, "With the default timing");
+  }
+
+  private Optional<Explanation> without(Set<Kind> kinds, Topic topic, String condition) {
+    List<Disturbance> removed =
+        disturbances.stream()
+            .filter(one -> one.decision().filter(name -> kinds.contains(name.kind())).isPresent())
+            .toList();
+    boolean areNamed = removed.size() <= MAX_NAMED;
+    Explanation fact =
+        new Explanation(
+            topic,
+            areNamed
+                ? removed.stream().map(one -> capitalized(one.text()) + ".").collect(joining(" "))
+                : format(
+                    topic == Topic.STALE_READ
+                        ? "A service handled %,d requests without regard to its latest state."
+                        : "The timing of %,d events differed from the default.",
+                    removed.size()),
+            removed.stream().filter(_ -> areNamed).flatMap(one -> one.events().stream()).toList());
+    return passing(plan.without(plan.named(kinds)))
+        .map(control -> confirmed(fact, condition, control));
+  }
+
+  // ----------------------------------------------------------------------------------------- races
+
+  /** Tests whether the operations pass if they run one at a time, and in the reverse order. */
+  private Optional<Explanation> race() {
+    List<PlannedOperation> planned = plan.operations();
+    List<Operation> operations = run.operations().filter(one -> !one.isFinal()).toList();
+    // Moving operations would also move them out of the faults, which proves nothing about a race.
+    if (planned.size() < 2
+        || planned.size() > MAX_SPACED_OPERATIONS
+        || operations.size() != planned.size()
+        || !plan.faults().isEmpty()) {
+      return Optional.empty();
+    }
+    long spanNanos = operations.getLast().invokedNanos() - operations.getFirst().invokedNanos();
+    for (long gapNanos : GAPS_NANOS) {
+      if (spanNanos < gapNanos
+          && passing(spaced(planned, gapNanos)).orElse(null) instanceof Plan control) {
+        boolean isSymmetric =
+            planned.size() == 2 && passing(spaced(planned.reversed(), gapNanos)).isPresent();
+        String condition =
+            format(
+                "If they start %s apart%s",
+                Seconds.of(gapNanos), isSymmetric ? ", in either order" : "");
+        return Optional.of(confirmed(describeRace(operations, spanNanos), condition, control));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Plan spaced(List<PlannedOperation> operations, long gapNanos) {
+    long startNanos = plan.operations().getFirst().atNanos();
+    return retimed(
+        IntStream.range(0, operations.size())
+            .mapToObj(index -> operations.get(index).at(startNanos + index * gapNanos))
+            .toList());
+  }
+
+  /** Returns the plan with other operations, and with the same time after the last of them. */
+  private Plan retimed(List<PlannedOperation> operations) {
+    long shiftNanos = operations.getLast().atNanos() - plan.operations().getLast().atNanos();
+    return plan.withOperations(operations).withEnd(plan.endNanos() + shiftNanos);
+  }
+
+  private static Explanation describeRace(List<Operation> operations, long spanNanos) {
+    Operation first = operations.getFirst();
+    Operation last = operations.getLast();
+    String subject =
+        operations.size() > 2
+            ? format("The %d operations", operations.size())
+            : first.node().equals(last.node()) && first.function().equals(last.function())
+                ? format("Two %s operations at %s", first.function(), first.node())
+                : format(
+                    "The %s at %s and the %s at %s",
+                    first.function(), first.node(), last.function(), last.node());
+    boolean overlap =
+        operations.stream()
+            .filter(one -> one != last)
+            .allMatch(one -> one.completedNanos() > last.invokedNanos());
+
+    return new Explanation(
+        Topic.RACE,
+        subject
+            + (overlap
+                ? " overlapped."
+                : format(
+                    " started within %,d ms of each other.",
+                    Math.max(1, Math.ceilDiv(spanNanos, 1_000_000)))),
+        operations.stream().<Event>map(Event.Invoked::new).toList());
+  }
+
+  /** Tests whether an operation races with what the nodes do when they start. */
+  private Optional<Explanation> earlyStart() {
+    long gapNanos = GAPS_NANOS.getLast();
+    Optional<Operation> first = run.operations().filter(one -> !one.isFinal()).findFirst();
+    if (first.isEmpty() || first.get().invokedNanos() >= gapNanos || !plan.faults().isEmpty()) {
+      return Optional.empty();
+    }
+    Explanation fact =
+        new Explanation(
+            Topic.OTHER,
+            format("The first operation started at %s.", first.get().began()),
+            List.of(new Event.Invoked(first.get())));
+    String condition = format("If the clients start %s later", Seconds.of(gapNanos));
+    return passing(
+            retimed(
+                plan.operations().stream().map(one -> one.at(one.atNanos() + gapNanos)).toList()))
+        .map(control -> confirmed(fact, condition, control));
+  }
+}

@@ -1,0 +1,99 @@
+package glomers.bench.explain;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.run.Diagnostic;
+import glomers.bench.run.Evidence;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.run.Validity;
+import glomers.bench.workload.WorkloadKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Explains a verdict. An explanation either names a cause that an experiment has confirmed, or
+ * states what the run recorded. Nodes may encode their data in any way, so no explanation
+ * interprets the contents of messages between nodes.
+ */
+public final class Explainer {
+
+  /** Problems that are worth reporting although the run is valid, most serious first. */
+  private static final List<Function<RecordedRun, Optional<String>>> WARNINGS =
+      List.of(
+          run -> Storm.find(run).map(Explanation::sentence),
+          Storm::resentAfterReply,
+          Causality::valueWithoutPath,
+          ProtocolErrors::typeNeverAnswered,
+          ProtocolErrors::unrequestedKeys);
+
+  private Explainer() {}
+
+  /** Adds what the run recorded to a verdict. A valid verdict gets at most a warning. */
+  public static RunVerdict explained(RunVerdict verdict, RunRecord record) {
+    RecordedRun run = new RecordedRun(record);
+    if (verdict.validity() == Validity.VALID) {
+      return WARNINGS.stream()
+          .map(warning -> warning.apply(run))
+          .filter(Optional::isPresent)
+          .findFirst()
+          .map(text -> verdict.with(new Diagnostic(Diagnostic.Kind.HINT, text.orElseThrow())))
+          .orElse(verdict);
+    }
+    FailedRun failed = new FailedRun(run, verdict.anomalies());
+    return explained(verdict, failed, Optional.empty(), Facts.untested(failed), List.of());
+  }
+
+  /**
+   * Searches for the cause of a failure by experiment, and adds it to the verdict together with
+   * what the run recorded.
+   *
+   * @param record a simulated run, with its messages and its plan
+   * @param experiment simulates a plan, and returns its verdict; UNKNOWN if time has run out
+   * @param isMinimal whether the failure is known to need every fault and decision of its plan
+   */
+  public static RunVerdict tested(
+      RunVerdict verdict,
+      RunRecord record,
+      Function<Plan, Validity> experiment,
+      boolean isMinimal) {
+    FailedRun failed = new FailedRun(new RecordedRun(record), verdict.anomalies());
+    List<Disturbance> all = Disturbance.in(failed.recorded());
+    Optional<Explanation> cause = new Causes(failed, all, experiment).find();
+    return explained(verdict, failed, cause, Facts.find(failed), isMinimal ? all : List.of());
+  }
+
+  /** Returns the first anomaly that replies had proved before a run was aborted. */
+  public static Optional<Anomaly> anomalyBeforeAbort(RunVerdict verdict, RunRecord record) {
+    return new FailedRun(new RecordedRun(record), verdict.anomalies()).anomalyBeforeAbort();
+  }
+
+  private static RunVerdict explained(
+      RunVerdict verdict,
+      FailedRun failed,
+      Optional<Explanation> cause,
+      Optional<Explanation> fact,
+      List<Disturbance> needed) {
+    RunRecord record = failed.recorded().record();
+    List<Explanation> explanations = Stream.concat(cause.stream(), fact.stream()).toList();
+    List<List<String>> sections =
+        List.of(
+            LogExcerpt.exception(failed, explanations),
+            cause.isPresent() ? List.of() : MessageTable.lines(failed.recorded()),
+            LogExcerpt.of(failed, fact));
+    Evidence evidence =
+        new Evidence(
+            explanations,
+            needed.stream().flatMap(one -> one.events().stream()).toList(),
+            needed.stream().filter(one -> one.events().isEmpty()).map(Disturbance::text).toList(),
+            sections);
+    RunVerdict explained =
+        failed.anomalyBeforeAbort().map(verdict::startingWith).orElse(verdict).with(evidence);
+    return Advice.of(explanations, failed.anomaly(), WorkloadKind.of(record.options()))
+        .map(advice -> explained.with(new Diagnostic(Diagnostic.Kind.ADVICE, advice.toString())))
+        .orElse(explained);
+  }
+}

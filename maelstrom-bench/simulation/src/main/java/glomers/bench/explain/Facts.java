@@ -1,0 +1,234 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.history.Operation;
+import glomers.bench.run.Event;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
+import glomers.bench.text.Seconds;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Selects the recorded fact that says most about a failure. A fact makes no claim about a cause.
+ */
+final class Facts {
+
+  /** Operations that a node can complete without any other node. */
+  private static final Set<String> LOCAL_FUNCTIONS = Set.of("echo", "generate");
+
+  /** Contention alone does not keep a cas from succeeding for this long. */
+  private static final long MIN_STUCK_NANOS = 1_000_000_000;
+
+  /** A 64-bit float represents every integer up to this limit exactly. */
+  private static final double MAX_EXACT = 0x1p53;
+
+  private final FailedRun failed;
+  private final RecordedRun run;
+
+  private Facts(FailedRun failed) {
+    this.failed = failed;
+    this.run = failed.recorded();
+  }
+
+  /** Returns an event that is wrong in itself or, failing that, a notable one. */
+  static Optional<Explanation> find(FailedRun failed) {
+    Facts facts = new Facts(failed);
+    RecordedRun run = failed.recorded();
+    return facts
+        .wrongReplyBeforeAbort()
+        .or(() -> ProtocolErrors.ofAbortedRun(run))
+        .or(() -> Optional.of(run).filter(_ -> failed.isAboutAvailability()).flatMap(Storm::find))
+        .or(facts::stuckCas)
+        .or(() -> Onset.of(failed))
+        .or(() -> ProtocolErrors.missingType(run))
+        .or(facts::noMessages)
+        .or(facts::overwrite)
+        .or(() -> ProtocolErrors.reusedId(run))
+        .or(facts::roundedNumbers);
+  }
+
+  /**
+   * Returns a fact about a run on which no experiments were made. It may be a stale read or a
+   * dropped message, which are otherwise named only as confirmed causes.
+   */
+  static Optional<Explanation> untested(FailedRun failed) {
+    Facts facts = new Facts(failed);
+    return find(failed).or(facts::staleRead).or(facts::lastMessageDropped);
+  }
+
+  private Optional<Explanation> wrongReplyBeforeAbort() {
+    return failed
+        .anomalyBeforeAbort()
+        .map(anomaly ->
+            new Explanation(
+                Topic.OTHER,
+                anomaly.reason(),
+                FailedRun.operations(anomaly).reversed().stream()
+                    .limit(Tracer.MAX_REQUIRED_OPERATIONS)
+                    .<Event>map(Event.Invoked::new)
+                    .toList()));
+  }
+
+  /** Finds a key on which a node's cas kept failing while its client waited. */
+  private Optional<Explanation> stuckCas() {
+    if (!run.isComplete() || failed.isAborted() || !failed.isAboutAvailability()) {
+      return Optional.empty();
+    }
+    Map<List<Object>, List<KvAccess>> streaks = new LinkedHashMap<>();
+    for (KvAccess access : run.kvAccesses()) {
+      if (access.isFailedCas() && access.lastWrite().isPresent()) {
+        streaks
+            .computeIfAbsent(
+                List.of(access.request().src(), access.lastWrite().get()), _ -> new ArrayList<>())
+            .add(access);
+      }
+    }
+    for (List<KvAccess> streak : streaks.values()) {
+      Message first = streak.getFirst().request();
+      Message write = streak.getFirst().lastWrite().orElseThrow();
+      long nanos = streak.getLast().request().sentNanos() - first.sentNanos();
+      if (nanos >= MIN_STUCK_NANOS && isWhileClientWaits(first, failed.operations().stream())) {
+        String sentence =
+            format(
+                "%s. Then %,d cas requests of %s on that key failed over %s, the first%s, with no write in between.",
+                write.asSent(), streak.size(), first.src(), Seconds.of(nanos), first.when());
+        return Optional.of(
+            new Explanation(Topic.NO_REPLY, sentence, List.of(write.event(), first.event())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isWhileClientWaits(Message message, Stream<Operation> operations) {
+    return operations.anyMatch(
+        one -> one.node().equals(message.src()) && RecordedRun.isDuring(one, message.sentNanos()));
+  }
+
+  /** Reports a cluster in which an anomaly spans nodes that never communicated. */
+  private Optional<Explanation> noMessages() {
+    boolean isSilent =
+        run.isComplete()
+            && run.serverMessageCount() == 0
+            && !failed.isAboutAvailability()
+            && failed.operations().stream()
+                .noneMatch(one -> LOCAL_FUNCTIONS.contains(one.function()))
+            && spansNodes()
+            && !run.hasForgedSenders();
+    String sentence = "The nodes sent no messages to each other or to a service.";
+    return Optional.of(new Explanation(Topic.NO_REPLICATION, sentence, List.of()))
+        .filter(_ -> isSilent);
+  }
+
+  /** Returns whether the anomaly's operations, or the updates before a final read, span nodes. */
+  private boolean spansNodes() {
+    return Stream.concat(
+                failed.anomaly().stream().flatMap(anomaly -> anomaly.operations().stream()),
+                run.operations().filter(one -> !one.isFinal() && failed.isAboutFinalState()))
+            .map(Operation::node)
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  private Optional<Explanation> overwrite() {
+    return run.kvAccesses().stream()
+        .filter(one -> one.request().sentNanos() <= failed.endNanos() && one.isOverwrite())
+        .filter(one -> isWhileClientWaits(one.request(), run.operations()))
+        .findFirst()
+        .filter(_ -> !failed.isAboutAvailability())
+        .map(KvAccess::explainOverwrite);
+  }
+
+  /** Finds a stale result of a node's last read of a key during the operation that went wrong. */
+  private Optional<Explanation> staleRead() {
+    Map<String, KvAccess> lastReads = new LinkedHashMap<>();
+    List<Operation> last = failed.operations().reversed().stream().limit(1).toList();
+    run.kvAccesses().stream()
+        .filter(one -> isWhileClientWaits(one.request(), last.stream()) && one.isRead())
+        .forEach(one -> lastReads.put(one.location(), one));
+    return lastReads.values().stream()
+        .filter(KvAccess::isStaleRead)
+        .findFirst()
+        .map(KvAccess::explainStaleRead);
+  }
+
+  /**
+   * Finds a dropped message after which its sender had nothing more for the node whose final read
+   * is wrong. If the anomaly is about one write, the message must be the first since that write.
+   */
+  private Optional<Explanation> lastMessageDropped() {
+    if (!failed.isAboutFinalState() || !run.isComplete()) {
+      return Optional.empty();
+    }
+    List<Operation> operations = failed.operations();
+    boolean isAboutOneWrite = failed.anomaly().orElseThrow().subject().hasItems();
+    Map<String, Message> byLink = new LinkedHashMap<>();
+    run.peerMessages()
+        .filter(one -> one.dest().equals(operations.getLast().node()) && !one.isReply())
+        .filter(one -> one.sentNanos() <= failed.endNanos())
+        .filter(one -> !isAboutOneWrite || one.sentNanos() >= operations.getFirst().invokedNanos())
+        .forEach(
+            one -> byLink.merge(one.link(), one, (first, last) -> isAboutOneWrite ? first : last));
+    for (Message message : byLink.values()) {
+      if (message.traced().fate().isMissed()
+          && silenceAfter(message, failed).orElse(null) instanceof String silence) {
+        String sentence =
+            format("%s, and it was %s. %s", message.asSent(), message.fate(), silence);
+        return Optional.of(new Explanation(Topic.LOSS, sentence, List.of(message.event())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Describes a link that carried nothing from a given message until the anomaly had occurred. */
+  static Optional<String> silenceAfter(Message last, FailedRun failed) {
+    if (last.isReply() || last.traced().isCopy() || !last.isBetweenNodes()) {
+      return Optional.empty();
+    }
+    Optional<Message> next = failed.recorded().nextOnLink(last);
+    String duration =
+        next.map(one -> " for " + Seconds.of(one.sentNanos() - last.sentNanos())).orElse("");
+    return Optional.of(format("%s sent nothing more to %s%s.", last.src(), last.dest(), duration))
+        .filter(_ -> next.stream().allMatch(one -> one.sentNanos() > failed.endNanos()));
+  }
+
+  /** Finds a run whose large integers all have no more digits than a 64-bit float holds. */
+  private Optional<Explanation> roundedNumbers() {
+    return failed.operations().stream()
+        .filter(one -> largeNumbers(one.output()).findAny().isPresent())
+        .findFirst()
+        .filter(_ ->
+            run.operations().flatMap(one -> largeNumbers(one.output())).allMatch(Facts::isFloat))
+        .map(one ->
+            new Explanation(
+                Topic.OTHER,
+                format(
+                    "The replies contain integers above 2^53, such as %s, and none of them has more precision than a 64-bit float.",
+                    largeNumbers(one.output()).findFirst().orElseThrow()),
+                List.of(new Event.Invoked(one))));
+  }
+
+  private static Stream<JsonNode> largeNumbers(JsonNode json) {
+    return json.isContainer()
+        ? json.valueStream().flatMap(Facts::largeNumbers)
+        : Stream.of(json)
+            .filter(
+                one -> one.isNumber() && Math.abs(one.numberValue().doubleValue()) >= MAX_EXACT);
+  }
+
+  /** Returns whether a number is unchanged by converting it to a 64-bit float and printing it. */
+  private static boolean isFloat(JsonNode number) {
+    double value = number.numberValue().doubleValue();
+    return !Double.isInfinite(value)
+        && new BigDecimal(Double.toString(value)).compareTo(number.decimalValue()) == 0;
+  }
+}

@@ -1,0 +1,154 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.history.Operation;
+import glomers.bench.network.Packet;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
+import glomers.bench.run.RunRecord.Failure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Finds messages that violate Maelstrom's protocol, or that a common library cannot read. */
+final class ProtocolErrors {
+
+  /** The default limit of Go's {@code bufio.Scanner}, which the official Go library uses. */
+  private static final int SCANNER_LIMIT = 1 << 16;
+
+  private static final int MIN_UNREQUESTED_POLLS = 3;
+
+  private ProtocolErrors() {}
+
+  static Optional<Explanation> ofAbortedRun(RecordedRun run) {
+    return run.record()
+        .failure()
+        .flatMap(failure ->
+            misdirectedInit(run).or(() -> noOutput(run, failure)).or(() -> longLine(run, failure)));
+  }
+
+  private static Explanation about(Message message, String sentence) {
+    return new Explanation(Topic.PROTOCOL, sentence, List.of(message.event()));
+  }
+
+  /** Finds an {@code init_ok} that is not addressed to a client, in a run whose setup failed. */
+  private static Optional<Explanation> misdirectedInit(RecordedRun run) {
+    return run.messages()
+        .filter(one -> one.type().equals("init_ok") && !Packet.isClient(one.dest()))
+        .findFirst()
+        .filter(_ -> run.endNanos() == 0)
+        .map(one ->
+            about(
+                one,
+                format(
+                    "A node sent init_ok with \"src\":\"%s\" and \"dest\":\"%s\", so it did not reach the client.",
+                    one.src(), one.dest())));
+  }
+
+  /** Reports a setup that timed out before any node had sent a message. */
+  private static Optional<Explanation> noOutput(RecordedRun run, Failure failure) {
+    boolean isSilent =
+        run.isComplete()
+            && failure.isCrash()
+            && failure.ended().isEmpty()
+            && run.messages().allMatch(one -> one.isFromClient() && one.type().equals("init"))
+            && !run.hasForgedSenders();
+    String sentence =
+        "No node sent any message, not even init_ok. A message counts as sent only after the program has written a newline and flushed STDOUT.";
+    return Optional.of(new Explanation(Topic.PROTOCOL, sentence, List.of())).filter(_ -> isSilent);
+  }
+
+  /** Finds a very long message that a node received after its last reply, before it exited. */
+  private static Optional<Explanation> longLine(RecordedRun run, Failure failure) {
+    return run.unansweredTail(failure.ended()).stream()
+        .filter(one -> one.traced().json().length() > SCANNER_LIMIT)
+        .findFirst()
+        .map(one ->
+            new Explanation(
+                Topic.LONG_LINE,
+                format(
+                    "After its last reply, %s received %s, a line of %,d characters.",
+                    one.dest(), one.asReceived(), one.traced().json().length()),
+                List.of(one.event())));
+  }
+
+  /** Finds messages without a type, unless their receivers handle such messages successfully. */
+  static Optional<Explanation> missingType(RecordedRun run) {
+    List<Message> untyped =
+        run.serverMessages().filter(one -> one.type().isEmpty() && !one.isReply()).toList();
+    // A reply of type _ok comes from a default handler that appends _ok to any type.
+    boolean isHandled =
+        untyped.stream()
+            .flatMap(one -> one.reply().stream())
+            .anyMatch(reply -> !reply.isError() && !reply.type().equals("_ok"));
+    return untyped.stream()
+        .findFirst()
+        .filter(_ -> !isHandled)
+        .map(one -> about(one, one.asSent() + ", a body without a \"type\" string."));
+  }
+
+  /** Finds two different requests that had the same {@code msg_id} and were pending together. */
+  static Optional<Explanation> reusedId(RecordedRun run) {
+    Map<String, Message> previous = new HashMap<>();
+    for (Message request : run.serverMessages().filter(Message::isRequest).toList()) {
+      Message other = previous.put(request.link() + " " + request.id(), request);
+      if (other != null
+          && other.reply().filter(reply -> reply.arrivedNanos() > request.sentNanos()).isPresent()
+          && !other.payload().equals(request.payload())
+          && !run.wasStopped(request.src(), other.sentNanos(), request.sentNanos())) {
+        String sentence =
+            format(
+                "%s sent %s two requests with msg_id %s before either reply had arrived: %s and %s.",
+                request.src(), request.dest(), request.id(), other.text(), request.text());
+        return Optional.of(
+            new Explanation(Topic.PROTOCOL, sentence, List.of(other.event(), request.event())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Finds a type of request that always timed out, which the checkers may tolerate. */
+  static Optional<String> typeNeverAnswered(RecordedRun run) {
+    if (!run.isComplete()
+        || run.record().isDisturbed()
+        || run.operations().noneMatch(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER)) {
+      return Optional.empty();
+    }
+    Map<String, List<Message>> byType = new LinkedHashMap<>();
+    run.messages()
+        .filter(one -> one.isFromClient() && one.hasArrived())
+        .forEach(one -> byType.computeIfAbsent(one.type(), _ -> new ArrayList<>()).add(one));
+    return byType.values().stream()
+        .filter(requests -> requests.stream().allMatch(one -> one.reply().isEmpty()))
+        .findFirst()
+        .map(requests ->
+            format(
+                "No %s request got a reply (%,d sent). %s.",
+                requests.getFirst().type(), requests.size(), requests.getFirst().asSent()));
+  }
+
+  /** Finds polls that return messages of keys which the client did not request. */
+  static Optional<String> unrequestedKeys(RecordedRun run) {
+    List<Operation> polls =
+        run.succeeded("poll").filter(poll -> unrequestedKey(poll).isPresent()).toList();
+    return polls.stream()
+        .findFirst()
+        .filter(_ -> polls.size() >= MIN_UNREQUESTED_POLLS)
+        .map(first ->
+            format(
+                "%,d polls returned keys that the client had not requested, first key %s from %s at %s.",
+                polls.size(), unrequestedKey(first).orElseThrow(), first.node(), first.began()));
+  }
+
+  private static Optional<String> unrequestedKey(Operation poll) {
+    JsonNode logs = poll.output().path("msgs");
+    return logs.propertyNames().stream()
+        .filter(key -> !logs.get(key).isEmpty() && !poll.input().path("offsets").has(key))
+        .findFirst();
+  }
+}

@@ -1,0 +1,290 @@
+package glomers.bench.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.client.Invocation;
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.fixture.Explanations;
+import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.fixture.SmallNode.Incoming;
+import glomers.bench.json.Json;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.DecisionName;
+import glomers.bench.run.Event;
+import glomers.bench.run.Plan;
+import glomers.bench.run.PlannedOperation;
+import glomers.bench.run.RunChecker;
+import glomers.bench.run.RunVerdict;
+import glomers.bench.run.SeedTest;
+import glomers.bench.search.SeedRun;
+import glomers.bench.text.Seconds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Tests that a cause is named only if an experiment confirms it, and that the trace shows it. */
+final class CausesTest {
+
+  private static SeedTest test(
+      String workload, int nodes, String options, Consumer<SmallNode> node) {
+    return new SeedTest(
+        TestOptions.defaults(workload, nodes).withSeed(1).with("--recovery 1 " + options),
+        SmallNode.program(node),
+        List.of());
+  }
+
+  private static String screen(SeedRun run) {
+    Explanations.assertTraced(run);
+    return String.join(
+            "\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES))
+        .replaceAll(" +", " ");
+  }
+
+  private static String shrunkScreen(SeedTest test) {
+    SeedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
+    Explanations.assertDisturbancesTraced(run);
+    Explanations.assertCausesConfirmed(run, test.program());
+    return screen(run);
+  }
+
+  private static void read(SmallNode node, String service, String key, LongConsumer then) {
+    node.ask(service, reply -> then.accept(reply.path("value").asLong(0)), "read", "key", key);
+  }
+
+  private static void write(SmallNode node, String service, String key, long value, Runnable then) {
+    node.ask(service, _ -> then.run(), "write", "key", key, "value", value);
+  }
+
+  /** Adds with a cas, and retries until it succeeds. */
+  private static void add(SmallNode node, String service, Incoming add) {
+    read(
+        node,
+        service,
+        "sum",
+        sum ->
+            node.ask(
+                service,
+                reply -> {
+                  if (reply.has("code")) {
+                    add(node, service, add);
+                  } else {
+                    add.reply();
+                  }
+                },
+                SmallNode.body(
+                        "cas", "key", "sum", "from", sum, "to", sum + add.get("delta").asLong())
+                    .put("create_if_not_exists", true)));
+  }
+
+  private static void readsFrom(SmallNode node, String service) {
+    node.on("read", read -> read(node, service, "sum", sum -> read.reply("value", sum)));
+  }
+
+  private static final Consumer<SmallNode> WITHOUT_CAS =
+      node -> {
+        readsFrom(node, "lin-kv");
+        node.on(
+            "add",
+            add ->
+                read(
+                    node,
+                    "lin-kv",
+                    "sum",
+                    sum ->
+                        write(node, "lin-kv", "sum", sum + add.get("delta").asLong(), add::reply)));
+      };
+
+  @Test
+  void a_race_is_confirmed_by_running_its_operations_in_both_orders() {
+    assertThat(
+            shrunkScreen(
+                test("g-counter", 2, "--time-limit 1 --rate 30 --latency 10", WITHOUT_CAS)))
+        .contains("If they start 1 s apart, in either order, the same run passes.")
+        .contains("n0 → lin-kv read sum", "n1 → lin-kv read sum")
+        .contains("n0 → lin-kv write key=sum", "n1 → lin-kv write key=sum");
+  }
+
+  @Test
+  void without_experiments_an_overwrite_is_a_fact_whose_events_open_the_timeline() {
+    SeedRun run =
+        SeedRun.recorded(
+            test("g-counter", 3, "--time-limit 1 --rate 30 --latency 10", WITHOUT_CAS));
+    Event first = run.verdict().evidence().events().getFirst();
+    assertThat(screen(run))
+        .containsPattern(
+            "^ - n. wrote \\d+ to key \"sum\" in lin-kv at " + Seconds.of(first.timeNanos()))
+        .doesNotContain("passes");
+  }
+
+  @Test
+  void a_stale_read_is_confirmed_and_an_initial_write_of_zero_is_not_named() {
+    Consumer<SmallNode> trustsSeqKv =
+        node -> {
+          node.on(
+              "init",
+              init ->
+                  read(node, "seq-kv", "sum", _ -> write(node, "seq-kv", "sum", 0, init::reply)));
+          node.on("add", add -> add(node, "seq-kv", add));
+          readsFrom(node, "seq-kv");
+        };
+    SeedTest test = test("g-counter", 3, "--time-limit 1 --rate 100", trustsSeqKv);
+    assertThat(screen(SeedRun.recorded(test))).doesNotContain("wrote 0");
+    assertThat(shrunkScreen(test))
+        .contains("If the service always uses its latest state, the same run passes.", "stale")
+        .doesNotContain("wrote 0");
+  }
+
+  @Test
+  void a_delay_is_confirmed_and_shown_with_its_length() {
+    Consumer<SmallNode> swallowsTimeouts =
+        node -> {
+          readsFrom(node, "lin-kv");
+          node.on(
+              "add",
+              add -> {
+                var isDone = new AtomicBoolean();
+                read(
+                    node,
+                    "lin-kv",
+                    "sum",
+                    sum -> {
+                      if (!isDone.getAndSet(true)) {
+                        write(node, "lin-kv", "sum", sum + add.get("delta").asLong(), add::reply);
+                      }
+                    });
+                node.after(
+                    100,
+                    () -> {
+                      if (!isDone.getAndSet(true)) {
+                        add.reply();
+                      }
+                    });
+              });
+        };
+
+    Plan calm =
+        test("g-counter", 1, "--time-limit 1 --rate 5 --service-delay 1", swallowsTimeouts)
+            .toPlan();
+    Plan add =
+        calm.withOperations(
+            List.of(new PlannedOperation(0, 0, new Invocation("add", Json.number(1)))));
+
+    Plan delayed =
+        add.deciding(all -> all.put(new DecisionName(Kind.HOLD, "n0>lin-kv", 0, 0), 300_000_000L));
+    assertThat(shrunkScreen(SeedTest.of(delayed, SmallNode.program(swallowsTimeouts))))
+        .contains("and it was delayed by 300.00 ms. With the default timing, the same run passes.")
+        .containsPattern("n0 → lin-kv read sum .*delayed by 300.00 ms");
+  }
+
+  @Test
+  void a_dropped_message_is_not_named_if_the_run_also_fails_without_it() {
+    Consumer<SmallNode> storesNothing =
+        node -> {
+          node.on(
+              "broadcast",
+              broadcast -> {
+                node.others.forEach(
+                    other -> node.send(other, "gossip", "value", broadcast.get("message")));
+                broadcast.reply();
+              });
+          node.on("read", read -> read.reply("messages", List.of()));
+        };
+    SeedRun run =
+        SeedRun.recorded(test("broadcast", 2, "--time-limit 1 --loss 0.9", storesNothing));
+    RunVerdict tested =
+        Explainer.tested(
+            RunChecker.check(run.record()),
+            run.record(),
+            plan -> Runs.outcome(SeedTest.of(plan, SmallNode.program(storesNothing))).validity(),
+            false);
+    assertThat(run.record().isDisturbed()).isTrue();
+    assertThat(tested.causes()).isEmpty();
+  }
+
+  @Test
+  void ids_that_repeat_within_a_second_are_explained_by_their_distance() {
+    Consumer<SmallNode> usesSeconds =
+        node ->
+            node.on(
+                "generate",
+                generate ->
+                    node.after(200, () -> generate.reply("id", node.name + node.millis() / 1000)));
+    assertThat(shrunkScreen(test("unique-ids", 1, "--time-limit 2 --rate 100", usesSeconds)))
+        .contains("Two generate operations at n0 started within 201 ms", "If they start 1 s apart");
+  }
+
+  @Test
+  void a_wrong_reply_is_not_hidden_by_a_later_crash() {
+    Consumer<SmallNode> wrongThenDead =
+        node -> {
+          var count = new AtomicInteger();
+          node.on(
+              "echo",
+              echo -> {
+                if (count.incrementAndGet() == 4) {
+                  node.exit("out of buffers");
+                }
+                echo.reply("echo", count.get() == 2 ? "stale buffer" : echo.get("echo"));
+              });
+        };
+    SeedTest test = test("echo", 1, "--time-limit 5", wrongThenDead);
+    assertThat(List.of(screen(SeedRun.recorded(test)), shrunkScreen(test)))
+        .allSatisfy(screen ->
+            assertThat(screen).containsSubsequence("wrong-echo", "stale buffer", "out of buffers"));
+  }
+
+  @Test
+  void a_write_that_was_in_progress_at_a_crash_is_not_mistaken_for_an_invented_value() {
+    Consumer<SmallNode> neverAcknowledges =
+        node -> {
+          List<JsonNode> values = new ArrayList<>();
+          node.on("broadcast", broadcast -> values.add(broadcast.get("message")));
+          node.on("read", read -> read.reply("messages", values));
+          node.after(1000, () -> node.exit("out of buffers"));
+        };
+    SeedRun run =
+        SeedRun.recorded(
+            test("broadcast", 1, "--time-limit 5 --rate 50 --concurrency 20", neverAcknowledges));
+    assertThat(run.verdict().anomalyCounts()).containsKey("invented");
+    assertThat(screen(run)).doesNotContain("invented");
+  }
+
+  @Test
+  void an_unanswered_setup_request_is_shown_with_its_msg_id() {
+    SeedRun run =
+        SeedRun.recorded(
+            test("broadcast", 1, "--time-limit 1", node -> node.on("topology", _ -> {})));
+    assertThat(screen(run)).contains("n0 received topology with msg_id 1");
+  }
+
+  @Test
+  void the_history_names_the_node_that_was_asked_although_another_one_replied() {
+    Consumer<SmallNode> forwards =
+        node -> {
+          node.on(
+              "echo",
+              echo ->
+                  node.send(
+                      node.others.getFirst(), "answer", "client", echo.src, "request", echo.body));
+          node.on(
+              "answer",
+              answer ->
+                  node.send(
+                      answer.get("client").stringValue(),
+                      "echo_ok",
+                      "echo",
+                      answer.get("request").path("echo"),
+                      "in_reply_to",
+                      answer.get("request").path("msg_id")));
+        };
+    assertThat(SeedRun.recorded(test("echo", 2, "--time-limit 1", forwards)).record().history())
+        .isNotEmpty()
+        .allMatch(one -> one.isOk() && one.node().equals("n" + one.process()));
+  }
+}

@@ -1,0 +1,318 @@
+package glomers.bench.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Subject;
+import glomers.bench.fixture.Scenes;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage.Fate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests each recorded fact and each warning on a minimal synthetic run. */
+final class FactsTest {
+
+  private final Scenes scenes = new Scenes();
+  private int lastId;
+
+  private void sent(int millis, String src, String dest, Fate fate, String body) {
+    scenes.sent(millis, millis, src, dest, fate, body.replace('\'', '"'));
+  }
+
+  private void sent(int millis, String src, String dest, String body) {
+    sent(millis, src, dest, Fate.DELIVERED, body);
+  }
+
+  private void exchange(int millis, String node, String service, String request, String reply) {
+    sent(millis, node, service, "{%s,'key':'sum','msg_id':%d}".formatted(request, ++lastId));
+    sent(millis, service, node, "{%s,'in_reply_to':%d}".formatted(reply, lastId));
+  }
+
+  private void read(int millis, String node, int value) {
+    exchange(millis, node, "seq-kv", "'type':'read'", "'type':'read_ok','value':" + value);
+  }
+
+  private void write(int millis, String node, int value) {
+    exchange(millis, node, "seq-kv", "'type':'write','value':" + value, "'type':'write_ok'");
+  }
+
+  private void cas(int millis, String node, String replyType) {
+    exchange(millis, node, "lin-kv", "'type':'cas','from':0,'to':1", "'type':'" + replyType + "'");
+  }
+
+  private Anomaly wrongSum() {
+    return scenes.anomaly("wrong-sum", "The sum is wrong.", scenes.history().size() - 1);
+  }
+
+  private Anomaly lost() {
+    return scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
+  }
+
+  // -------------------------------------------------------------------------------------- protocol
+
+  @Test
+  void a_message_without_a_type_is_reported() {
+    sent(1, "n0", "n1", "{'message':7}");
+    assertThat(scenes.facts())
+        .containsExactly(
+            "n0 sent {\"message\":7} to n1 at 0.001 s, a body without a \"type\" string.");
+  }
+
+  @Test
+  void a_node_that_blocks_its_reader_thread_on_an_rpc_is_reported_as_silent() {
+    scenes.unanswered(1, 0, "n0", "add", "1").unanswered(10, 1, "n0", "add", "1");
+    sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
+    read(2, "n0", 4);
+    sent(9, "n1", "n0", "{'type':'ping'}");
+    sent(10, "c1", "n0", "{'type':'add','delta':1,'msg_id':1}");
+    assertThat(scenes.report())
+        .contains(
+            "n0 fell silent: it sent its last message at 0.002 s, although it received 2 more messages.",
+            "0.002 s n0 → seq-kv read sum → read_ok 4 its last message");
+  }
+
+  @Test
+  void an_unanswered_request_is_described_by_its_message_type_not_its_operation() {
+    scenes.succeeded(0, 2, "n0", "assign", "{}", "{}").unanswered(1, 0, "n0", "assign", "{}");
+    sent(1, "c0", "n0", "{'type':'list_committed_offsets','msg_id':1}");
+    assertThat(scenes.report())
+        .contains(
+            "n0 received “list_committed_offsets” from c0 at 0.001 s, and sent no matching reply",
+            "list_committed_offsets 1 sent: 1 without a reply");
+  }
+
+  @Test
+  void the_trace_of_an_unanswered_request_shows_the_rpc_that_followed_it() {
+    scenes.unanswered(1, 0, "n0", "add", "1").amongOthers();
+    sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
+    sent(2, "n0", "n1", "{'type':'tell','delta':1,'msg_id':1}");
+    assertThat(scenes.report()).contains("0.002 s n0 → n1 tell 1 no reply");
+  }
+
+  @Test
+  void a_message_type_that_its_receiver_rejects_is_reported() {
+    sent(1, "n0", "n1", "{'type':'gossip','message':7,'msg_id':1}");
+    sent(2, "n1", "n0", "{'type':'error','code':10,'in_reply_to':1}");
+    assertThat(scenes.report())
+        .contains(
+            "n0 sent “gossip 7” to n1 at 0.001 s, which replied “error 10”.",
+            "n0 → n1 gossip 1 sent (message=7): 1 error 10");
+  }
+
+  @Test
+  void two_pending_requests_with_the_same_msg_id_are_reported() {
+    sent(1, "n0", "seq-kv", "{'type':'read','key':'a','msg_id':1}");
+    sent(2, "n0", "seq-kv", "{'type':'read','key':'b','msg_id':1}");
+    sent(3, "seq-kv", "n0", "{'type':'read_ok','value':1,'in_reply_to':1}");
+    assertThat(scenes.facts())
+        .containsExactly(
+            "n0 sent seq-kv two requests with msg_id 1 before either reply had arrived: “read a” and “read b”.");
+  }
+
+  // ---------------------------------------------------------------------------------------- storms
+
+  private void repeat(int gapMillis) {
+    scenes.succeeded(0, 0, "n0", "add", "7", "null");
+    for (int i = 0; i < 120; i++) {
+      sent(i * gapMillis, "n0", "n1", "{'type':'gossip','message':7}");
+    }
+  }
+
+  @Test
+  void resending_a_message_without_a_pause_is_a_storm() {
+    repeat(1);
+    assertThat(scenes.warnings())
+        .containsExactly(
+            "Message storm of 120 gossip messages: n0 sent “gossip 7” to n1 at 0 s, and 119 more times.");
+  }
+
+  @Test
+  void gossip_four_times_a_second_is_not_a_storm() {
+    repeat(250);
+    assertThat(scenes.warnings()).isEmpty();
+  }
+
+  @Test
+  void a_storm_is_not_reported_for_a_wrong_reply() {
+    repeat(1);
+    scenes.finalOk(200, 0, "n0", "read", "null", "9");
+    assertThat(scenes.facts(wrongSum())).isEmpty();
+  }
+
+  @Test
+  void a_storm_names_the_other_nodes_that_send_the_same_body() {
+    for (int hop = 0; hop < 120; hop++) {
+      sent(hop, "n" + hop % 3, "n" + (hop + 1) % 3, "{'type':'gossip','message':7}");
+    }
+    assertThat(scenes.warnings().getFirst()).endsWith("n1 and n2 sent the same body.");
+  }
+
+  @Test
+  void replying_to_errors_with_errors_is_a_storm() {
+    sent(0, "n0", "n1", "{'type':'hello','msg_id':1}");
+    for (int hop = 1; hop < 40; hop++) {
+      String body = "{'type':'error','code':10,'msg_id':%d,'in_reply_to':%d}";
+      sent(hop, "n" + hop % 2, "n" + (hop + 1) % 2, body.formatted(hop + 1, hop));
+    }
+    assertThat(scenes.warnings().getFirst()).contains("“error 10”", "chain of 40 messages");
+    assertThat(scenes.report()).contains("error (a reply) 38 sent (code=10): 38 error 10");
+  }
+
+  // -------------------------------------------------------------------------------------- warnings
+
+  @Test
+  void a_value_that_no_message_could_have_carried_causes_a_warning() {
+    scenes
+        .fault(0, "partition", true, "one n0 | n1")
+        .succeeded(100, 0, "n0", "broadcast", "2", "null")
+        .succeeded(300, 1, "n1", "read", "null", "[2]");
+    sent(0, "n0", "n1", "{'type':'batch'}");
+    assertThat(scenes.warnings().getFirst())
+        .startsWith(
+            "n1 returned value 2 at 0.301 s, although no chain of messages had reached it from n0");
+
+    // Any chain of messages could have carried the value, whatever their content.
+    sent(150, "n0", "n2", "{'type':'bits','set':'BA=='}");
+    sent(160, "n2", "n1", "{'type':'bits','set':'BA=='}");
+    assertThat(scenes.warnings()).isEmpty();
+  }
+
+  @Test
+  void resending_an_acknowledged_request_causes_a_warning() {
+    for (int i = 0; i < 15; i++) {
+      sent(500 * i, "n0", "n1", "{'type':'gossip','message':7,'msg_id':5}");
+      sent(500 * i + 1, "n1", "n0", "{'type':'gossip_ok','in_reply_to':5}");
+    }
+    assertThat(scenes.warnings())
+        .containsExactly(
+            "n0 kept resending “gossip 7” to n1 with msg_id 5, although the reply was delivered at 0.001 s.");
+  }
+
+  @Test
+  void a_request_type_that_is_never_answered_causes_a_warning() {
+    scenes.unanswered(1, 0, "n0", "assign", "{}");
+    sent(1, "c0", "n0", "{'type':'list','msg_id':1}");
+    assertThat(scenes.warnings().getFirst()).startsWith("No list request got a reply (1 sent).");
+
+    sent(2, "c1", "n0", "{'type':'list','msg_id':1}");
+    sent(3, "n0", "c1", "{'type':'error','code':11,'in_reply_to':1}");
+    assertThat(scenes.warnings()).isEmpty();
+  }
+
+  // -------------------------------------------------------------------------------------- services
+
+  private List<String> factsAfterTwoWrites(int first, int second) {
+    read(1, "n0", 0);
+    read(2, "n1", 0);
+    write(3, "n0", first);
+    write(4, "n1", second);
+    scenes.succeeded(4, 1, "n1", "add", "7", "null").finalOk(100, 0, "n0", "read", "null", "7");
+    return scenes.facts(wrongSum());
+  }
+
+  @Test
+  void overwriting_a_value_that_the_writer_had_not_read_is_reported() {
+    assertThat(factsAfterTwoWrites(5, 7))
+        .containsExactly(
+            "n1 wrote 7 to key \"sum\" in seq-kv at 0.004 s, after n0 had written 5 at 0.003 s. n1's last read of that key, at 0.002 s, had returned 0.");
+  }
+
+  @Test
+  void two_equal_updates_of_the_same_value_are_reported() {
+    assertThat(factsAfterTwoWrites(5, 5))
+        .singleElement()
+        .asString()
+        .startsWith("n1 wrote 5 to key \"sum\" in seq-kv at 0.004 s, after n0 had written 5");
+  }
+
+  @Test
+  void creating_a_key_twice_with_the_same_value_is_not_reported() {
+    sent(2, "n1", "seq-kv", "{'type':'read','key':'sum','msg_id':99}");
+    sent(2, "seq-kv", "n1", "{'type':'error','code':20,'in_reply_to':99}");
+    write(3, "n0", 0);
+    write(4, "n1", 0);
+    scenes.succeeded(4, 1, "n1", "add", "7", "null").finalOk(100, 0, "n0", "read", "null", "0");
+    assertThat(scenes.facts(wrongSum())).isEmpty();
+  }
+
+  @Test
+  void a_stale_read_during_the_wrong_operation_is_reported() {
+    write(1, "n1", 5);
+    write(2, "n1", 7);
+    read(100, "n0", 5);
+    scenes.finalOk(100, 0, "n0", "read", "null", "5");
+    assertThat(scenes.facts(wrongSum()))
+        .containsExactly(
+            "n0 read key \"sum\" in seq-kv at 0.1 s and got 5, although n1 had written 7 at 0.002 s.");
+  }
+
+  private void contendForALock() {
+    cas(1, "n1", "cas_ok");
+    for (int i = 1; i <= 5; i++) {
+      cas(300 * i, "n0", "error");
+    }
+  }
+
+  @Test
+  void a_cas_that_keeps_failing_while_a_client_waits_is_reported() {
+    contendForALock();
+    scenes.unanswered(0, 0, "n0", "txn", "[[\"w\",1,7]]");
+    assertThat(scenes.facts(scenes.anomaly("unavailable", "Too few.", 0)))
+        .containsExactly(
+            "n1 sent “cas from=0 to=1 key=sum” to lin-kv at 0.001 s. Then 5 cas requests of n0 on that key failed over 1.2 s, the first at 0.3 s, with no write in between.");
+  }
+
+  @Test
+  void a_cas_that_keeps_failing_is_not_reported_for_a_wrong_sum() {
+    contendForALock();
+    scenes.unanswered(0, 0, "n0", "add", "1").finalOk(9_000, 0, "n0", "read", "null", "7");
+    assertThat(scenes.facts(wrongSum())).isEmpty();
+  }
+
+  // ----------------------------------------------------------------------------------- replication
+
+  @Test
+  void a_cluster_without_any_messages_is_reported() {
+    scenes.succeeded(1, 1, "n1", "add", "7", "null").finalOk(100, 0, "n0", "read", "null", "0");
+    sent(1, "c1", "n1", "{'type':'add','delta':7,'msg_id':1}");
+    assertThat(scenes.facts(wrongSum()))
+        .containsExactly("The nodes sent no messages to each other or to a service.");
+  }
+
+  @Test
+  void a_dropped_message_is_reported_only_if_nothing_followed_it_in_any_encoding() {
+    scenes
+        .succeeded(1, 0, "n0", "broadcast", "7", "null")
+        .finalOk(100, 1, "n1", "read", "null", "[]");
+    sent(2, "n0", "n1", Fate.CUT, "{'type':'gossip','message':7}");
+    assertThat(scenes.facts(lost()))
+        .containsExactly(
+            "n0 sent “gossip 7” to n1 at 0.002 s, and it was dropped by a partition. n0 sent nothing more to n1.");
+
+    sent(50, "n0", "n1", "{'type':'gossip','bits':'gA=='}");
+    assertThat(scenes.facts(lost())).isEmpty();
+  }
+
+  @Test
+  void a_message_that_follows_the_final_read_bounds_the_silence() {
+    scenes
+        .succeeded(1, 0, "n0", "broadcast", "7", "null")
+        .finalOk(100, 1, "n1", "read", "null", "[]");
+    sent(2, "n0", "n1", Fate.LOST, "{'type':'gossip','message':7}");
+    sent(502, "n0", "n1", "{'type':'gossip','message':1000000}");
+    assertThat(scenes.facts(lost()).getFirst()).endsWith("n0 sent nothing more to n1 for 0.5 s.");
+  }
+
+  @Test
+  void large_integers_with_the_precision_of_a_float_are_reported() {
+    scenes
+        .succeeded(1, 0, "n0", "generate", "null", "9007199254740992")
+        .succeeded(50, 1, "n0", "generate", "null", "9007199254740992");
+    Anomaly twice = scenes.anomaly("duplicate-id", "Twice.", 0, 1);
+    assertThat(scenes.facts(twice).getFirst()).contains("above 2^53, such as 9007199254740992");
+
+    scenes.succeeded(60, 1, "n0", "generate", "null", "9007199254740993");
+    assertThat(scenes.facts(twice)).isEmpty();
+  }
+}
