@@ -132,6 +132,13 @@ final class ShrinkerTest {
     assertThat(unfinished.text().getFirst())
         .startsWith("Not shrunk: 4 nodes")
         .doesNotContain("delay");
+
+    var partial =
+        new Shrunk(
+            unfinished.plan(), unfinished.run(), unfinished.anomaly(), 1, 1, Shrunk.Extent.PARTIAL);
+    assertThat(partial.headline())
+        .startsWith("Partly shrunk failing run: 4 nodes")
+        .doesNotContain("delay");
   }
 
   @Test

@@ -118,7 +118,8 @@ final class EditorTest {
             "'cas', key, from, to, create_if_not_exists: true", "'write', key, value: to"));
     site.click("Check my node");
     assertThat(site.await("#judged", FINISHED))
-        .contains("Failed the quick check", "Smallest failing run", "the same run passes");
+        .contains("Failed the quick check", "Smallest failing run", "the same run passes")
+        .containsPattern("offset 0 holds different messages");
   }
 
   @Test
