@@ -273,6 +273,13 @@ public final class Tracer {
             serverMessages().filter(one -> one.traced().fate().isMissed()))
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
 
+    List<Message> writes =
+        serverMessages()
+            .filter(
+                one -> one.isToService() && one.hasArrived() && KvAccess.written(one).isPresent())
+            .toList();
+    last(writes, MAX_WRITES).forEach(one -> builder.add(one.traced(), Relevance.RELATED));
+
     Stream.of(
             ordinary.stream().flatMap(one -> Stream.concat(during(one), firstSentAfter(one))),
             shown.stream().flatMap(one -> last(during(one).toList(), MAX_MESSAGES).stream()),
