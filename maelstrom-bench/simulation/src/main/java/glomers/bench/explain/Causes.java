@@ -16,6 +16,7 @@ import glomers.bench.run.FaultEvent;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import glomers.bench.run.Validity;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +44,10 @@ final class Causes {
 
   private static final Set<Kind> STALENESS = Set.of(Kind.LAG, Kind.REPLICAS);
 
-  /** The decisions that shift events by small amounts, as scheduling does on a real machine. */
-  private static final Set<Kind> JITTER =
+  /** The decisions that shift events in time, as a real network and a real scheduler do. */
+  private static final Set<Kind> TIMING =
       Set.of(
+          Kind.HOLD,
           Kind.LATENCY,
           Kind.HANDLING,
           Kind.REACTION,
@@ -77,10 +79,10 @@ final class Causes {
     }
     return faults()
         .or(this::staleReplies)
-        .or(() -> timing(Set.of(Kind.HOLD), Topic.DELAY))
+        .or(this::delays)
         .or(this::race)
         .or(this::earlyStart)
-        .or(() -> timing(JITTER, Topic.RACE));
+        .or(() -> without(TIMING, Topic.RACE, "With the default timing"));
   }
 
   /** Simulates a variant of the plan, and returns the variant if it passes. */
@@ -120,7 +122,8 @@ final class Causes {
   private Optional<Explanation> describeFaults() {
     List<Message> cut = messages(one -> one.fate() == Fate.CUT);
     List<Message> lost = messages(one -> one.fate() == Fate.LOST);
-    List<Message> copies = messages(TracedMessage::isCopy);
+    List<Message> retries = messages(one -> one.isCopy() && one.involvesClient());
+    List<Message> duplicates = messages(one -> one.isCopy() && !one.involvesClient());
     List<FaultEvent> starts =
         run.record().faults().stream()
             .filter(one -> one.isStart() && (cut.isEmpty() || !one.isPartition()))
@@ -140,24 +143,16 @@ final class Causes {
             : "a partition";
     describe(cut, partitions + " dropped", sentences, events);
     describe(lost, "the network lost", sentences, events);
-    describe(
-        copies,
-        copies.stream().allMatch(Message::isFromClient)
-            ? "the client retried"
-            : "the network duplicated",
-        sentences,
-        events);
-    Stream.concat(cut.stream(), lost.stream())
-        .flatMap(dropped -> Facts.silenceAfter(dropped, failed).stream())
-        .findFirst()
-        .ifPresent(sentences::add);
+    describeSilence(Stream.concat(cut.stream(), lost.stream()).toList(), sentences, events);
+    describe(retries, "the client retried", sentences, events);
+    describe(duplicates, "the network duplicated", sentences, events);
 
     Topic topic =
         starts.stream().anyMatch(one -> one.kind().takesMemory())
             ? Topic.RESTART
             : !cut.isEmpty() || !lost.isEmpty()
                 ? Topic.LOSS
-                : copies.isEmpty() ? Topic.OTHER : Topic.DUPLICATION;
+                : retries.isEmpty() && duplicates.isEmpty() ? Topic.OTHER : Topic.DUPLICATION;
     return Optional.of(new Explanation(topic, String.join(" ", sentences), events))
         .filter(_ -> !sentences.isEmpty());
   }
@@ -167,7 +162,7 @@ final class Causes {
   }
 
   private static String describe(FaultEvent start) {
-    String nodes = String.join(" and ", start.nodes());
+    String nodes = PlainText.list(start.nodes(), start.nodes().size());
     String time = Seconds.of(start.timeNanos());
     return switch (start.kind()) {
       case KILL -> format("The nemesis killed %s at %s.", nodes, time);
@@ -201,6 +196,18 @@ final class Causes {
             first.when()));
   }
 
+  /** Adds a sentence about a dropped message that nothing followed on its link, if there is one. */
+  private void describeSilence(List<Message> dropped, List<String> sentences, List<Event> events) {
+    for (Message last : dropped) {
+      if (Facts.silenceAfter(last, failed).orElse(null) instanceof String silence) {
+        sentences.add(
+            dropped.size() == 1 ? silence : format("After the one%s, %s", last.when(), silence));
+        events.add(last.event());
+        return;
+      }
+    }
+  }
+
   private static String capitalized(String clause) {
     boolean startsWithName = Character.isDigit(clause.charAt(1)) || clause.matches("\\w+-\\w+ .*");
     return startsWithName ? clause : Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
@@ -221,8 +228,10 @@ final class Causes {
                 control));
   }
 
-  private Optional<Explanation> timing(Set<Kind> kinds, Topic topic) {
-    return without(kinds, topic, "With the default timing");
+  private Optional<Explanation> delays() {
+    Set<Kind> kinds = Set.of(Kind.HOLD);
+    boolean isOne = plan.named(kinds).size() == 1;
+    return without(kinds, Topic.DELAY, isOne ? "Without the delay" : "Without these delays");
   }
 
   private Optional<Explanation> without(Set<Kind> kinds, Topic topic, String condition) {
@@ -262,7 +271,7 @@ final class Causes {
     long spanNanos = operations.getLast().invokedNanos() - operations.getFirst().invokedNanos();
     for (long gapNanos : GAPS_NANOS) {
       if (spanNanos < gapNanos
-          && passing(spaced(planned, gapNanos)).orElse(null) instanceof Plan control) {
+          && passingRetimed(spaced(planned, gapNanos)).orElse(null) instanceof Plan control) {
         boolean isSymmetric =
             planned.size() == 2 && passing(spaced(planned.reversed(), gapNanos)).isPresent();
         String condition =
@@ -273,6 +282,15 @@ final class Causes {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns a plan with later operations if it passes because of them. Such a plan also has later
+   * final reads, so the original operations must still fail with those reads.
+   */
+  private Optional<Plan> passingRetimed(Plan control) {
+    return passing(control)
+        .filter(_ -> !plan.hasFinalPhase() || passing(plan.withEnd(control.endNanos())).isEmpty());
   }
 
   private Plan spaced(List<PlannedOperation> operations, long gapNanos) {
@@ -329,7 +347,7 @@ final class Causes {
             format("The first operation started at %s.", first.get().began()),
             List.of(new Event.Invoked(first.get())));
     String condition = format("If the clients start %s later", Seconds.of(gapNanos));
-    return passing(
+    return passingRetimed(
             retimed(
                 plan.operations().stream().map(one -> one.at(one.atNanos() + gapNanos)).toList()))
         .map(control -> confirmed(fact, condition, control));

@@ -20,11 +20,15 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.search.SeedRun;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -178,7 +182,7 @@ final class CausesTest {
     Plan delayed =
         add.deciding(all -> all.put(new DecisionName(Kind.HOLD, "n0>lin-kv", 0, 0), 300_000_000L));
     assertThat(shrunkScreen(SeedTest.of(delayed, SmallNode.program(swallowsTimeouts))))
-        .contains("and it was delayed by 300.00 ms. With the default timing, the same run passes.")
+        .contains("and it was delayed by 300.00 ms. Without the delay, the same run passes.")
         .containsPattern("n0 → lin-kv read sum .*delayed by 300.00 ms");
   }
 
@@ -205,6 +209,46 @@ final class CausesTest {
             false);
     assertThat(run.record().isDisturbed()).isTrue();
     assertThat(tested.causes()).isEmpty();
+  }
+
+  /** Returns a broadcast node that calls {@code spread} with a task that sends all its values. */
+  private static Consumer<SmallNode> gossips(BiConsumer<SmallNode, Runnable> spread) {
+    return node -> {
+      Set<JsonNode> values = new LinkedHashSet<>();
+      node.on("gossip", gossip -> gossip.get("values").forEach(values::add));
+      node.on("read", read -> read.reply("messages", values));
+      node.on(
+          "broadcast",
+          broadcast -> {
+            values.add(broadcast.get("message"));
+            spread.accept(
+                node,
+                () -> node.others.forEach(other -> node.send(other, "gossip", "values", values)));
+            broadcast.reply();
+          });
+    };
+  }
+
+  @Test
+  @Tag("thorough")
+  void the_silence_after_several_dropped_messages_names_the_last_of_them() {
+    Consumer<SmallNode> triesTwice =
+        gossips((node, send) -> {
+          send.run();
+          node.after(300, send);
+        });
+    assertThat(shrunkScreen(test("broadcast", 2, "--time-limit 1 --loss 0.9", triesTwice)))
+        .containsPattern("the first at 0 s. After the one at 0.3 s, n. sent nothing more to n.");
+  }
+
+  @Test
+  @Tag("thorough")
+  void an_early_start_is_not_named_if_later_final_reads_alone_make_the_run_pass() {
+    Consumer<SmallNode> waitsForItsTimer =
+        gossips((node, send) -> node.after((int) Math.max(0, 3500 - node.millis() % 10_000), send));
+    assertThat(shrunkScreen(test("broadcast", 2, "--time-limit 1", waitsForItsTimer)))
+        .contains("still lacks")
+        .doesNotContain("passes");
   }
 
   @Test
