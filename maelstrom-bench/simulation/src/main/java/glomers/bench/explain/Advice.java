@@ -5,8 +5,10 @@ import glomers.bench.history.Operation;
 import glomers.bench.run.Explanation;
 import glomers.bench.run.Explanation.Topic;
 import glomers.bench.workload.WorkloadKind;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A general remark on a kind of failure, which makes no claim about the program under test.
@@ -66,7 +68,7 @@ public record Advice(String sentence, Section section) {
               Section.PROTOCOL);
       case LONG_LINE ->
           advice(
-              "A message has no size limit, but Go's bufio.Scanner reads at most 65,536 bytes by default.",
+              "Go's bufio.Scanner reads lines of at most 65,536 bytes by default, but a message may be longer.",
               Section.PROTOCOL);
       case NO_REPLY -> advice("Every request needs a reply or an error.", Section.ERRORS);
       case STORM ->
@@ -90,7 +92,7 @@ public record Advice(String sentence, Section section) {
           advice(
               "A restarted node has lost its memory, and may receive init but no topology.",
               switch (workload) {
-                case UNIQUE_IDS -> Section.INCARNATIONS;
+                case ECHO, UNIQUE_IDS -> Section.INCARNATIONS;
                 case BROADCAST, G_SET -> Section.RECOVERY;
                 default -> isCounter ? Section.DUPLICATES : Section.ACKNOWLEDGEMENTS;
               });
@@ -116,13 +118,20 @@ public record Advice(String sentence, Section section) {
     }
     return switch (workload) {
       case UNIQUE_IDS ->
-          advice("An ID must differ between nodes, and between one node's requests.", Section.IDS);
+          advice(
+              "An ID must differ between nodes, and between one node's requests."
+                  + (mayBeRounded(anomaly.operations().getFirst().output())
+                      ? " JavaScript rounds integers above 2^53."
+                      : ""),
+              Section.IDS);
       case G_COUNTER, PN_COUNTER ->
           advice("Every node must count every addition exactly once.", Section.SLOTS);
       case KAFKA ->
-          advice(
-              "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
-              Section.LOGS);
+          anomaly.type().equals("lost-commit")
+              ? Optional.empty()
+              : advice(
+                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
+                  Section.LOGS);
       case TXN_RW_REGISTER, TXN_LIST_APPEND ->
           anomaly.type().equals("divergence")
               ? advice(
@@ -131,6 +140,14 @@ public record Advice(String sentence, Section section) {
               : advice("Each isolation level forbids certain anomalies.", Section.ISOLATION);
       default -> Optional.empty();
     };
+  }
+
+  /** Returns whether an ID is a large number that survives a conversion to a 64-bit float. */
+  private static boolean mayBeRounded(JsonNode id) {
+    double value = id.isNumber() ? id.numberValue().doubleValue() : 0;
+    return Math.abs(value) >= 0x1p53
+        && Double.isFinite(value)
+        && new BigDecimal(Double.toString(value)).compareTo(id.decimalValue()) == 0;
   }
 
   private static Optional<Advice> advice(String sentence, Section section) {

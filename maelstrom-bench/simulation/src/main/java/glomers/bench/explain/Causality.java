@@ -49,7 +49,8 @@ final class Causality {
     if (writes.isEmpty()
         || !run.record().isDisturbed()
         || !run.isComplete()
-        || hasRoamingClient(run)) {
+        || hasRoamingClient(run)
+        || run.hasForgedSenders()) {
       return Optional.empty();
     }
     Causality causality = new Causality(run.record().messages());

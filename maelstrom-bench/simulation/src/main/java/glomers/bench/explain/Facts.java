@@ -7,7 +7,6 @@ import glomers.bench.run.Event;
 import glomers.bench.run.Explanation;
 import glomers.bench.run.Explanation.Topic;
 import glomers.bench.text.Seconds;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Selects the recorded fact that says most about a failure. A fact makes no claim about a cause.
@@ -27,9 +25,6 @@ final class Facts {
 
   /** Contention alone does not keep a cas from succeeding for this long. */
   private static final long MIN_STUCK_NANOS = 1_000_000_000;
-
-  /** A 64-bit float represents every integer up to this limit exactly. */
-  private static final double MAX_EXACT = 0x1p53;
 
   private final FailedRun failed;
   private final RecordedRun run;
@@ -52,8 +47,7 @@ final class Facts {
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
         .or(facts::overwrite)
-        .or(() -> ProtocolErrors.reusedId(run))
-        .or(facts::roundedNumbers);
+        .or(() -> ProtocolErrors.reusedId(run));
   }
 
   /**
@@ -191,7 +185,10 @@ final class Facts {
 
   /** Describes a link that carried nothing from a given message until the anomaly had occurred. */
   static Optional<String> silenceAfter(Message last, FailedRun failed) {
-    if (last.isReply() || last.traced().isCopy() || !last.isBetweenNodes()) {
+    if (last.isReply()
+        || last.traced().isCopy()
+        || !last.isBetweenNodes()
+        || failed.recorded().hasForgedSenders()) {
       return Optional.empty();
     }
     Optional<Message> next = failed.recorded().nextOnLink(last);
@@ -199,36 +196,5 @@ final class Facts {
         next.map(one -> " for " + Seconds.of(one.sentNanos() - last.sentNanos())).orElse("");
     return Optional.of(format("%s sent nothing more to %s%s.", last.src(), last.dest(), duration))
         .filter(_ -> next.stream().allMatch(one -> one.sentNanos() > failed.endNanos()));
-  }
-
-  /** Finds a run whose large integers all have no more digits than a 64-bit float holds. */
-  private Optional<Explanation> roundedNumbers() {
-    return failed.operations().stream()
-        .filter(one -> largeNumbers(one.output()).findAny().isPresent())
-        .findFirst()
-        .filter(_ ->
-            run.operations().flatMap(one -> largeNumbers(one.output())).allMatch(Facts::isFloat))
-        .map(one ->
-            new Explanation(
-                Topic.OTHER,
-                format(
-                    "The replies contain integers above 2^53, such as %s, and none of them has more precision than a 64-bit float.",
-                    largeNumbers(one.output()).findFirst().orElseThrow()),
-                List.of(new Event.Invoked(one))));
-  }
-
-  private static Stream<JsonNode> largeNumbers(JsonNode json) {
-    return json.isContainer()
-        ? json.valueStream().flatMap(Facts::largeNumbers)
-        : Stream.of(json)
-            .filter(
-                one -> one.isNumber() && Math.abs(one.numberValue().doubleValue()) >= MAX_EXACT);
-  }
-
-  /** Returns whether a number is unchanged by converting it to a 64-bit float and printing it. */
-  private static boolean isFloat(JsonNode number) {
-    double value = number.numberValue().doubleValue();
-    return !Double.isInfinite(value)
-        && new BigDecimal(Double.toString(value)).compareTo(number.decimalValue()) == 0;
   }
 }

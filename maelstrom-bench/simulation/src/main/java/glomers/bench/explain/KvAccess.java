@@ -70,7 +70,7 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
   static Optional<JsonNode> written(Message request) {
     JsonNode body = request.body();
     if (request.type().equals("write")) {
-      return Optional.of(body.path("value"));
+      return Optional.of(body.path("value")).filter(_ -> !hasReply(request, "error"));
     }
     boolean mayChange =
         !body.path("to").equals(body.path("from"))
@@ -133,7 +133,7 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
             text(returned(request)),
             write.src(),
             text(latest()),
-            write.when()),
+            whenEarlier(write)),
         List.of(request.event("stale"), write.event()));
   }
 
@@ -150,11 +150,17 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
             request.when(),
             other.src(),
             text(latest()),
-            other.when(),
+            whenEarlier(other),
             request.src(),
             read.when(),
             text(returned(read))),
         List.of(request.event(), other.event(), read.event()));
+  }
+
+  /** Returns when a write was sent that took effect before this request. */
+  private String whenEarlier(Message write) {
+    boolean isReordered = write.sentNanos() > request.sentNanos();
+    return write.when() + (isReordered ? ", in a request that arrived first" : "");
   }
 
   private static String text(Optional<JsonNode> value) {

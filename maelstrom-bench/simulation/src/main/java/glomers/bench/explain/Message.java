@@ -100,7 +100,7 @@ final class Message {
       case GONE ->
           Packet.isClient(dest())
               ? "undelivered because the client had stopped waiting"
-              : "sent to a node that was down";
+              : "undelivered because the node was down";
       case PENDING -> "in flight at the end";
     };
   }

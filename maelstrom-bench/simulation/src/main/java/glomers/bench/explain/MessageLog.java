@@ -1,16 +1,17 @@
 package glomers.bench.explain;
 
 import glomers.bench.network.Packet;
+import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,36 +25,42 @@ public final class MessageLog {
    */
   private static final String REPLY = "reply ";
 
+  private static final Comparator<Message> BY_ARRIVAL =
+      Comparator.comparingLong(Message::arrivedNanos).thenComparingLong(one -> one.traced().id());
+
   private MessageLog() {}
 
   /**
-   * Parses messages, and links each reply to the oldest delivered request that has the matching ID
-   * and no reply yet. Many programs copy a request's {@code msg_id} into the reply, so a message is
-   * linked to an earlier reply only if no real request matches.
+   * Parses messages, and links each reply to the request that arrived first among those that have
+   * the matching ID and no reply yet. Many programs copy a request's {@code msg_id} into the reply,
+   * so a message is linked to an earlier reply only if no real request matches. A service also
+   * replies to requests without an ID.
    *
    * @param messages the messages, in the order of sending
    */
   static List<Message> link(List<TracedMessage> messages) {
-    Map<String, Deque<Message>> open = new HashMap<>();
+    Map<String, Queue<Message>> open = new HashMap<>();
     List<Message> all = new ArrayList<>(messages.size());
     for (TracedMessage traced : messages) {
       Message message = new Message(traced);
       all.add(message);
-      if (!message.inReplyTo().isEmpty() && !traced.isCopy()) {
+      boolean isFromService = Services.NAMES.contains(message.src());
+      if ((isFromService || !message.inReplyTo().isEmpty()) && !traced.isCopy()) {
         String key = key(message.dest(), message.src(), message.inReplyTo());
         key = open.containsKey(key) ? key : REPLY + key;
-        Deque<Message> requests = open.get(key);
-        if (requests != null && canAnswer(message, requests.peekFirst())) {
-          message.linkTo(requests.removeFirst());
+        Queue<Message> requests = open.get(key);
+        if (requests != null && canAnswer(message, requests.peek())) {
+          message.linkTo(requests.remove());
           if (requests.isEmpty()) {
             open.remove(key);
           }
         }
       }
-      if (!message.id().isEmpty() && message.hasArrived() && !Packet.isClient(message.dest())) {
+      boolean canGetReply = message.isToService() ? !message.isError() : !message.id().isEmpty();
+      if (canGetReply && message.hasArrived() && !Packet.isClient(message.dest())) {
         String key =
             (message.isReply() ? REPLY : "") + key(message.src(), message.dest(), message.id());
-        open.computeIfAbsent(key, _ -> new ArrayDeque<>(1)).addLast(message);
+        open.computeIfAbsent(key, _ -> new PriorityQueue<>(1, BY_ARRIVAL)).add(message);
       }
     }
     return all;

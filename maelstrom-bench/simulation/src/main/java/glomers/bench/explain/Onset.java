@@ -86,6 +86,7 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
     }
     return replies.values().stream()
         .filter(all -> run.isComplete() && all.stream().allMatch(Onset::isRejection))
+        .filter(all -> !isAmbiguous(all.getFirst().request().orElseThrow(), run))
         .findFirst()
         .map(all -> {
           Message reply = all.getFirst();
@@ -101,6 +102,14 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
               new Explanation(Topic.OTHER, sentence, List.of(request.event(), reply.event()));
           return new Onset(request.sentNanos(), request.dest(), explanation, false);
         });
+  }
+
+  /** Returns whether a node's reply may answer another type of request that has the same ID. */
+  private static boolean isAmbiguous(Message request, RecordedRun run) {
+    return !request.isToService()
+        && run.sentBy(request.src()).stream()
+            .filter(one -> one.isRequest() && one.dest().equals(request.dest()))
+            .anyMatch(one -> one.id().equals(request.id()) && !one.type().equals(request.type()));
   }
 
   /** Returns whether a reply has the error code not-supported, malformed-request or crash. */

@@ -72,7 +72,7 @@ final class ProtocolErrors {
             new Explanation(
                 Topic.LONG_LINE,
                 format(
-                    "After its last reply, %s received %s, a line of %,d characters.",
+                    "After its last reply, %s received %s, a message of %,d characters.",
                     one.dest(), one.asReceived(), one.traced().json().length()),
                 List.of(one.event())));
   }
@@ -88,7 +88,7 @@ final class ProtocolErrors {
             .anyMatch(reply -> !reply.isError() && !reply.type().equals("_ok"));
     return untyped.stream()
         .findFirst()
-        .filter(_ -> !isHandled)
+        .filter(one -> !isHandled && !one.body().path("type").isString())
         .map(one -> about(one, one.asSent() + ", a body without a \"type\" string."));
   }
 

@@ -126,8 +126,8 @@ final class RecordedRun {
   }
 
   /**
-   * Returns whether a node may have sent a message in a client's name. If so, the record does not
-   * show who sent what.
+   * Returns whether a node may have sent a message in the name of a client or of another node. If
+   * so, the record does not show who sent what.
    */
   boolean hasForgedSenders() {
     Map<String, String> receivers = new HashMap<>();
@@ -139,6 +139,8 @@ final class RecordedRun {
                 || one.type().equals("init")
                     && !one.traced().isCopy()
                     && !initialized.add(one.src())
+                || one.isSetup()
+                    && one.reply().filter(reply -> !reply.src().equals(one.dest())).isPresent()
                 || !hasImpatientClients()
                     && !receivers
                         .computeIfAbsent(one.src() + " " + one.id(), _ -> one.dest())

@@ -3,6 +3,7 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -35,6 +36,12 @@ final class Storm {
   /** Heartbeats and periodic gossip have longer intervals than this. */
   private static final long MAX_RAPID_GAP_NANOS = 5_000_000;
 
+  /** Nodes that pause this long before they reply exchange heartbeats, which are not a storm. */
+  private static final long MIN_PAUSE_NANOS = 50_000_000;
+
+  /** A type that has fewer than one in this many messages does not make up the storm. */
+  private static final int MIN_SHARE = 10;
+
   /** A busy node may take this long to process a reply that was delivered to it. */
   private static final long MAX_BACKLOG_NANOS = 2_000_000_000;
 
@@ -49,14 +56,20 @@ final class Storm {
     return isChatty(run) ? replyLoop(run).or(() -> repeats(run)) : Optional.empty();
   }
 
-  /** Finds a long chain of replies to replies in which the same payload recurs. */
+  /** Finds a long chain of immediate replies to replies in which the same payload recurs. */
   private static Optional<Explanation> replyLoop(RecordedRun run) {
     for (Message start : run.peerMessages().filter(one -> one.request().isEmpty()).toList()) {
       List<Message> chain = new ArrayList<>(List.of(start));
       while (chain.getLast().reply().isPresent()) {
         chain.add(chain.getLast().reply().get());
       }
+      long immediate =
+          IntStream.range(1, chain.size())
+              .filter(
+                  i -> chain.get(i).sentNanos() - chain.get(i - 1).arrivedNanos() < MIN_PAUSE_NANOS)
+              .count();
       if (chain.size() >= MIN_REPLY_CHAIN
+          && 2 * immediate >= chain.size()
           && chain.get(chain.size() - 3).payload().equals(chain.getLast().payload())) {
         String sentence =
             format(
@@ -70,18 +83,23 @@ final class Storm {
     return Optional.empty();
   }
 
-  /** Finds the payload that was repeated most often on one link, if the repeats were rapid. */
+  /**
+   * Finds the most frequent type of message, and its payload that was repeated most on one link.
+   */
   private static Optional<Explanation> repeats(RecordedRun run) {
     List<Message> messages =
         run.serverMessages()
             .filter(one -> one.request().isEmpty() && !one.traced().isCopy())
             .toList();
+    Map<String, Long> byType = messages.stream().collect(groupingBy(Message::type, counting()));
     List<List<Message>> groups =
         messages.stream()
             .collect(groupingBy(Storm::linkAndPayload, LinkedHashMap::new, toList()))
             .values()
             .stream()
-            .sorted(Comparator.comparing(group -> -group.size()))
+            .sorted(
+                Comparator.comparing((List<Message> group) -> -byType.get(group.getFirst().type()))
+                    .thenComparing(group -> -group.size()))
             .toList();
     long rapid = groups.stream().filter(Storm::areRapid).mapToLong(List::size).sum();
     if (groups.isEmpty() || !run.record().isAbortedStorm() && 2 * rapid < messages.size()) {
@@ -90,6 +108,10 @@ final class Storm {
 
     List<Message> copies = groups.getFirst();
     Message first = copies.getFirst();
+    long ofType = byType.get(first.type());
+    if (MIN_SHARE * ofType < run.serverMessages().count()) {
+      return Optional.empty();
+    }
     JsonNode payload = first.payload();
     List<Message> equal =
         groups.stream().map(List::getFirst).filter(one -> one.payload().equals(payload)).toList();
@@ -100,7 +122,6 @@ final class Storm {
             .distinct()
             .sorted()
             .toList();
-    long ofType = messages.stream().filter(one -> one.type().equals(first.type())).count();
     String sentence =
         format("Message storm of %s: %s", count(ofType, first.type() + " message"), first.asSent())
             + (copies.size() == 1
@@ -139,7 +160,10 @@ final class Storm {
             : payload.substring(0, 80) + " " + payload.length() + " " + payload.hashCode());
   }
 
-  /** Finds a request that is resent with the same {@code msg_id} long after its reply arrived. */
+  /**
+   * Finds a request that is resent with the same {@code msg_id} long after its reply arrived. A
+   * node that restarts may use its IDs again.
+   */
   static Optional<String> resentAfterReply(RecordedRun run) {
     if (!isChatty(run)) {
       return Optional.empty();
@@ -155,6 +179,8 @@ final class Storm {
             .filter(one -> one.hasArrived() && !one.isError())
             .ifPresent(one -> firstReplies.put(key, one));
       } else if (request.sentNanos() > reply.arrivedNanos() + MAX_BACKLOG_NANOS
+          && !run.wasStopped(
+              request.src(), reply.request().orElseThrow().sentNanos(), request.sentNanos())
           && lateResends.merge(key, 1, Integer::sum) == MIN_LATE_RESENDS) {
         return Optional.of(
             format(

@@ -171,12 +171,15 @@ final class UnansweredRequest {
             .filter(one -> one.arrivedNanos() > request.arrivedNanos())
             .filter(one -> one.reply().isPresent() || run.isUnansweredClientRequest(one))
             .toList();
-    long answered = later.stream().filter(one -> one.reply().isPresent()).count();
-    return later.size() < 2 || request.reply().isPresent()
+    List<Message> replies = later.stream().flatMap(one -> one.reply().stream()).toList();
+    boolean areOwnReplies = replies.stream().allMatch(reply -> reply.src().equals(node));
+    return later.size() < 2 || request.reply().isPresent() || !areOwnReplies
         ? ""
         : format(
             " It replied to %s of the %,d later %s requests.",
-            answered == 0 ? "none" : format("%,d", answered), later.size(), request.type());
+            replies.isEmpty() ? "none" : format("%,d", replies.size()),
+            later.size(),
+            request.type());
   }
 
   private Stream<Message> sentSoonAfter() {

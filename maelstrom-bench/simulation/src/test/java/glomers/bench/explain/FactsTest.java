@@ -60,6 +60,38 @@ final class FactsTest {
   }
 
   @Test
+  void an_empty_type_is_not_called_missing() {
+    sent(1, "n0", "n1", "{'type':''}");
+    assertThat(scenes.facts()).isEmpty();
+  }
+
+  /** Lets n1 reply to init under the name n0, as a program with a hard-coded name does. */
+  private void initUnderAnotherName() {
+    sent(0, "c9", "n1", "{'type':'init','msg_id':1}");
+    sent(0, "n0", "c9", "{'type':'init_ok','in_reply_to':1}");
+  }
+
+  @Test
+  void a_node_that_sends_under_another_name_is_not_called_silent() {
+    initUnderAnotherName();
+    scenes.unanswered(1, 0, "n1", "add", "1");
+    sent(1, "c0", "n1", "{'type':'add','delta':1,'msg_id':1}");
+    assertThat(scenes.report()).contains("sent no matching reply").doesNotContain("silent");
+  }
+
+  @Test
+  void replies_from_another_node_are_not_counted_as_the_replies_of_the_node_that_was_asked() {
+    scenes.unanswered(1, 0, "n0", "add", "1");
+    for (int client = 0; client < 3; client++) {
+      sent(1 + client, "c" + client, "n0", "{'type':'add','delta':1,'msg_id':1}");
+    }
+    sent(4, "n0", "n1", "{'type':'relay'}");
+    sent(5, "n1", "c1", "{'type':'add_ok','in_reply_to':1}");
+    sent(5, "n1", "c2", "{'type':'add_ok','in_reply_to':1}");
+    assertThat(scenes.report()).contains("sent no matching reply").doesNotContain("It replied");
+  }
+
+  @Test
   void a_node_that_blocks_its_reader_thread_on_an_rpc_is_reported_as_silent() {
     scenes.unanswered(1, 0, "n0", "add", "1").unanswered(10, 1, "n0", "add", "1");
     sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
@@ -98,6 +130,14 @@ final class FactsTest {
         .contains(
             "n0 sent “gossip 7” to n1 at 0.001 s, which replied “error 10”.",
             "n0 → n1 gossip 1 sent (message=7): 1 error 10");
+  }
+
+  @Test
+  void a_rejection_is_not_attributed_to_one_of_two_requests_with_the_same_msg_id() {
+    sent(1, "n0", "n1", "{'type':'note','msg_id':7}");
+    sent(2, "n0", "n1", "{'type':'sync','msg_id':7}");
+    sent(3, "n1", "n0", "{'type':'error','code':10,'in_reply_to':7}");
+    assertThat(scenes.facts()).singleElement().asString().contains("two requests with msg_id 7");
   }
 
   @Test
@@ -149,6 +189,27 @@ final class FactsTest {
   }
 
   @Test
+  void a_storm_is_not_attributed_to_a_heartbeat_that_repeats_more_often() {
+    for (int i = 0; i < 30; i++) {
+      sent(1000 * i, "n0", "n1", "{'type':'heartbeat'}");
+    }
+    for (int i = 0; i < 50; i++) {
+      sent(30_000 + i, "n0", "n1", "{'type':'ball','color':%d}".formatted(i % 2));
+    }
+    assertThat(scenes.warnings().getFirst()).startsWith("Message storm of 50 ball messages");
+  }
+
+  @Test
+  void replying_to_replies_after_a_pause_is_not_a_storm() {
+    sent(0, "n0", "n1", "{'type':'ping','msg_id':1}");
+    for (int hop = 1; hop < 40; hop++) {
+      String body = "{'type':'ping','msg_id':%d,'in_reply_to':%d}";
+      sent(100 * hop, "n" + hop % 2, "n" + (hop + 1) % 2, body.formatted(hop + 1, hop));
+    }
+    assertThat(scenes.warnings()).isEmpty();
+  }
+
+  @Test
   void replying_to_errors_with_errors_is_a_storm() {
     sent(0, "n0", "n1", "{'type':'hello','msg_id':1}");
     for (int hop = 1; hop < 40; hop++) {
@@ -179,6 +240,17 @@ final class FactsTest {
   }
 
   @Test
+  void no_path_is_called_missing_if_a_node_sends_under_another_name() {
+    initUnderAnotherName();
+    scenes
+        .fault(0, "partition", true, "one n2 | n0 n1")
+        .succeeded(100, 1, "n1", "broadcast", "2", "null")
+        .succeeded(300, 0, "n0", "read", "null", "[2]");
+    sent(150, "n0", "n0", "{'type':'gossip','message':2}");
+    assertThat(scenes.warnings()).isEmpty();
+  }
+
+  @Test
   void resending_an_acknowledged_request_causes_a_warning() {
     for (int i = 0; i < 15; i++) {
       sent(500 * i, "n0", "n1", "{'type':'gossip','message':7,'msg_id':5}");
@@ -187,6 +259,10 @@ final class FactsTest {
     assertThat(scenes.warnings())
         .containsExactly(
             "n0 kept resending “gossip 7” to n1 with msg_id 5, although the reply was delivered at 0.001 s.");
+
+    // Each incarnation may start with the same request and the same msg_id.
+    scenes.fault(200, "kill", true, "killed", "n0").fault(300, "kill", false, "restarted", "n0");
+    assertThat(scenes.warnings()).isEmpty();
   }
 
   @Test
@@ -247,6 +323,28 @@ final class FactsTest {
             "n0 read key \"sum\" in seq-kv at 0.1 s and got 5, although n1 had written 7 at 0.002 s.");
   }
 
+  @Test
+  void a_read_that_follows_a_cas_without_a_msg_id_is_not_called_stale() {
+    write(1, "n0", 0);
+    sent(2, "n0", "seq-kv", "{'type':'cas','key':'sum','from':0,'to':5}");
+    sent(2, "seq-kv", "n0", "{'type':'cas_ok'}");
+    read(100, "n0", 5);
+    scenes.finalOk(100, 0, "n0", "read", "null", "6");
+    assertThat(scenes.facts(wrongSum())).isEmpty();
+  }
+
+  @Test
+  void a_write_that_overtook_another_is_said_to_have_arrived_first() {
+    read(1, "n1", 0);
+    scenes.sent(
+        2, 9, "n1", "seq-kv", Fate.DELIVERED, "{\"type\":\"write\",\"key\":\"sum\",\"value\":7}");
+    write(3, "n0", 5);
+    scenes.succeeded(2, 1, "n1", "add", "7", "null").finalOk(100, 0, "n0", "read", "null", "7");
+    assertThat(scenes.facts(wrongSum()).getFirst())
+        .contains(
+            "at 0.002 s, after n0 had written 5 at 0.003 s, in a request that arrived first.");
+  }
+
   private void contendForALock() {
     cas(1, "n1", "cas_ok");
     for (int i = 1; i <= 5; i++) {
@@ -305,14 +403,10 @@ final class FactsTest {
   }
 
   @Test
-  void large_integers_with_the_precision_of_a_float_are_reported() {
+  void no_fact_guesses_what_a_large_integer_means() {
     scenes
-        .succeeded(1, 0, "n0", "generate", "null", "9007199254740992")
-        .succeeded(50, 1, "n0", "generate", "null", "9007199254740992");
-    Anomaly twice = scenes.anomaly("duplicate-id", "Twice.", 0, 1);
-    assertThat(scenes.facts(twice).getFirst()).contains("above 2^53, such as 9007199254740992");
-
-    scenes.succeeded(60, 1, "n0", "generate", "null", "9007199254740993");
-    assertThat(scenes.facts(twice)).isEmpty();
+        .succeeded(1, 0, "n0", "generate", "null", "1767225600002000000")
+        .succeeded(1, 1, "n1", "generate", "null", "1767225600002000000");
+    assertThat(scenes.facts(scenes.anomaly("duplicate-id", "Twice.", 0, 1))).isEmpty();
   }
 }

@@ -340,7 +340,7 @@ final class PlantedBugsTest {
                 })
             .says(
                 "n1 received “journal",
-                "a line of 80,073 characters",
+                "a message of 80,073 characters",
                 "token too long",
                 "at most 65,536")
             .not("received “read"));

@@ -274,9 +274,7 @@ final class TracerTest {
     Anomaly wrong = scenes.anomaly("wrong-sum", "n0 ended with 45.", scenes.history().size() - 1);
     assertThat(scenes.trace(wrong).text(Integer.MAX_VALUE))
         .containsExactly(
-            "  0.050 s  c0 → n0      read → 45",
-            "  0.050 s  n0 → seq-kv  read sum",
-            "  0.051 s  seq-kv → n0  read_ok 45");
+            "  0.050 s  c0 → n0      read → 45", "  0.050 s  n0 → seq-kv  read sum → read_ok 45");
   }
 
   @Test
