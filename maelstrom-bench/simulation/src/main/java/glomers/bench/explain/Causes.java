@@ -247,7 +247,7 @@ final class Causes {
                 ? removed.stream().map(one -> capitalized(one.text()) + ".").collect(joining(" "))
                 : format(
                     topic == Topic.STALE_READ
-                        ? "A service handled %,d requests without regard to its latest state."
+                        ? "A service was allowed to use an older state for %,d requests."
                         : "The timing of %,d events differed from the default.",
                     removed.size()),
             removed.stream().filter(_ -> areNamed).flatMap(one -> one.events().stream()).toList());

@@ -83,7 +83,7 @@ record Disturbance(Optional<DecisionName> decision, String text, List<Event> eve
           case LATENCY -> "in transit for " + time;
           case HANDLING -> "queued for " + time;
           case REACTION -> "handled " + time + " after it arrived";
-          case LAG -> "served from an older state";
+          case LAG -> "allowed to see an older state"; // an update sees the latest state anyway
           case REPLICAS -> "served by a randomly chosen replica";
           case LATENESS -> format("a timer of %s fired %s late", subject, time);
           case START -> format("%s received init %s late", subject, time);

@@ -140,7 +140,8 @@ final class CausesTest {
     SeedTest test = test("g-counter", 3, "--time-limit 1 --rate 100", trustsSeqKv);
     assertThat(screen(SeedRun.recorded(test))).doesNotContain("wrote 0");
     assertThat(shrunkScreen(test))
-        .contains("If the service always uses its latest state, the same run passes.", "stale")
+        .contains("If the service always uses its latest state, the same run passes.")
+        .contains("stale, allowed to see an older state")
         .doesNotContain("wrote 0");
   }
 
