@@ -273,12 +273,14 @@ public final class Tracer {
             serverMessages().filter(one -> one.traced().fate().isMissed()))
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
 
-    List<Message> writes =
-        serverMessages()
-            .filter(
-                one -> one.isToService() && one.hasArrived() && KvAccess.written(one).isPresent())
-            .toList();
-    last(writes, MAX_WRITES).forEach(one -> builder.add(one.traced(), Relevance.RELATED));
+    // A write that no client waits for, such as that of a retried request, is easily overlooked.
+    serverMessages()
+        .filter(one -> one.isToService() && one.hasArrived() && one.sentNanos() >= 0)
+        .filter(
+            one -> run.operations().noneMatch(any -> RecordedRun.isDuring(any, one.sentNanos())))
+        .filter(one -> KvAccess.written(one).isPresent())
+        .limit(MAX_WRITES)
+        .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
 
     Stream.of(
             ordinary.stream().flatMap(one -> Stream.concat(during(one), firstSentAfter(one))),
