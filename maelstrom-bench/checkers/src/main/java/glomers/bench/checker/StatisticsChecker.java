@@ -37,9 +37,8 @@ public record StatisticsChecker(Set<String> mayAlwaysFail, Predicate<Operation> 
           if (!mayAlwaysFail.contains(function) && checked.stream().noneMatch(Operation::isOk)) {
             AnomalyType type = maelstroms.isEmpty() ? OURS_NEVER_OK : NEVER_OK;
             String text = "no %2$s operation succeeded (%1$d attempted); first failure: %3$s";
-            int attempts = all.stream().anyMatch(Operation::isOk) ? checked.size() : all.size();
             anomalies
-                .add(type, text, attempts, function, all.getFirst().failure())
+                .add(type, text, checked.size(), function, all.getFirst().failure())
                 .shownBy(all.getFirst());
           }
         });

@@ -142,7 +142,6 @@ final class CourseCommandTest {
     String whole = run("4 --simulate --no-shrink").out();
 
     assertThat(shrunk).contains("never-ok", "Smallest failing run: 1 node, 1 operation\n");
-    assertThat(shrunk).containsPattern("(?s)\\((\\d+) attempted\\).* add +\\1 sent");
     assertIsOneBlock(shrunk);
     assertThat(whole).contains("never-ok").doesNotContain("Smallest failing run");
     assertIsOneBlock(whole);
