@@ -33,6 +33,8 @@ jobs:
           cache: maven
       - name: Put the JDK 25 where a package would
         run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
+      - name: Add WASI to the runner's Rust
+        run: rustup target add wasm32-wasip1
       - run: .ci/run
       - name: Keep the runs of a failure
         if: failure()

@@ -46,6 +46,8 @@ jobs:
           sparse-checkout-cone-mode: false
           path: target/porcupine
           persist-credentials: false
+      - name: Add WASI to the runner's Rust
+        run: rustup target add wasm32-wasip1
       - run: |
           . .ci/install
           mvn --batch-mode --no-transfer-progress test -Pthorough -Dsimulated.times=20 -Dglomers.histories=100000 \
@@ -69,6 +71,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Add WASI to the runner's Rust
+        run: rustup target add wasm32-wasip1
       - run: |
           . .ci/install
           .ci/readme-commands "--$MODE"
