@@ -23,6 +23,8 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - name: Add WASI to the runner's Rust
+        run: rustup target add wasm32-wasip1
       - run: .ci/release "$GITHUB_REF_NAME" "$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
