@@ -162,6 +162,27 @@ final class CourseCommandTest {
   }
 
   @Test
+  @Tag("thorough")
+  void a_failure_is_explained_even_if_the_simulator_refuses_another_seed() throws IOException {
+    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    // The node exits in seed 0. In most other seeds, it first creates a named pipe.
+    Path node =
+        Files.writeString(
+            repository.resolve("node"),
+            """
+            #!/bin/sh
+            read -r init
+            [ $(($(od -An -N1 -tu1 /dev/urandom) % 4)) = 3 ] || mkfifo pipe
+            """);
+    assertThat(node.toFile().setExecutable(true)).isTrue();
+
+    BenchCli bench = run("1 " + node + " --simulate --no-quick --no-shrink");
+
+    assertThat(bench.out()).as(bench.toString()).containsSubsequence("ABORTED", "  reproduce ");
+    assertThat(bench.status()).isEqualTo(255);
+  }
+
+  @Test
   void limits_apply_to_the_scenario_but_not_to_quick_runs() throws IOException {
     solve("3d", "Broadcast.java");
 

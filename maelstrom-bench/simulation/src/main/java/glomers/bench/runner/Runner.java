@@ -86,7 +86,7 @@ public final class Runner {
 
   /**
    * Simulates the runs of a series to estimate a failure rate, and stops at the first run that
-   * needs more than the given processor time.
+   * needs more than the given processor time, or that the simulator refuses.
    */
   public static Tally sample(Series series, int seconds) {
     Policy policy = Policy.SWEEP.stopping((last, _) -> last.outcome().isOutOfTime());
@@ -101,7 +101,12 @@ public final class Runner {
                             trial.performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE),
                         () -> seconds,
                         () -> false));
-    return new Runner(policy, Listener.NONE).addAll(tasks.iterator()).tally();
+    var runner = new Runner(policy, Listener.NONE);
+    try {
+      return runner.addAll(tasks.iterator()).tally();
+    } catch (Guest.Unsupported _) {
+      return runner.tally; // the caller already has a verdict, which a refusal must not replace
+    }
   }
 
   private Result addAll(Iterator<Supplier<Optional<Finished>>> tasks) {
