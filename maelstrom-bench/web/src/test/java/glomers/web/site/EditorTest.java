@@ -119,7 +119,8 @@ final class EditorTest {
     site.click("Check my node");
     assertThat(site.await("#judged", FINISHED))
         .contains("Failed the quick check", "Smallest failing run", "the same run passes")
-        .containsPattern("offset 0 holds different messages");
+        .containsPattern("n\\d wrote \\[\\d+] to key \"log-\\d+\" in lin-kv .* had written")
+        .contains("was acknowledged at offset 0, but polls up to offset 0 lack it");
   }
 
   @Test
