@@ -62,7 +62,9 @@ final class NondeterminismTest {
     assertThat(alone.out())
         .containsPattern("\n  - lost: ")
         .containsPattern(
-            "\n  - not-repeatable \\(stricter than Maelstrom\\): .*\n(  - .*\n)?  - .*\\d × lost");
+            "\n  - not-repeatable \\(stricter than Maelstrom\\): .*\n"
+                + "  - this run had conditions that Maelstrom never produces: messages lost outside partitions\n"
+                + "  - Other anomalies: \\d+ × lost");
   }
 
   @Test
