@@ -179,19 +179,25 @@ final class SearchVerdictTest {
         .anyMatch(note -> note.contains("2 valid seeds are little evidence"));
   }
 
+  /** Returns the set to which the node adds the values from clients and from gossip. */
+  private static Set<JsonNode> collectValues(SmallNode node) {
+    Set<JsonNode> values = new LinkedHashSet<>();
+    node.on(
+        "broadcast",
+        request -> {
+          values.add(request.get("message"));
+          request.reply();
+        });
+    node.on("gossip", message -> message.get("values").forEach(values::add));
+    return values;
+  }
+
   /** Sends all values to the neighbors in a line, either periodically or only after a change. */
   private static Consumer<SmallNode> gossip(int periodMillis, boolean resends) {
     return node -> {
-      Set<JsonNode> values = new LinkedHashSet<>();
+      Set<JsonNode> values = collectValues(node);
       var sent = new AtomicInteger();
-      node.on(
-          "broadcast",
-          request -> {
-            values.add(request.get("message"));
-            request.reply();
-          });
       node.on("read", request -> request.reply("messages", List.copyOf(values)));
-      node.on("gossip", message -> message.get("values").forEach(values::add));
       node.every(
           periodMillis,
           () -> {
@@ -239,14 +245,7 @@ final class SearchVerdictTest {
       int nodes, int batchMillis) {
     Consumer<SmallNode> lazy =
         node -> {
-          Set<JsonNode> values = new LinkedHashSet<>();
-          node.on(
-              "broadcast",
-              request -> {
-                values.add(request.get("message"));
-                request.reply();
-              });
-          node.on("gossip", message -> message.get("values").forEach(values::add));
+          Set<JsonNode> values = collectValues(node);
           var isIdle = new AtomicBoolean(); // as if a partition had dropped the earlier gossip
           node.after(5_000, () -> isIdle.set(true));
           node.on(
@@ -277,14 +276,7 @@ final class SearchVerdictTest {
         millis ->
             node -> {
               long startMillis = node.millis();
-              Set<JsonNode> values = new LinkedHashSet<>();
-              node.on(
-                  "broadcast",
-                  request -> {
-                    values.add(request.get("message"));
-                    request.reply();
-                  });
-              node.on("gossip", message -> message.get("values").forEach(values::add));
+              Set<JsonNode> values = collectValues(node);
               node.on(
                   "read",
                   request -> {
