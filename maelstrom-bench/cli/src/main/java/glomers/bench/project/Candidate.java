@@ -19,6 +19,7 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
 
   private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
   private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
+  private static final Pattern CAS_REPLY = Pattern.compile("(?i)cas_?ok\\b");
 
   /** How well a program matches a challenge, from worst to best. */
   enum Match {
@@ -66,6 +67,11 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   boolean speaksProtocol() {
     return program.sources().stream().anyMatch(SourceTree::mentionsProtocol)
         || program.librarySources().stream().anyMatch(SourceTree::mentionsProtocol);
+  }
+
+  /** Returns whether the program's own source mentions a reply of Maelstrom's lin-kv workload. */
+  boolean isKeyValueStore() {
+    return program.sources().stream().anyMatch(source -> SourceTree.hasCode(source, CAS_REPLY));
   }
 
   /** Returns whether neither the name nor the source code points to any challenge. */

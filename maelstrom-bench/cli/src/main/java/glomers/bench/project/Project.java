@@ -131,8 +131,11 @@ public final class Project {
    * Returns whether a program that does not match a challenge may still solve it. That is the case
    * if the program has no handlers yet, or is named after another part of the same topic.
    */
-  private static boolean maySolve(Candidate candidate, String challenge) {
-    return candidate.match(challenge) == Match.OTHER_PART || candidate.isBlank();
+  private boolean maySolve(Candidate candidate, String challenge) {
+    boolean solvesOtherWorkload =
+        Label.namesOtherWorkload(name(candidate.program())) || candidate.isKeyValueStore();
+    return candidate.match(challenge) == Match.OTHER_PART
+        || candidate.isBlank() && !solvesOtherWorkload;
   }
 
   /**

@@ -52,6 +52,18 @@ final class ProjectTest {
   }
 
   @Test
+  void the_only_program_is_not_chosen_if_it_solves_a_workload_outside_the_course() {
+    repository.goMain("new/main.go", "\"init_ok\"");
+    repository.goMain("raft/main.go", "\"cas_ok\"");
+    repository.goMain("g-set/main.go", "\"add_ok\"");
+    assertThat(repository.open("new").choose("1").reason()).isEqualTo("the only program here");
+    assertThatThrownBy(() -> repository.open("raft").choose("1"))
+        .hasMessageContaining("None of these programs looks like a solution of 1");
+    assertThatThrownBy(() -> repository.open("g-set").choose("1"))
+        .hasMessageContaining("None of these programs looks like a solution of 1");
+  }
+
+  @Test
   void a_program_with_a_generic_name_is_matched_by_the_messages_in_its_source_and_imports() {
     repository.write(
         "cmd/node/main.go", "package main\nimport \"solutions/internal/server\"\nfunc main() {}");
