@@ -31,8 +31,8 @@ public final class Summary {
   /** The reasons keep this many lines, even if the trace then exceeds the limit. */
   private static final int MIN_REASON_LINES = 6;
 
-  /** An outline may be long, because a bug that needs adaptive faults takes several elections. */
-  private static final int MAX_OUTLINE_LINES = 100;
+  /** The limit for a trace that cannot fit on a screen, such as one of several elections. */
+  private static final int MAX_LONG_TRACE_LINES = 100;
 
   private Summary() {}
 
@@ -93,9 +93,11 @@ public final class Summary {
     }
 
     int room = maxLines - advice.size() - lines.size();
+    // If the required events alone fill the screen, the reader also needs the messages between
+    // them.
     int length =
-        Tracer.isOutlined(record)
-            ? MAX_OUTLINE_LINES
+        Tracer.isOutlined(record) || trace.minLength() >= MAX_FINDING_LINES
+            ? MAX_LONG_TRACE_LINES
             : Math.max(2 * room / 3, room - verdict.evidence().lines().size());
     lines.addAll(
         Math.min(traceIndex, lines.size()),
