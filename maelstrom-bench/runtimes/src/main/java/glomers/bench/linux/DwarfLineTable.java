@@ -23,7 +23,7 @@ final class DwarfLineTable {
   /** Matches the source paths of standard libraries and dependencies. */
   private static final Pattern LIBRARY =
       Pattern.compile(
-          "/(usr/(include|lib|share|local)|rustc|rust/deps)/.*|(?!/).*|.*/(\\.?cargo/(registry|git)|\\.rustup|vendor|_deps|include/c\\+\\+)/.*");
+          "/(usr/(include|lib|share|local|src/rustc-[^/]+)|rustc|rust/deps)/.*|(?!/).*|.*/(\\.?cargo/(registry|git)|\\.rustup|vendor|_deps|include/c\\+\\+)/.*");
 
   // Attributes (section 7.5.4), and the columns of a line table's file list (section 7.22).
   private static final int AT_STMT_LIST = 0x10;
