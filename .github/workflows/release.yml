@@ -81,6 +81,12 @@ jobs:
               --output "type=docker,dest=image.tar" image
             gzip <image.tar >"release/maelstrom-bench-image-$processor.tar.gz"
           done
+      - name: Test a Python node in the image, as the manual does
+        run: |
+          mkdir -m 777 runs
+          install -m 755 maelstrom-bench/examples/python/retry.py runs/node.py
+          docker load --input release/maelstrom-bench-image-amd64.tar.gz
+          docker run --rm -v "$PWD/runs:/runs" maelstrom-bench test -w broadcast --bin ./node.py
       - name: Publish the files
         run: |
           (cd release && rm SHA256SUMS && sha256sum -- * >../SHA256SUMS)
