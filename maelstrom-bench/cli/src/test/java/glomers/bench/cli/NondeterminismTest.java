@@ -64,7 +64,7 @@ final class NondeterminismTest {
         .containsPattern(
             "\n  - not-repeatable \\(stricter than Maelstrom\\): .*\n"
                 + "  - this run had conditions that Maelstrom never produces: messages lost outside partitions\n"
-                + "  - Other anomalies: \\d+ × lost");
+                + "  - Other anomalies, possibly with the same cause: \\d+ × lost");
   }
 
   @Test

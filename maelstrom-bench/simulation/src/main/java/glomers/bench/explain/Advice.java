@@ -85,7 +85,7 @@ public record Advice(String sentence, Section section) {
                       : workload.isTransactional() ? Section.WRITE_ORDER : Section.FLOODING);
       case LOSS ->
           advice(
-              "The network may drop any message, whether request or reply, without notice.",
+              "The network may drop any request or reply without notice, so updates must be resent.",
               Section.RETRIES);
       case DUPLICATION -> advice("A message may be delivered more than once.", Section.DUPLICATES);
       case RESTART ->
@@ -156,6 +156,6 @@ public record Advice(String sentence, Section section) {
 
   @Override
   public String toString() {
-    return sentence + " See " + section;
+    return sentence + " See " + section + " in the bench's repository.";
   }
 }

@@ -143,7 +143,7 @@ public final class Summary {
     return Optional.of(
         counts.entrySet().stream()
             .map(each -> format("%,d × %s", each.getValue(), each.getKey()))
-            .collect(joining(", ", "  - Other anomalies: ", "")));
+            .collect(joining(", ", "  - Other anomalies, possibly with the same cause: ", "")));
   }
 
   private static List<String> metrics(Map<String, Map<String, Object>> results) {

@@ -62,7 +62,7 @@ public record FaultCoverage(
         types.isEmpty()
             ? "none between nodes"
             : spared.isEmpty()
-                ? "each was dropped or delayed: " + String.join(", ", new TreeSet<>(types))
+                ? "all dropped or delayed at least once: " + String.join(", ", new TreeSet<>(types))
                 : "never dropped or delayed: " + String.join(", ", spared);
     return List.of(
         "  faults        " + (counts.isEmpty() ? "none" : counts),

@@ -164,7 +164,13 @@ final class ChallengeRun implements Runner.Listener {
     int valid = result.tally().valid();
     return switch (result.validity()) {
       case VALID ->
-          challenge.id() + (valid == 1 ? " passes its run" : format(" passes all %d runs", valid));
+          challenge.id()
+              + " passes "
+              + switch (valid) {
+                case 1 -> "its run";
+                case 2 -> "both runs";
+                default -> format("all %d runs", valid);
+              };
       case UNKNOWN -> challenge.id() + " has no verdict in " + where;
       case INVALID, CRASHED -> challenge.id() + " fails in " + where;
     };

@@ -73,9 +73,9 @@ public record SearchRun(
         new SweepOutput(terminal, name(space, firstSeed, isComplete ? " --runs " + maxSeeds : ""));
     output.expect(space.workload(), isComplete ? maxSeeds : 0, Limits.NONE, flags.program());
     output.announce(
-        "random configurations of %s from seed %d on%s"
+        "random configurations of %s, starting at seed %d%s"
             .formatted(
-                space.workload(), firstSeed, isCounted ? "" : " for up to " + maxSeconds + " s"),
+                space.workload(), firstSeed, isCounted ? "" : ", for up to " + maxSeconds + " s"),
         policy.shard());
     space.program().diagnostic().ifPresent(terminal::println);
     if (space.assumesDurability(probe) && !given.has(NEMESIS)) {
