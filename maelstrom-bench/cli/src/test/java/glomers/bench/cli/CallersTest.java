@@ -2,9 +2,11 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.cli.CounterNodes.Correct;
+import glomers.bench.cli.CounterNodes.Crashing;
+import glomers.bench.cli.CounterNodes.Overwriting;
 import glomers.bench.junit.Seeds;
 import glomers.bench.options.Settings;
-import glomers.core.message.CounterVerbs;
 import glomers.core.runtime.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +14,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongBinaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Gives the same nodes to every caller of the runner, and requires the same verdict and the same
  * smallest run. The site's {@code LearnerProgramTest} does so for the editor.
  */
-public final class CallersTest {
+final class CallersTest {
 
   /** The scenario of challenge 4, on one node and shortened. */
   private static final String CHANGES = " --node-count 1 --time-limit 1 --rules maelstrom --seed 1";
@@ -29,49 +30,6 @@ public final class CallersTest {
   private static final String OPTIONS = " -w g-counter --rate 100 --nemesis partition" + CHANGES;
 
   @TempDir Path directory;
-
-  /** Runs a counter that calls a function with the sum and the delta of each addition. */
-  private static void count(String[] options, LongBinaryOperator addition) {
-    Nodes.run(
-        options,
-        CounterVerbs.Request.class,
-        context -> {
-          long[] sum = new long[1];
-          return request -> {
-            if (request.body() instanceof CounterVerbs.Add add) {
-              sum[0] = addition.applyAsLong(sum[0], add.delta());
-              context.reply(request, new CounterVerbs.AddOk());
-            } else {
-              context.reply(request, new CounterVerbs.ReadOk(sum[0]));
-            }
-          };
-        });
-  }
-
-  public static final class Correct {
-    public static void main(String[] options) {
-      count(options, Long::sum);
-    }
-  }
-
-  public static final class Overwriting {
-    public static void main(String[] options) {
-      count(options, (_, delta) -> delta);
-    }
-  }
-
-  public static final class Crashing {
-    public static void main(String[] options) {
-      count(
-          options,
-          (sum, delta) -> {
-            if (sum > 5) {
-              throw new AssertionError("the sum is too large");
-            }
-            return sum + delta;
-          });
-    }
-  }
 
   @Test
   void every_caller_passes_a_correct_node() throws IOException {
