@@ -6,37 +6,40 @@ import glomers.broadcast.BroadcastProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests replaying, editing and shrinking the plan that a failed run saves. */
 final class PlanTest {
 
+  /** Holds the program and its failed run. All tests share the run, so none may change it. */
+  @TempDir static Path shared;
+
+  private static String bin;
+  private static BenchCli failed;
+
   @TempDir Path directory;
 
-  private String bin;
-  private BenchCli failed;
-
-  @BeforeEach
-  void run_a_test_that_loses_a_value() throws IOException {
-    bin = " --bin " + ProgramFolder.naming(BroadcastProgram.class, directory.resolve("bin"));
+  @BeforeAll
+  static void run_a_test_that_loses_a_value() throws IOException {
+    bin = " --bin " + ProgramFolder.naming(BroadcastProgram.class, shared.resolve("bin"));
     failed =
         BenchCli.run(
             "test -w broadcast --simulate --seed 1 --node-count 4 --time-limit 5 --rate 10"
                 + " --loss 0.3 --shrink-seconds 3600 --store "
-                + directory.resolve("store")
+                + shared.resolve("store")
                 + bin
                 + " -- --step flood");
     assertThat(failed.status()).as(failed.toString()).isEqualTo(1);
   }
 
   private Path whole() {
-    return directory.resolve("store/latest/plan.json");
+    return shared.resolve("store/latest/plan.json");
   }
 
   private Path smallest() {
-    return directory.resolve("store/latest/shrunk/plan.json");
+    return shared.resolve("store/latest/shrunk/plan.json");
   }
 
   private BenchCli replayed(Path plan) {
@@ -109,12 +112,13 @@ final class PlanTest {
 
   @Test
   void the_shrink_command_shrinks_a_stored_run() throws IOException {
-    Files.delete(smallest());
-    BenchCli shrunk =
-        BenchCli.run("shrink " + whole().getParent() + bin + " --shrink-seconds 3600");
+    Path run = Folders.copy(whole().getParent(), directory.resolve("run"));
+    Path plan = run.resolve("shrunk/plan.json");
+    Files.delete(plan);
+    BenchCli shrunk = BenchCli.run("shrink " + run + bin + " --shrink-seconds 3600");
     assertThat(shrunk.status()).as(shrunk.toString()).isZero();
     assertThat(shrunk.out()).contains("Smallest failing run");
-    assertThat(smallest()).exists();
+    assertThat(plan).exists();
     BenchCli none = BenchCli.run("shrink " + directory + bin);
     assertThat(none.status()).isEqualTo(254);
   }

@@ -35,11 +35,7 @@ final class ReleasedFilesTest {
 
   @BeforeAll
   static void copy_the_files() throws IOException {
-    try (Stream<Path> files = Files.walk(RELEASED)) {
-      for (Path file : files.skip(1).toList()) {
-        Files.copy(file, copy.resolve(RELEASED.relativize(file)));
-      }
-    }
+    Folders.copy(RELEASED, copy);
     Path list = copy.resolve("list.txt");
     Files.writeString(list, inCopy(Files.readString(list)));
     assertThat(copy.resolve("programs/node.py").toFile().setExecutable(true)).isTrue();

@@ -10,6 +10,7 @@ import glomers.broadcast.broken.NeverGossips;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,9 +21,25 @@ final class ReportTest {
       "-w broadcast --node-count 3 --time-limit 5 --rate 10 --seed 4 --simulate --nemesis partition"
           + " --loss 0.1 --duplicate 0.1";
 
+  /** Holds a valid and an invalid run. A test that changes a run works on a copy. */
+  @TempDir static Path shared;
+
+  private static BenchCli valid;
+  private static BenchCli invalid;
+
   @TempDir Path directory;
 
-  private BenchCli test(Class<?> program, String more) throws IOException {
+  @BeforeAll
+  static void store_a_valid_and_an_invalid_run() throws IOException {
+    valid = test(shared.resolve("valid"), BroadcastProgram.class, "");
+    invalid = test(shared.resolve("invalid"), NeverGossips.class, " --shrink-seconds 3600");
+  }
+
+  private static Path stored(String run) {
+    return shared.resolve(run).resolve("store/latest");
+  }
+
+  private static BenchCli test(Path directory, Class<?> program, String more) throws IOException {
     return BenchCli.run(
         "test --store "
             + directory.resolve("store")
@@ -39,15 +56,14 @@ final class ReportTest {
 
   @Test
   void a_run_saves_its_report_and_prints_the_path() throws IOException {
-    BenchCli bench = test(BroadcastProgram.class, "");
-    assertThat(bench.status()).as(bench.toString()).isZero();
-    assertThat(bench.out()).containsPattern("  report        .*/store/broadcast/.*/index\\.html");
-    assertThat(Files.readString(latest().resolve("index.html"))).contains("Valid: all ");
+    assertThat(valid.status()).as(valid.toString()).isZero();
+    assertThat(valid.out()).containsPattern("  report        .*/store/broadcast/.*/index\\.html");
+    assertThat(Files.readString(stored("valid").resolve("index.html"))).contains("Valid: all ");
   }
 
   @Test
   void the_report_command_regenerates_an_identical_report() throws IOException {
-    test(NeverGossips.class, "");
+    test(directory, NeverGossips.class, "");
     String first = Files.readString(latest().resolve("index.html"));
     assertThat(first).contains("<p id=\"shrunk\"><a href=\"shrunk/index.html\">");
     assertThat(latest().resolve("shrunk/index.html"))
@@ -62,23 +78,22 @@ final class ReportTest {
 
   @Test
   void the_report_of_a_shrunk_run_gives_only_one_operation_count() throws IOException {
-    BenchCli bench = test(NeverGossips.class, " --shrink-seconds 3600");
-    FinishedRun shrunk = FinishedRun.read(latest().resolve("shrunk"));
+    FinishedRun shrunk = FinishedRun.read(stored("invalid").resolve("shrunk"));
     String size = shrunk.results().at("/takenAway/0").asString();
     assertThat(size).startsWith("2 nodes, 2 operations");
-    assertThat(bench.out()).contains("Smallest failing run: " + size);
+    assertThat(invalid.out()).contains("Smallest failing run: " + size);
     // The history also has final reads that the failure does not need.
     assertThat(shrunk.history()).hasSizeGreaterThan(2);
     assertThat(Overview.of(shrunk).sentence()).contains(" × lost").doesNotContain("operations");
 
-    FinishedRun whole = FinishedRun.read(latest());
+    FinishedRun whole = FinishedRun.read(stored("invalid"));
     assertThat(Overview.of(whole).sentence())
         .endsWith(" among " + whole.history().size() + " operations.");
   }
 
   @Test
   void the_summary_results_and_report_include_the_trace_of_the_first_anomaly() throws IOException {
-    BenchCli bench = test(NeverGossips.class, " --no-shrink");
+    BenchCli bench = test(directory, NeverGossips.class, " --no-shrink");
     assertThat(bench.out())
         .containsPattern(
             "\\n  - lost: .*\\n +[0-9.]+ s  c\\d+ → n\\d  broadcast \\d+, acknowledged")
@@ -97,11 +112,10 @@ final class ReportTest {
 
   @Test
   void a_loaded_run_contains_all_the_data_in_its_files() throws IOException {
-    test(NeverGossips.class, "");
-    FinishedRun run = FinishedRun.read(latest());
-    assertThat(run.history()).hasSize(Files.readAllLines(latest().resolve("history.jsonl")).size());
-    assertThat(run.messages())
-        .hasSize(Files.readAllLines(latest().resolve("messages.jsonl")).size());
+    Path folder = stored("invalid");
+    FinishedRun run = FinishedRun.read(folder);
+    assertThat(run.history()).hasSize(Files.readAllLines(folder.resolve("history.jsonl")).size());
+    assertThat(run.messages()).hasSize(Files.readAllLines(folder.resolve("messages.jsonl")).size());
     assertThat(run.results().path("anomalies")).isNotEmpty();
     assertThat(run.faults()).isNotEmpty();
     assertThat(run.results().path("command").asString()).contains("--simulate", "--seed 4");
@@ -109,33 +123,33 @@ final class ReportTest {
 
   @Test
   void the_report_shows_each_limit_and_whether_it_was_met() throws IOException {
-    test(BroadcastProgram.class, "");
-    BenchCli.run("limits " + latest() + " --messages-per-operation 1000 --max-millis 0.001");
-    assertThat(Overview.of(FinishedRun.read(latest())).metrics())
+    Path run = Folders.copy(stored("valid"), directory);
+    BenchCli.run("limits " + run + " --messages-per-operation 1000 --max-millis 0.001");
+    assertThat(Overview.of(FinishedRun.read(run)).metrics())
         .filteredOn(figure -> !figure.limit().isEmpty())
         .extracting(figure -> figure.name() + " " + figure.limit() + " " + figure.isKept())
         .contains(
             "Messages per operation below 1,000 true",
             "Stable latency, maximum below 0.001 ms false");
-    assertThat(Files.readString(latest().resolve("index.html")))
+    assertThat(Files.readString(run.resolve("index.html")))
         .contains("Valid, but over limit: stable latency, maximum is ");
   }
 
   @Test
   void corrupt_results_are_explained_and_can_still_be_checked_against_limits() throws IOException {
-    test(BroadcastProgram.class, "");
-    Path results = latest().resolve("results.json");
+    Path run = Folders.copy(stored("valid"), directory);
+    Path results = run.resolve("results.json");
     Files.writeString(
         results,
         Files.readString(results).replaceFirst("\"all\" *: *\"valid\"", "\"all\":\"fine\""));
 
-    BenchCli limits = BenchCli.run("limits " + latest() + " --messages-per-operation 1000.5");
+    BenchCli limits = BenchCli.run("limits " + run + " --messages-per-operation 1000.5");
     assertThat(limits.status()).isZero();
     assertThat(limits.out())
         .startsWith("Messages per operation")
         .contains("below 1,000.5   kept", "Cannot add the limits to the run's report: ");
 
-    BenchCli report = BenchCli.run("report " + latest());
+    BenchCli report = BenchCli.run("report " + run);
     assertThat(report.status()).isEqualTo(254);
     assertThat(report.err())
         .contains("is corrupt or was written by another version", "Run the test again", "FINE")
@@ -144,7 +158,7 @@ final class ReportTest {
 
   @Test
   void the_results_record_all_fault_options() throws IOException {
-    test(BroadcastProgram.class, " --reorder 0.2 --retry 0.3");
+    test(directory, BroadcastProgram.class, " --reorder 0.2 --retry 0.3");
     var options = Json.parse(Files.readString(latest().resolve("results.json"))).path("options");
     assertThat(options.path("loss").asDouble()).isEqualTo(0.1);
     assertThat(options.path("duplicate").asDouble()).isEqualTo(0.1);
@@ -154,7 +168,7 @@ final class ReportTest {
 
   @Test
   void a_valid_sweep_saves_no_files() throws IOException {
-    test(BroadcastProgram.class, " --runs 2");
+    test(directory, BroadcastProgram.class, " --runs 2");
     assertThat(directory.resolve("store")).doesNotExist();
   }
 
