@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
@@ -79,6 +81,11 @@ enum BrokenRule {
 
   private static final Path SOURCES = Path.of("src/main/java/glomers/kafka/raft");
   private static final Path FOLDER = Path.of("target/broken-rules");
+  private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+  /** All mutations share the file manager, so that it indexes the class path only once. */
+  private static final StandardJavaFileManager FILES =
+      COMPILER.getStandardFileManager(null, null, null);
 
   private final String right;
   private final String wrong;
@@ -116,8 +123,11 @@ enum BrokenRule {
     String source = Files.readString(matches.getFirst()).replace(right, wrong);
     Path folder = Files.createTempDirectory(Files.createDirectories(FOLDER), name());
     Path changed = Files.writeString(folder.resolve(matches.getFirst().getFileName()), source);
-    String[] command = {"-nowarn", "-proc:none", "-d", folder.toString(), changed.toString()};
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, command)).isZero();
+    List<String> options = List.of("-nowarn", "-proc:none", "-d", folder.toString());
+    synchronized (FILES) {
+      var sources = FILES.getJavaFileObjects(changed);
+      assertThat(COMPILER.getTask(null, FILES, null, options, null, sources).call()).isTrue();
+    }
     Class<?> main = new Loader(folder.toUri().toURL()).loadClass(KafkaProgram.class.getName());
     return Nodes.programOf(
         commandLine -> main.getMethod("main", String[].class).invoke(null, (Object) commandLine));

@@ -377,13 +377,16 @@ class BrokenRuleTest {
    */
   private static String contradictionOf(
       BrokenRule rule, BiConsumer<NodeProgram<?, ?>, Long> script) {
-    for (long seed = 1; seed <= Seeds.times(3); seed++) {
+    long checkedSeeds = Seeds.times(3);
+    for (long seed = 1; seed <= checkedSeeds; seed++) {
       assertThat(contradictionOf(Scenario.step("raft"), script, seed)).isEmpty();
     }
     for (long seed = 1; seed <= 20; seed++) {
       Optional<String> contradiction = contradictionOf(rule.program(), script, seed);
       if (contradiction.isPresent()) {
-        assertThat(contradictionOf(Scenario.step("raft"), script, seed)).isEmpty();
+        if (seed > checkedSeeds) {
+          assertThat(contradictionOf(Scenario.step("raft"), script, seed)).isEmpty();
+        }
         return contradiction.get();
       }
     }
