@@ -6,7 +6,6 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
-import glomers.bench.network.Network;
 import glomers.bench.node.Invariants;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
@@ -114,16 +113,6 @@ final class Cluster {
       @Override
       public ServerNode node() {
         return nodes.get(name);
-      }
-
-      @Override
-      public Network network() {
-        return run.network;
-      }
-
-      @Override
-      public String name() {
-        return name;
       }
 
       @Override

@@ -25,25 +25,14 @@ public record FaultSpan(
     String label,
     Map<String, Double> parameters) {
 
-  /** Creates a fault without parameters. */
-  public FaultSpan(
-      NemesisKind kind,
-      long startNanos,
-      long stopNanos,
-      List<String> nodes,
-      Partition partition,
-      String label) {
-    this(kind, startNanos, stopNanos, nodes, partition, label, Map.of());
-  }
-
   /** Creates a node fault, such as a kill or a pause. */
   public FaultSpan(NemesisKind kind, long startNanos, long stopNanos, List<String> nodes) {
-    this(kind, startNanos, stopNanos, List.copyOf(nodes), Partition.NONE, "");
+    this(kind, startNanos, stopNanos, List.copyOf(nodes), Partition.NONE, "", Map.of());
   }
 
   /** Creates a partition. */
   public FaultSpan(long startNanos, long stopNanos, Partition partition, String label) {
-    this(NemesisKind.PARTITION, startNanos, stopNanos, List.of(), partition, label);
+    this(NemesisKind.PARTITION, startNanos, stopNanos, List.of(), partition, label, Map.of());
   }
 
   public FaultSpan at(long start, long stop) {

@@ -1,6 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.network.Network;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.Map;
@@ -18,11 +17,6 @@ public interface NodeFault {
   interface Target {
 
     ServerNode node();
-
-    /** Returns the network, for faults that affect the node's messages. */
-    Network network();
-
-    String name();
 
     /**
      * Kills the node, and returns a description of the lost disk data, which is printed after the

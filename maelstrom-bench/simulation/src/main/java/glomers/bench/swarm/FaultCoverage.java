@@ -52,9 +52,7 @@ public record FaultCoverage(
   public List<String> describe() {
     String counts =
         faults.entrySet().stream()
-            .map(each ->
-                PlainText.format(
-                    "%,d %s%s", each.getValue(), each.getKey(), each.getValue() == 1 ? "" : "s"))
+            .map(each -> PlainText.count(each.getValue(), each.getKey()))
             .collect(Collectors.joining(", "));
     List<String> spared =
         types.stream().filter(type -> !disturbedTypes.contains(type)).sorted().toList();

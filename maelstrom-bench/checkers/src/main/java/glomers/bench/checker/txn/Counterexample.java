@@ -38,14 +38,12 @@ final class Counterexample {
 
   private static final int MAX_ROUNDS = 16;
 
-  private final TxnHistory history;
   private final ConsistencyModel model;
   private final List<Transaction> needed = new ArrayList<>();
   private List<Transaction> candidates;
   private long transactionsChecked;
 
   Counterexample(TxnHistory history, ConsistencyModel model) {
-    this.history = history;
     this.model = model;
     candidates = history.transactions.stream().filter(Transaction::tookEffect).toList();
   }
