@@ -1,9 +1,8 @@
 package glomers.web;
 
 import glomers.bench.json.Json;
+import glomers.bench.page.PageWriter;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -52,10 +51,8 @@ public final class WorkerFiles {
     Files.writeString(
         site.resolve("java.js"), JAVA.formatted(Files.readString(Path.of(arguments[0]))));
     String module = Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(arguments[1])));
-    try (InputStream in = WorkerFiles.class.getResourceAsStream(WASM_RUNTIME)) {
-      String runtime = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      Files.writeString(site.resolve("java-wasm.js"), JAVA_WASM.formatted(module, runtime));
-    }
+    String runtime = PageWriter.resource(WASM_RUNTIME);
+    Files.writeString(site.resolve("java-wasm.js"), JAVA_WASM.formatted(module, runtime));
     Files.write(site.resolve("reports.json"), Json.bytes(reports()));
   }
 

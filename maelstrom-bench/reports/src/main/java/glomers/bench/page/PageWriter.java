@@ -168,7 +168,8 @@ public final class PageWriter {
     return GAP.matcher(page).replaceAll(gap -> Matcher.quoteReplacement(parts.get(gap.group(1))));
   }
 
-  static String resource(String path) {
+  /** Returns the text of a resource on the class path. */
+  public static String resource(String path) {
     try (InputStream in = PageWriter.class.getResourceAsStream(path)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

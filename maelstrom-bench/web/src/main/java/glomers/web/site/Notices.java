@@ -2,6 +2,7 @@ package glomers.web.site;
 
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
+import glomers.bench.page.PageWriter;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +44,8 @@ final class Notices {
   }
 
   /** Returns a section for each npm package that {@code bundle.mjs} includes. */
-  private static String npmPackages() throws IOException {
-    return Json.parse(Site.resource(Site.BUNDLES + "licences.json")).properties().stream()
+  private static String npmPackages() {
+    return Json.parse(PageWriter.resource(Site.BUNDLES + "licences.json")).properties().stream()
         .map(entry ->
             section(
                 entry.getKey(), entry.getValue().valueStream().map(JsonNode::asString).toList()))

@@ -1,5 +1,7 @@
 package glomers.web.site;
 
+import static glomers.bench.page.PageWriter.resource;
+
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
 import glomers.bench.page.Lessons;
@@ -7,7 +9,6 @@ import glomers.bench.page.PageWriter;
 import glomers.bench.suite.Course;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -154,18 +155,12 @@ public final class Site {
   }
 
   /** Concatenates resources of this package. */
-  private static String own(String... names) throws IOException {
+  private static String own(String... names) {
     StringBuilder text = new StringBuilder();
     for (String name : names) {
       text.append(resource("/glomers/web/site/" + name));
     }
     return text.toString();
-  }
-
-  static String resource(String path) throws IOException {
-    try (InputStream in = Site.class.getResourceAsStream(path)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   /** The page on which a reader writes a node, with an editor that no other page needs. */

@@ -4,6 +4,7 @@ import static glomers.web.site.SiteBrowser.SITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.page.PageWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ final class AddressesTest {
   @Test
   void every_released_address_still_opens() throws IOException {
     assumeSite();
-    Redirects redirects = new Redirects(Site.resource("/glomers/web/site/released-addresses.txt"));
+    Redirects redirects =
+        new Redirects(PageWriter.resource("/glomers/web/site/released-addresses.txt"));
     assertThat(redirects.addresses())
         .hasSizeGreaterThan(300)
         .allSatisfy(address -> assertThat(SITE.resolve(address)).isRegularFile());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import glomers.bench.json.Json;
+import glomers.bench.page.PageWriter;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,7 +76,7 @@ final class NodeParityTest {
   @Test
   void the_snippets_use_every_global_that_the_emulation_takes_from_the_browser()
       throws IOException {
-    String list = Site.resource("/glomers/web/write/life.js").split("const PASSED =")[1];
+    String list = PageWriter.resource("/glomers/web/write/life.js").split("const PASSED =")[1];
     List<String> names =
         Pattern.compile("\\w+")
             .matcher(list.substring(0, list.indexOf(';')))
