@@ -19,7 +19,8 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
 
   private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
   private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
-  private static final Pattern CAS_REPLY = Pattern.compile("(?i)cas_?ok\\b");
+  private static final Pattern CAS = Pattern.compile("(?i)cas_?ok\\b|[\"']cas[\"']");
+  private static final Pattern KV_SERVICE = Pattern.compile("[\"'`](lin|seq|lww)-kv[\"'`]");
 
   /** How well a program matches a challenge, from worst to best. */
   enum Match {
@@ -69,9 +70,18 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
         || program.librarySources().stream().anyMatch(SourceTree::mentionsProtocol);
   }
 
-  /** Returns whether the program's own source mentions a reply of Maelstrom's lin-kv workload. */
+  /**
+   * Returns whether the program seems to solve Maelstrom's lin-kv workload. A solution of challenge
+   * 4 or 5 may mention {@code cas} too, but it also names the service that it uses.
+   */
   boolean isKeyValueStore() {
-    return program.sources().stream().anyMatch(source -> SourceTree.hasCode(source, CAS_REPLY));
+    return mentions(program.sources(), CAS)
+        && !mentions(program.sources(), KV_SERVICE)
+        && !mentions(program.librarySources(), KV_SERVICE);
+  }
+
+  private static boolean mentions(List<Path> files, Pattern pattern) {
+    return files.stream().anyMatch(file -> SourceTree.hasCode(file, pattern));
   }
 
   /** Returns whether neither the name nor the source code points to any challenge. */
