@@ -85,7 +85,7 @@ public record Advice(String sentence, Section section) {
                       : workload.isTransactional() ? Section.WRITE_ORDER : Section.FLOODING);
       case LOSS ->
           advice(
-              "The network may drop any request or reply without notice, so updates must be resent.",
+              "The network may drop any message, whether request or reply, without notice.",
               Section.RETRIES);
       case DUPLICATION -> advice("A message may be delivered more than once.", Section.DUPLICATES);
       case RESTART ->
