@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  */
 final class DwarfLineTable {
 
-  /** Matches the source paths of standard libraries and dependencies. */
   private static final Pattern LIBRARY =
       Pattern.compile(
           "/(usr/(include|lib|share|local|src/rustc-[^/]+)|rustc|rust/deps)/.*|(?!/).*|.*/(\\.?cargo/(registry|git)|\\.rustup|vendor|_deps|include/c\\+\\+)/.*");
@@ -77,6 +76,11 @@ final class DwarfLineTable {
       units.position(end);
     }
     return new OwnLines(reader.lines, reader.rows);
+  }
+
+  /** Returns whether a source file belongs to a standard library or a dependency. */
+  static boolean isLibrary(String path) {
+    return LIBRARY.matcher(path).matches();
   }
 
   /**
@@ -186,8 +190,7 @@ final class DwarfLineTable {
     List<String> ownNames =
         files.stream()
             .map(file -> resolve(base, resolve(directories.get(file.directory).path, file.path)))
-            .map(path ->
-                LIBRARY.matcher(path).matches() ? "" : path.substring(path.lastIndexOf('/') + 1))
+            .map(path -> isLibrary(path) ? "" : path.substring(path.lastIndexOf('/') + 1))
             .toList();
     if (lineRange > 0 && ownNames.stream().anyMatch(name -> !name.isEmpty())) {
       bytes.position(program);
