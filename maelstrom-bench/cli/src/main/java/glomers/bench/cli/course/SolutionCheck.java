@@ -178,7 +178,7 @@ final class SolutionCheck {
             .orElse("you have finished the course");
     return isSimulated
         ? next
-            + ". To search for data races and other rare bugs first, run: "
+            + ". To search for races and other rare bugs first, run: "
             + command.commandWith(challenge.id(), "--deep")
         : next
             + ". To try more runs first, run: "
