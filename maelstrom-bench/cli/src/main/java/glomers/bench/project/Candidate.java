@@ -20,7 +20,7 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
   private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
   private static final Pattern CAS = Pattern.compile("(?i)cas_?ok\\b|[\"']cas[\"']");
-  private static final Pattern KV_SERVICE = Pattern.compile("[\"'`](lin|seq|lww)-kv[\"'`]");
+  private static final Pattern COURSE_FIELD = Pattern.compile("(?i)\\b(delta|offsets|txn)\\b");
 
   /** How well a program matches a challenge, from worst to best. */
   enum Match {
@@ -72,16 +72,14 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
 
   /**
    * Returns whether the program seems to solve Maelstrom's lin-kv workload. A solution of challenge
-   * 4 or 5 may mention {@code cas} too, but it also names the service that it uses.
+   * 4, 5 or 6 may mention {@code cas} too, but it also reads a field of that challenge's requests.
    */
   boolean isKeyValueStore() {
-    return mentions(program.sources(), CAS)
-        && !mentions(program.sources(), KV_SERVICE)
-        && !mentions(program.librarySources(), KV_SERVICE);
+    return mentions(CAS) && !mentions(COURSE_FIELD);
   }
 
-  private static boolean mentions(List<Path> files, Pattern pattern) {
-    return files.stream().anyMatch(file -> SourceTree.hasCode(file, pattern));
+  private boolean mentions(Pattern pattern) {
+    return program.sources().stream().anyMatch(file -> SourceTree.hasCode(file, pattern));
   }
 
   /** Returns whether neither the name nor the source code points to any challenge. */

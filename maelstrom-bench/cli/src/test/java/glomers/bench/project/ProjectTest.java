@@ -55,7 +55,7 @@ final class ProjectTest {
   void the_only_program_is_not_chosen_if_it_solves_a_workload_outside_the_course() {
     repository.goMain("new/main.go", "\"init_ok\"");
     repository.goMain("raft/main.go", "\"cas_ok\"");
-    repository.goMain("store/main.go", "\"cas\" + \"_ok\"");
+    repository.goMain("store/main.go", "\"lin-kv\", \"cas\" + \"_ok\"");
     repository.goMain("g-set/main.go", "\"add_ok\"");
     assertThat(repository.open("new").choose("1").reason()).isEqualTo("the only program here");
     assertThatThrownBy(() -> repository.open("raft").choose("1"))
@@ -68,8 +68,10 @@ final class ProjectTest {
 
   @Test
   void the_only_program_is_chosen_if_it_is_the_client_of_a_key_value_service() {
-    repository.goMain("node/main.go", "\"seq-kv\", \"cas_ok\"");
+    repository.goMain("node/main.go", "\"seq-kv\", \"cas_ok\", body.Delta");
+    repository.goMain("other/main.go", "os.Args[1] + \"-kv\", \"cas\", body[\"offsets\"]");
     assertThat(repository.open("node").choose("4").reason()).isEqualTo("the only program here");
+    assertThat(repository.open("other").choose("5b").reason()).isEqualTo("the only program here");
   }
 
   @Test
