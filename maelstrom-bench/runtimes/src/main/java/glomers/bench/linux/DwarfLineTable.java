@@ -78,7 +78,10 @@ final class DwarfLineTable {
     return new OwnLines(reader.lines, reader.rows);
   }
 
-  /** Returns whether a source file belongs to a standard library or a dependency. */
+  /**
+   * Returns whether a source file belongs to a standard library or a dependency. A relative path
+   * counts as a library's, because a compiler records absolute paths unless it remaps them.
+   */
   static boolean isLibrary(String path) {
     return LIBRARY.matcher(path).matches();
   }

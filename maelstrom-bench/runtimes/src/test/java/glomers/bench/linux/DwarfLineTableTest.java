@@ -14,7 +14,9 @@ final class DwarfLineTableTest {
         "/usr/src/rustc-1.63.0/library/std/src/sync/mutex.rs",
         "/home/me/.rustup/toolchains/stable/lib/rustlib/src/rust/library/core/src/ptr/mod.rs",
         "/home/me/.cargo/registry/src/serde-1.0.0/src/lib.rs",
-        "/usr/include/c++/12/bits/std_mutex.h",
+        "/usr/include/stdio.h",
+        "/opt/gcc/include/c++/12/mutex",
+        "library/core/src/ptr/mod.rs",
         "/home/me/node/vendor/json/json.c"
       })
   void standard_libraries_and_dependencies_are_not_the_users_code(String path) {
