@@ -176,8 +176,10 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>node</executable>
+              <!-- The plugin would prefer a file named node in the current directory, such as a learner's program. -->
+              <executable>env</executable>
               <arguments>
+                <argument>node</argument>
                 <argument>bundle.mjs</argument>
                 <argument>${project.build.outputDirectory}/glomers/web/bundles</argument>
               </arguments>
@@ -225,8 +227,9 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>node</executable>
+              <executable>env</executable>
               <arguments>
+                <argument>node</argument>
                 <argument>highlight.mjs</argument>
                 <argument>${site}</argument>
               </arguments>
