@@ -20,7 +20,10 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
   private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
   private static final Pattern CAS = Pattern.compile("(?i)cas_?ok\\b|[\"']cas[\"']");
-  private static final Pattern COURSE_FIELD = Pattern.compile("(?i)\\b(delta|offsets|txn)\\b");
+
+  /** A field of the course's requests. Any node may name Maelstrom's error txn-conflict. */
+  private static final Pattern COURSE_FIELD =
+      Pattern.compile("(?i)\\b(delta|offsets|txn(?!.conflict))\\b");
 
   /** How well a program matches a challenge, from worst to best. */
   enum Match {
@@ -75,11 +78,13 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
    * 4, 5 or 6 may mention {@code cas} too, but it also reads a field of that challenge's requests.
    */
   boolean isKeyValueStore() {
-    return mentions(CAS) && !mentions(COURSE_FIELD);
+    return mentions(program.sources(), CAS)
+        && !mentions(program.sources(), COURSE_FIELD)
+        && !mentions(program.librarySources(), COURSE_FIELD);
   }
 
-  private boolean mentions(Pattern pattern) {
-    return program.sources().stream().anyMatch(file -> SourceTree.hasCode(file, pattern));
+  private static boolean mentions(List<Path> files, Pattern pattern) {
+    return files.stream().anyMatch(file -> SourceTree.hasCode(file, pattern));
   }
 
   /** Returns whether neither the name nor the source code points to any challenge. */

@@ -54,7 +54,7 @@ final class ProjectTest {
   @Test
   void the_only_program_is_not_chosen_if_it_solves_a_workload_outside_the_course() {
     repository.goMain("new/main.go", "\"init_ok\"");
-    repository.goMain("raft/main.go", "\"cas_ok\"");
+    repository.goMain("raft/main.go", "\"cas_ok\", \"txn conflict\", \"txn-conflict\"");
     repository.goMain("store/main.go", "\"lin-kv\", \"cas\" + \"_ok\"");
     repository.goMain("g-set/main.go", "\"add_ok\"");
     assertThat(repository.open("new").choose("1").reason()).isEqualTo("the only program here");
@@ -70,8 +70,20 @@ final class ProjectTest {
   void the_only_program_is_chosen_if_it_is_the_client_of_a_key_value_service() {
     repository.goMain("node/main.go", "\"seq-kv\", \"cas_ok\", body.Delta");
     repository.goMain("other/main.go", "os.Args[1] + \"-kv\", \"cas\", body[\"offsets\"]");
+    repository.goMain("third/main.go", "\"lin-kv\", \"cas\", body.Txn");
     assertThat(repository.open("node").choose("4").reason()).isEqualTo("the only program here");
     assertThat(repository.open("other").choose("5b").reason()).isEqualTo("the only program here");
+    assertThat(repository.open("third").choose("6a").reason()).isEqualTo("the only program here");
+  }
+
+  @Test
+  void the_client_of_a_key_value_service_may_read_its_requests_in_an_imported_file() {
+    repository.write(
+        "node/main.go",
+        "package main\nimport \"solutions/internal/request\"\nfunc main() { send(\"cas\") }");
+    repository.write(
+        "internal/request/request.go", "package request\ntype Add struct{ Delta int }");
+    assertThat(repository.open("node").choose("4").reason()).isEqualTo("the only program here");
   }
 
   @Test
