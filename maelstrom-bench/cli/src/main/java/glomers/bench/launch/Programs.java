@@ -143,7 +143,8 @@ public final class Programs {
     Staleness.changedSinceBuild(bin, builder())
         .ifPresent(source ->
             System.err.printf(
-                "%s is older than %s. To rebuild it, check the challenge again.%n", bin, source));
+                "%s is older than %s. To rebuild it, check its challenge again with a command such as: maelstrom-bench 3c%n",
+                bin, source));
   }
 
   /**
