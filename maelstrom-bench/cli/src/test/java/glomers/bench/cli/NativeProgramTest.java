@@ -302,6 +302,7 @@ final class NativeProgramTest {
     assertThat(sweep.out())
         .contains(finding)
         .containsPattern("a thread of n0 was preempted at " + program + ":\\d+ for");
+    assertThat(sweep.out().contains("needs a mutex")).as(sweep.out()).isEqualTo(mode.equals("map"));
     Path plan = folder.resolve("latest/shrunk/plan.json");
     assertThat(
             BenchCli.run("test --no-store --no-shrink --bin " + build(program) + " --plan " + plan)

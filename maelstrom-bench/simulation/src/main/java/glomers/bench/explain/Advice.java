@@ -4,6 +4,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.run.Explanation;
 import glomers.bench.run.Explanation.Topic;
+import glomers.bench.run.RunRecord;
 import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
 import java.util.List;
@@ -21,6 +22,7 @@ public record Advice(String sentence, Section section) {
   public enum Section {
     PROTOCOL("echo", "the-protocol"),
     ERRORS("echo", "when-a-request-fails"),
+    GO_LIBRARY("echo", "maelstroms-go-library"),
     IDS("unique-ids", "no-coordination-counting"),
     INCARNATIONS("unique-ids", "surviving-a-restart-incarnation"),
     FLOODING("broadcast", "3b-five-nodes-flood"),
@@ -50,13 +52,37 @@ public record Advice(String sentence, Section section) {
     }
   }
 
-  /** Returns the advice on the first explanation that has some, or else on the anomaly. */
-  static Optional<Advice> of(
-      List<Explanation> explanations, Optional<Anomaly> anomaly, WorkloadKind workload) {
-    return explanations.stream()
-        .flatMap(one -> of(one.topic(), workload).stream())
-        .findFirst()
-        .or(() -> anomaly.flatMap(one -> of(one, workload)));
+  /**
+   * Returns the advice on a node's crash, or else on the first explanation that has some, or else
+   * on the anomaly.
+   */
+  static Optional<Advice> of(FailedRun failed, List<Explanation> explanations) {
+    RunRecord record = failed.recorded().record();
+    WorkloadKind workload = WorkloadKind.of(record.options());
+    return record
+        .failure()
+        .flatMap(Advice::of)
+        .or(() ->
+            explanations.stream().flatMap(one -> of(one.topic(), workload).stream()).findFirst())
+        .or(() -> failed.anomaly().flatMap(one -> of(one, workload)));
+  }
+
+  /** Recognizes two common crashes of Go nodes by the STDERR that the failure quotes. */
+  private static Optional<Advice> of(RunRecord.Failure failure) {
+    if (failure.ended().isEmpty()) {
+      return Optional.empty();
+    }
+    if (failure.sentence().contains("fatal error: concurrent map")) {
+      return advice(
+          "Maelstrom's Go library runs each handler in its own goroutine, so a map that handlers share needs a mutex.",
+          Section.GO_LIBRARY);
+    }
+    if (failure.sentence().contains("No handler for {\"")) {
+      return advice(
+          "Maelstrom's Go library needs a handler for every type of message, including a reply to Send. A reply to RPC goes to its callback.",
+          Section.GO_LIBRARY);
+    }
+    return Optional.empty();
   }
 
   private static Optional<Advice> of(Topic topic, WorkloadKind workload) {

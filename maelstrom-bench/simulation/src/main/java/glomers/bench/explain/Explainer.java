@@ -8,7 +8,6 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
 import glomers.bench.run.Validity;
-import glomers.bench.workload.WorkloadKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,7 +76,6 @@ public final class Explainer {
       Optional<Explanation> cause,
       Optional<Explanation> fact,
       List<Disturbance> needed) {
-    RunRecord record = failed.recorded().record();
     List<Explanation> explanations = Stream.concat(cause.stream(), fact.stream()).toList();
     List<List<String>> sections =
         List.of(
@@ -92,7 +90,7 @@ public final class Explainer {
             sections);
     RunVerdict explained =
         failed.anomalyBeforeAbort().map(verdict::startingWith).orElse(verdict).with(evidence);
-    return Advice.of(explanations, failed.anomaly(), WorkloadKind.of(record.options()))
+    return Advice.of(failed, explanations)
         .map(advice -> explained.with(new Diagnostic(Diagnostic.Kind.ADVICE, advice.toString())))
         .orElse(explained);
   }

@@ -319,6 +319,18 @@ final class PlantedBugsTest {
                 })
             .says("not JSON serializable", "c2 → n2  read\n"),
         bug(
+                "a Go node without a handler",
+                "broadcast --time-limit 3",
+                node -> node.on("broadcast", _ -> node.exit("No handler for {\"src\":\"c1\"}")))
+            .says("No handler for", "Go library needs a handler for every type")
+            .not("mutex"),
+        bug(
+                "a Ruby node without a handler",
+                "broadcast --time-limit 3",
+                node -> node.on("broadcast", _ -> node.exit("No handler for {:src=>\"c1\"}")))
+            .says("No handler for")
+            .not("Go library"),
+        bug(
                 "a line that is too long for the peer's reader",
                 "broadcast --node-count 2 --rate 20 --time-limit 3 --value-bytes 20000",
                 node -> {
