@@ -143,7 +143,7 @@ public final class Programs {
     Staleness.changedSinceBuild(bin, builder())
         .ifPresent(source ->
             System.err.printf(
-                "%s is older than %s. To rebuild it, check its challenge again with a command such as: maelstrom-bench 3c%n",
+                "%s is older than %s. To rebuild it, check its challenge again: maelstrom-bench CHALLENGE%n",
                 bin, source));
   }
 

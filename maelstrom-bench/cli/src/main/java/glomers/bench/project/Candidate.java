@@ -21,7 +21,7 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
   private static final Pattern CAS = Pattern.compile("(?i)cas_?ok\\b|[\"']cas[\"']");
 
-  /** A field of the course's requests. Any node may name Maelstrom's error txn-conflict. */
+  /** A field of the course's requests. Excludes the error txn-conflict, which any node may name. */
   private static final Pattern COURSE_FIELD =
       Pattern.compile("(?i)\\b(delta|offsets|txn(?!.conflict))\\b");
 

@@ -9,6 +9,7 @@ import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -17,6 +18,12 @@ import tools.jackson.databind.JsonNode;
  * @param section the section of a lesson that treats this kind of failure
  */
 public record Advice(String sentence, Section section) {
+
+  /**
+   * The library's error, as Go's logger or a panic prints it. Other languages use its words too.
+   */
+  private static final Pattern GO_MISSING_HANDLER =
+      Pattern.compile("(\\d{4}/\\d\\d/\\d\\d|panic:) .*No handler for \\{\"");
 
   /** The sections that advice refers to. */
   public enum Section {
@@ -74,12 +81,12 @@ public record Advice(String sentence, Section section) {
     }
     if (failure.sentence().contains("fatal error: concurrent map")) {
       return advice(
-          "Maelstrom's Go library runs each handler in its own goroutine, so a map that handlers share needs a mutex.",
+          "A map that goroutines share needs a mutex. Maelstrom's Go library runs each handler in its own goroutine.",
           Section.GO_LIBRARY);
     }
-    if (failure.sentence().contains("No handler for {\"")) {
+    if (GO_MISSING_HANDLER.matcher(failure.sentence()).find()) {
       return advice(
-          "Maelstrom's Go library needs a handler for every type of message, including a reply to Send. A reply to RPC goes to its callback.",
+          "Maelstrom's Go library needs a handler for each type of request, and for a reply to Send. A reply to RPC goes to its callback.",
           Section.GO_LIBRARY);
     }
     return Optional.empty();

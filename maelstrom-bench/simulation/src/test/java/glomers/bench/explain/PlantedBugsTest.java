@@ -321,13 +321,18 @@ final class PlantedBugsTest {
         bug(
                 "a Go node without a handler",
                 "broadcast --time-limit 3",
-                node -> node.on("broadcast", _ -> node.exit("No handler for {\"src\":\"c1\"}")))
-            .says("No handler for", "Go library needs a handler for every type")
+                node ->
+                    node.on(
+                        "broadcast",
+                        _ -> node.exit("2026/01/01 00:00:00 No handler for {\"src\":\"c1\"}")))
+            .says("No handler for", "Go library needs a handler for each type")
             .not("mutex"),
         bug(
-                "a Ruby node without a handler",
+                "a Python node without a handler",
                 "broadcast --time-limit 3",
-                node -> node.on("broadcast", _ -> node.exit("No handler for {:src=>\"c1\"}")))
+                node ->
+                    node.on(
+                        "broadcast", _ -> node.exit("Exception: No handler for {\"src\": \"c1\"}")))
             .says("No handler for")
             .not("Go library"),
         bug(
