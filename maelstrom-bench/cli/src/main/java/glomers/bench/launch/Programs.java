@@ -5,12 +5,14 @@ import static glomers.bench.terminal.UsageException.require;
 import glomers.bench.engine.Clock;
 import glomers.bench.exchange.UserText;
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramFile;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.program.Launch;
 import glomers.bench.project.Builder;
+import glomers.bench.project.GoSource;
 import glomers.bench.project.Jars;
 import glomers.bench.project.JavaSource;
 import glomers.bench.project.ProjectException;
@@ -107,7 +109,25 @@ public final class Programs {
   /** Returns the test that replays a plan, in virtual or real time as the plan specifies. */
   public static SeedTest replay(Plan plan, Path bin, NodeOptions node) throws IOException {
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
-    return SeedTest.of(plan, isSimulated ? load(bin, plan.arguments(), node) : processes(bin));
+    return SeedTest.of(
+        plan, isSimulated ? loadFor(plan, bin, plan.arguments(), node) : processes(bin));
+  }
+
+  /**
+   * Loads a program for simulating a plan. Go sources run as WebAssembly unless the plan was
+   * recorded in lockstep, because the two runtimes schedule goroutines differently.
+   */
+  public static ProgramSource loadFor(
+      Plan plan, Path bin, List<String> arguments, NodeOptions node) {
+    if (node.trace || GoSource.at(bin).isEmpty() || LockstepGoProgram.hasRecorded(plan)) {
+      return load(bin, arguments, node);
+    }
+    requireExists(bin);
+    try {
+      return webAssembly(bin, node);
+    } catch (ProjectException e) {
+      throw new UsageException(e.getMessage());
+    }
   }
 
   /**
@@ -154,9 +174,7 @@ public final class Programs {
    * @throws UsageException with the reason for the refusal, if the machine can trace programs
    */
   public static void requireProcessesAreOnlyWay(RuntimeException refusal) {
-    try {
-      TracedProgram.requireTracing(TemporaryFolder.create());
-    } catch (Guest.Unsupported | IOException e) {
+    if (!canTrace()) {
       return;
     }
     throw refusal instanceof Guest.Unsupported unsupported
@@ -164,6 +182,16 @@ public final class Programs {
             "%s. To run the nodes as processes, which can change your files, add --processes.",
             unsupported.reason())
         : refusal;
+  }
+
+  /** Returns whether this machine lets the bench trace programs. */
+  public static boolean canTrace() {
+    try {
+      TracedProgram.requireTracing(TemporaryFolder.create());
+      return true;
+    } catch (Guest.Unsupported | IOException e) {
+      return false;
+    }
   }
 
   /** Throws a {@link UsageException} unless the file can be executed. */
@@ -175,8 +203,7 @@ public final class Programs {
         bin + " is a source file. Add --simulate, or build it and use the program.");
     require(
         !Files.isDirectory(bin) || WasmSource.of(bin).isEmpty(),
-        bin
-            + " is a source folder. Build it and use the program, or add --simulate to run it as WebAssembly.");
+        bin + " is a source folder. Add --simulate, or build it and use the program.");
     require(!Files.isDirectory(bin), bin + " is a folder. --bin must be a program.");
     Optional<String> obstacle = ProgramFile.obstacle(bin);
     require(obstacle.isEmpty(), obstacle.orElse(""));
@@ -198,7 +225,7 @@ public final class Programs {
    * Loads a node program for simulation, using the same {@code main} method as a process would. The
    * program shares the bench's {@code maelstrom-core} classes, so that both use the same types.
    *
-   * @param bin a jar, a class folder with a manifest, a Java source file, or a WebAssembly module
+   * @param bin a jar, a class folder with a manifest, a source file, or a WebAssembly module
    * @param arguments the program's command line
    * @param node the options for its nodes
    */
@@ -219,6 +246,11 @@ public final class Programs {
       }
       requireExists(bin);
       warnIfStale(bin);
+      if (GoSource.at(bin).orElse(null) instanceof GoSource source) {
+        return node.trace
+            ? trace(source.build(builder()), arguments, node)
+            : new GoSimulation(source, node).inLockstepOrAsWebAssembly(builder());
+      }
       boolean isJava = JavaSource.isSource(bin);
       if (!isJava && Script.isScript(bin)) {
         return new ScriptSimulation(bin, describe(bin), arguments, node).load();
@@ -233,21 +265,14 @@ public final class Programs {
         return LoadedProgram.load(compiled.classes(), compiled.className(), arguments);
       }
       if (WasmSource.of(bin).isPresent() || isWasm(bin)) {
-        Builder builder = new Builder(TemporaryFolder.create(), _ -> {});
-        Path module = WasmSource.of(bin).map(it -> it.compile(bin, builder)).orElse(bin);
-        int megabytes = node.memoryMegabytes();
-        Path folder = TemporaryFolder.create();
-        Path cache = cacheFolder().resolve("wasm");
-        return WasmProgram.load(module, megabytes, cache, folder, node.keepFiles);
+        return webAssembly(bin, node);
       }
       loaded.put(bin, LoadedProgram.load(bin, mainClass(bin), arguments));
       return loaded.get(bin);
     } catch (ProjectException e) {
       throw new UsageException(e.getMessage());
     } catch (IOException e) {
-      throw new Guest.Unsupported(
-          "Cannot simulate %s: %s".formatted(bin, e.getMessage()),
-          "It must be an executable, a script with a #! line, a jar, a Java source file, or WebAssembly. To run it as a process, leave out --simulate.");
+      throw cannotSimulate(bin, e);
     } catch (IllegalArgumentException e) {
       throw new UsageException(bin + ": " + e.getMessage() + ".");
     } catch (InvocationTargetException e) {
@@ -257,6 +282,25 @@ public final class Programs {
           "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",
           bin, e.getCause() == null ? e : e.getCause());
     }
+  }
+
+  /** Loads a WebAssembly module, or a source that it first compiles to one. */
+  static ProgramSource webAssembly(Path bin, NodeOptions node) {
+    Builder builder = new Builder(TemporaryFolder.create(), _ -> {});
+    Path module = WasmSource.of(bin).map(it -> it.compile(bin, builder)).orElse(bin);
+    int megabytes = node.memoryMegabytes();
+    Path cache = cacheFolder().resolve("wasm");
+    try {
+      return WasmProgram.load(module, megabytes, cache, TemporaryFolder.create(), node.keepFiles);
+    } catch (IOException e) {
+      throw cannotSimulate(bin, e);
+    }
+  }
+
+  private static Guest.Unsupported cannotSimulate(Path bin, IOException cause) {
+    return new Guest.Unsupported(
+        "Cannot simulate %s: %s".formatted(bin, cause.getMessage()),
+        "It must be an executable, a script with a #! line, a jar, a source file, or WebAssembly. To run it as a process, leave out --simulate.");
   }
 
   private static TracedProgram trace(Path bin, List<String> arguments, NodeOptions node)

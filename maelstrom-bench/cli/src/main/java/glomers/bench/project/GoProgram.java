@@ -24,7 +24,7 @@ record GoProgram(Path path, List<Path> sources) implements Program {
   private static final Pattern PLATFORM =
       Pattern.compile("\\b(linux|darwin|windows|unix|\\w+bsd|js|wasm|wasip1|amd64|arm64)\\b");
 
-  private static final String INSTALLATION = "https://go.dev/dl";
+  static final String INSTALLATION = "https://go.dev/dl";
 
   /** Finds the Go programs among the given files. */
   static List<Program> findAll(List<Path> files, Builder builder) {
@@ -92,14 +92,16 @@ record GoProgram(Path path, List<Path> sources) implements Program {
         .orElse("");
   }
 
-  /** Returns the program for a directory or a file, without inspecting the source code. */
-  static GoProgram at(Path path) {
-    boolean isPackage = Files.isDirectory(path) || module(path.getParent()).isPresent();
+  /** Returns the program for a directory or a file. A module's file stands for its package. */
+  static GoProgram at(Path path, Builder builder) {
     Path directory = Files.isDirectory(path) ? path : path.getParent();
-    return isPackage
-        ? new GoProgram(
-            directory, SourceTree.entries(directory).stream().filter(GoProgram::isSource).toList())
-        : new GoProgram(path, List.of(path));
+    List<Path> files = SourceTree.entries(directory).stream().filter(GoProgram::isSource).toList();
+    boolean isPackage = Files.isDirectory(path) || module(directory).isPresent();
+    return findAll(files, builder).stream()
+        .filter(program -> program.path().equals(path))
+        .map(GoProgram.class::cast)
+        .findFirst()
+        .orElse(isPackage ? new GoProgram(directory, files) : new GoProgram(path, List.of(path)));
   }
 
   static boolean isSource(Path file) {
@@ -158,8 +160,8 @@ record GoProgram(Path path, List<Path> sources) implements Program {
   }
 
   @Override
-  public boolean compilesToWebAssembly() {
-    return true;
+  public Optional<GoSource> goSource() {
+    return Optional.of(new GoSource(path));
   }
 
   @Override
@@ -171,13 +173,26 @@ record GoProgram(Path path, List<Path> sources) implements Program {
   }
 
   private Path build(Builder builder, Path executable, Map<String, String> environment) {
-    Path start = module().orElse(directory());
-    // Outside a module, Go needs the names of the files.
-    List<Path> targets = module().isPresent() && path.equals(directory()) ? List.of(path) : sources;
     List<String> command =
         new ArrayList<>(List.of("go", "build", "-buildvcs=false", "-o", executable.toString()));
-    targets.forEach(target -> command.add("./" + start.relativize(target)));
-    builder.run(start, command, environment, INSTALLATION);
+    command.addAll(targets());
+    runGo(builder, command, environment);
     return executable;
+  }
+
+  /** Returns the arguments that name this program in a command of {@link #runGo}. */
+  List<String> targets() {
+    // Outside a module, Go needs the names of the files.
+    List<Path> targets = module().isPresent() && path.equals(directory()) ? List.of(path) : sources;
+    return targets.stream().map(target -> "./" + root().relativize(target)).toList();
+  }
+
+  /** Runs a command in the program's module, and returns its output. */
+  String runGo(Builder builder, List<String> command, Map<String, String> environment) {
+    return builder.run(root(), command, environment, INSTALLATION);
+  }
+
+  private Path root() {
+    return module().orElse(directory());
   }
 }

@@ -29,6 +29,11 @@ public sealed interface Program
     return Optional.empty();
   }
 
+  /** Returns the source code of a Go program, which the bench can simulate in lockstep. */
+  default Optional<GoSource> goSource() {
+    return Optional.empty();
+  }
+
   /** Returns whether the program's compiler can target WebAssembly. */
   default boolean compilesToWebAssembly() {
     return false;

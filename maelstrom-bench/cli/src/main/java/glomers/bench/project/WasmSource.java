@@ -97,7 +97,7 @@ public enum WasmSource {
 
   private List<Path> modules(Path source, Builder builder) {
     if (this == GO) {
-      return List.of(GoProgram.at(source).buildWebAssembly(builder));
+      return List.of(GoProgram.at(source, builder).buildWebAssembly(builder));
     }
     if (Files.isDirectory(source)) {
       return cargoModules(source, builder);

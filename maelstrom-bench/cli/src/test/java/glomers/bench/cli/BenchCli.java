@@ -2,12 +2,16 @@ package glomers.bench.cli;
 
 import glomers.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the bench's command line in this process, and captures its output. */
 record BenchCli(int status, String out, String err) {
@@ -21,6 +25,30 @@ record BenchCli(int status, String out, String err) {
     var terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), false, false);
     int status = Main.run(arguments, terminal, new PrintWriter(err, true));
     return new BenchCli(status, out.toString(StandardCharsets.UTF_8), err.toString());
+  }
+
+  /** Runs a command line in a new JVM, with additional environment variables. */
+  static BenchCli inOwnJvm(Path directory, Map<String, String> environment, String commandLine)
+      throws IOException, InterruptedException {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+    words.addAll(List.of(commandLine.split(" ")));
+    Path err = Files.createTempFile("bench-", ".err");
+    try {
+      var builder = new ProcessBuilder(words).directory(directory.toFile());
+      builder.environment().putAll(environment);
+      Process bench = builder.redirectError(err.toFile()).start();
+      String out = new String(bench.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return new BenchCli(bench.waitFor(), out, Files.readString(err));
+    } finally {
+      Files.delete(err);
+    }
   }
 
   /**

@@ -3,11 +3,16 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.launch.Programs;
+import glomers.bench.project.Builder;
+import glomers.bench.project.WasmSource;
+import glomers.bench.run.SeedTest;
+import glomers.bench.search.SeedRun;
+import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -17,14 +22,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests C, Go and Rust sources that are compiled to WebAssembly. A test is skipped if its compiler
- * is missing.
+ * Tests C, Go and Rust sources with {@code --simulate}. Go runs in lockstep if it can, and all
+ * other programs are compiled to WebAssembly. A test is skipped if its compiler is missing.
  */
 @Tag("thorough")
 final class WasmSourceTest {
 
   private static final String OPTIONS =
       "test -w broadcast --node-count 2 --time-limit 5 --rate 10 --simulate --no-store --bin ";
+
+  /** A plan as earlier releases stored it for {@code flood.go}, which they ran as WebAssembly. */
+  private static final Path RELEASED_PLAN =
+      Path.of("src/test/resources/released/go-as-webassembly.json");
 
   @TempDir Path folder;
 
@@ -164,7 +173,10 @@ final class WasmSourceTest {
         }
         """;
     Path node = Files.writeString(folder.resolve("node.go"), source);
-    assertThat(BenchCli.run(OPTIONS + node).out()).contains(" exited with status 3 ");
+    Path module = WasmSource.GO.compile(node, new Builder(folder.resolve("cache"), _ -> {}));
+    for (Path program : List.of(node, module)) {
+      assertThat(BenchCli.run(OPTIONS + program).out()).contains(" exited with status 3 ");
+    }
   }
 
   @ParameterizedTest
@@ -184,30 +196,19 @@ final class WasmSourceTest {
   void a_compiler_without_wasi_support_is_distinguished_from_an_error_in_the_source(
       String name, String compiler, String toInstall) throws Exception {
     Path tools = Files.createDirectory(folder.resolve("tools"));
-    Path program = Files.writeString(tools.resolve(compiler), "#!/bin/sh\necho no WASI; exit 1\n");
-    assertThat(program.toFile().setExecutable(true)).isTrue();
+    String script = "#!/bin/sh\n[ \"$1\" = env ] && echo go1.19 && exit\necho no WASI; exit 1\n";
+    assertThat(Files.writeString(tools.resolve(compiler), script).toFile().setExecutable(true))
+        .isTrue();
     Path file = Files.writeString(folder.resolve(name), "nonsense");
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-    words.addAll(List.of((OPTIONS + file).split(" ")));
-    Path err = folder.resolve("err");
-    var builder = new ProcessBuilder(words).redirectError(err.toFile());
-    builder.environment().put("PATH", tools.toString());
-    assertThat(builder.redirectOutput(Redirect.DISCARD).start().waitFor()).isEqualTo(254);
-    assertThat(err)
-        .content()
+    BenchCli bench = BenchCli.inOwnJvm(folder, Map.of("PATH", tools.toString()), OPTIONS + file);
+    assertThat(bench.status()).isEqualTo(254);
+    assertThat(bench.err())
         .contains("To compile " + file + ", install ", toInstall, "no WASI")
         .doesNotContain(" does not compile. ");
   }
 
   @Test
-  void a_go_package_that_uses_signals_is_compiled_from_its_directory() throws Exception {
+  void a_go_package_replays_a_plan_of_an_earlier_release_as_webassembly() throws Exception {
     assumeItCompilesForWasi("go");
     Path project = Files.createDirectory(folder.resolve("project"));
     Files.move(source("flood.go"), project.resolve("main.go"));
@@ -226,8 +227,10 @@ final class WasmSourceTest {
           go func() { <-interrupts; os.Exit(1) }()
         }
         """);
-    BenchCli bench = BenchCli.run(OPTIONS + project + " --seed 1");
-    assertThat(bench.status()).as(bench.toString()).isZero();
+    SeedTest replay = Programs.replay(Programs.plan(RELEASED_PLAN), project, new NodeOptions());
+    assertThat(replay.program()).isInstanceOf(WasmProgram.class);
+    assertThat(SeedRun.recorded(replay).verdict().reasons())
+        .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
   }
 
   @Test

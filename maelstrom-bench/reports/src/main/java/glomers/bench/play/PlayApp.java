@@ -239,7 +239,7 @@ public final class PlayApp {
     view.put("ends", ends(run.record()));
     view.put("sight", ObservedState.of(game, now));
     view.put("verdict", verdict(kind(game, choices, now), run, now.nanos()));
-    view.put("kept", kept(request, now.plan(), run));
+    view.put("kept", kept(request, now.plan().markedFor(game.program), run));
     return view;
   }
 

@@ -1,5 +1,6 @@
 package glomers.bench.linux;
 
+import glomers.bench.program.StackFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,7 @@
 package glomers.bench.linux;
 
-import glomers.bench.linux.StackFrame.Blocker;
 import glomers.bench.node.BlockedThread;
-import glomers.bench.node.BlockedThread.Reason;
+import glomers.bench.program.StackFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,16 +24,6 @@ final class GoroutineStacks implements StackReader {
 
   private static final int MAX_GOROUTINES = 200_000;
   private static final int MAX_STACK_BYTES = 8_192;
-
-  private static final List<Blocker> BLOCKERS =
-      List.of(
-          new Blocker("^sync\\.\\(\\*RWMutex\\)\\.R?Lock$", Reason.READ_WRITE_LOCK),
-          new Blocker("sync\\.\\(\\*Mutex\\)\\.lockSlow$", Reason.MUTEX),
-          new Blocker("\\.\\(\\*Node\\)\\.SyncRPC$", Reason.RPC_REPLY),
-          new Blocker("^sync\\.\\(\\*WaitGroup\\)\\.Wait$", Reason.OTHER_THREADS),
-          new Blocker("^sync\\.\\(\\*Cond\\)\\.Wait$", Reason.CONDITION),
-          new Blocker("^runtime\\.chansend$", Reason.CHANNEL_SEND),
-          new Blocker("^runtime\\.chanrecv$", Reason.CHANNEL_RECEIVE));
 
   private final GoLineTable table;
 
@@ -73,9 +62,7 @@ final class GoroutineStacks implements StackReader {
     while (pointers.hasRemaining()) {
       classified
           .computeIfAbsent(
-              stackOf(process, pointers.getLong(), sites),
-              stack -> StackFrame.classify(stack, BLOCKERS, true))
-          .filter(goroutine -> !goroutine.location().isEmpty()) // skip runtime goroutines
+              stackOf(process, pointers.getLong(), sites), StackFrame::classifyGoroutine)
           .ifPresent(blocked::add);
     }
     return blocked;

@@ -20,4 +20,12 @@ public enum PreemptionPolicy {
     return this == ALWAYS
         || this == SOMETIMES && Math.floorMod(seed, SEEDS_PER_PREEMPTING_RUN) == 1;
   }
+
+  /**
+   * Returns the fraction of the preemption points that each node samples. A point is sampled on
+   * about one node, so that a message which passes through many nodes is not delayed at each.
+   */
+  public double sharePerNode(long seed, int nodes) {
+    return preempts(seed) ? 1.0 / Math.max(1, nodes) : 0;
+  }
 }

@@ -2,6 +2,7 @@ package glomers.bench.linux;
 
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.program.ThreadDecisions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,8 +27,6 @@ import java.util.random.RandomGenerator;
  */
 final class Preemptions {
 
-  private static final long MIN_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
-  private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final double INTERVAL_GROWTH = 2.5;
 
   /** A line is retired after this many pauses. */
@@ -163,12 +161,6 @@ final class Preemptions {
     this.clock = node.shared;
   }
 
-  private static long samplePause(RandomGenerator random, double probability) {
-    return random.nextDouble() < probability
-        ? random.nextLong(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS) / 1_000 * 1_000
-        : 0;
-  }
-
   private static long sampleSteps(RandomGenerator random, SourceLine line) {
     if (line.isMapWrite()) {
       return random.nextInt(MIN_STEPS_INTO_MAP, MAX_STEPS_INTO_MAP);
@@ -188,9 +180,7 @@ final class Preemptions {
     double share = probability * Math.min(1, (double) MANY_LINES / executable.lines().size());
     for (SourceLine line : executable.lines()) {
       Decisions.Subject subject = decisions.about(" at " + line.name());
-      long pause =
-          subject.decide(
-              Kind.PREEMPTION, line.occurrence(), 0, 0, random -> samplePause(random, share));
+      long pause = ThreadDecisions.pauseNanos(subject, line.occurrence(), share);
       if (pause > 0) {
         long steps =
             subject.decide(
@@ -203,10 +193,9 @@ final class Preemptions {
       }
     }
     for (int position = 1; process == null && position <= CALLS; position++) {
-      long pause =
-          decisions
-              .about(" at system call " + position + " after a message")
-              .decide(Kind.PREEMPTION, 0, 0, 0, random -> samplePause(random, probability));
+      Decisions.Subject subject =
+          decisions.about(" at system call " + position + " after a message");
+      long pause = ThreadDecisions.pauseNanos(subject, 0, probability);
       if (pause > 0) {
         pendingCalls.add(new Call(position, pause));
       }

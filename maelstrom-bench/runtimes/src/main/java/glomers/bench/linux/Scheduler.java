@@ -1,7 +1,7 @@
 package glomers.bench.linux;
 
 import glomers.bench.engine.Decisions;
-import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.program.ThreadDecisions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -65,15 +65,7 @@ final class Scheduler {
   Scheduler(SharedMemory clock, Decisions decisions, Predicate<TracedThread> hasSignal) {
     this.clock = clock;
     this.hasSignal = hasSignal;
-    long seed =
-        decisions
-            .about("")
-            .decide(
-                Kind.THREAD_ORDER,
-                0,
-                0,
-                0,
-                random -> random.nextBoolean() ? 0 : random.nextInt(1, 1_000_000));
+    long seed = ThreadDecisions.orderSeed(decisions);
     order = seed == 0 ? null : new SplittableRandom(seed);
   }
 

@@ -1,8 +1,9 @@
 package glomers.bench.linux;
 
-import glomers.bench.linux.StackFrame.Blocker;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.BlockedThread.Reason;
+import glomers.bench.program.StackFrame;
+import glomers.bench.program.StackFrame.Blocker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -46,9 +46,7 @@ final class TracedCluster implements ProgramSource {
   public ServerNode.Factory nodes(int count, List<String> arguments) {
     ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
     return (output, chance, decisions) -> {
-      // Sample each preemption point on about one node of the cluster, so that a message which
-      // passes through many nodes is not delayed at each of them.
-      preemptionShare = policy.preempts(chance.seed()) ? 1.0 / Math.max(1, count) : 0;
+      preemptionShare = policy.sharePerNode(chance.seed(), count);
       usesFirstScheduler = decisions.needFirstScheduler();
       return nodes.create(output, chance, decisions);
     };

@@ -29,8 +29,8 @@ public final class TracedProgram implements ProgramSource {
 
   /** Advice to show on systems where tracing does not work. */
   static final String ALTERNATIVES =
-      "Without tracing, you can simulate a Go package or a Cargo project as WebAssembly (give its"
-          + " directory as --bin), or run the program as processes (leave out --simulate).";
+      "Without tracing, you can simulate a Go program from its source code (give its directory as"
+          + " --bin), or run any program as processes (leave out --simulate).";
 
   private static final String SHELL = "/bin/sh";
 
@@ -100,12 +100,7 @@ public final class TracedProgram implements ProgramSource {
 
   static void requireSupportedSystem(String system, String processor) {
     if (!isSupported(system, processor)) {
-      String linux =
-          system.startsWith("Windows")
-              ? "Run the bench in WSL2. "
-              : system.startsWith("Mac")
-                  ? "Build and test your program in the bench's dev container; see docs/native.md, \"On a Mac\". "
-                  : "";
+      String linux = system.startsWith("Windows") ? "Run the bench in WSL2. " : "The bench's dev container provides Linux; see docs/native.md. ";
       throw new Guest.Unsupported(
           "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s"
               .formatted(system, processor),

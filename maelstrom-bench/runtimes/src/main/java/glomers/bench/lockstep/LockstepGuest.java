@@ -3,6 +3,8 @@ package glomers.bench.lockstep;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.StreamGuest;
+import glomers.bench.program.StackFrame;
+import glomers.bench.program.ThreadDecisions;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,50 +16,66 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * One incarnation of a script node, which runs in an interpreter process in lockstep with the
- * simulation. In each turn, the bench sends the time and any input, and the node reports its
- * actions until it blocks.
+ * One incarnation of a Python, JavaScript or Go node, which runs in another process in lockstep
+ * with the simulation. In each turn, the bench sends the time and any input, and the node reports
+ * its actions until it blocks.
  */
 final class LockstepGuest extends StreamGuest {
 
-  private static final String KINDS = "oepiwcsxb";
+  /** Advice to show if a Go program cannot be simulated in lockstep. */
+  static final String ALTERNATIVES =
+      "On Linux, try --trace. To run the nodes as processes, build the program and leave out --simulate.";
+
+  private static final String KINDS = "oepiwcsxbtlr";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
   private static final Pattern PLACE = Pattern.compile("File \"(.*)\", line (\\d+)");
 
   private static final Pattern LIBRARIES =
       Pattern.compile("/(node_modules|site-packages|lockstep)/");
 
-  private final Interpreter interpreter;
+  /**
+   * How the bench schedules a node's threads.
+   *
+   * @param backsOff whether the sleeps of an idle polling loop grow
+   * @param preemptionShare the fraction of the preemption points at which a thread pauses
+   */
+  record Scheduling(boolean backsOff, double preemptionShare) {}
+
+  private final NodeServer server;
   private final Path program;
   private final NodeFiles files;
   private final int process;
   private final ByteArrayOutputStream input = new ByteArrayOutputStream();
   private final PollingBackoff backoff = new PollingBackoff();
-  private final boolean backsOff;
+  private final Scheduling scheduling;
 
   /** Null until the node starts. */
   private SocketChannel channel;
 
   private DataInputStream in;
 
-  /** Whether the prelude can list blocked threads. */
+  /** Whether the node can list blocked threads. */
   private boolean answersQueries;
 
   LockstepGuest(
-      Interpreter interpreter,
+      NodeServer server,
       Path program,
       NodeFiles files,
       int process,
-      boolean backsOff,
+      Scheduling scheduling,
       World world) {
     super(world);
-    this.backsOff = backsOff;
-    this.interpreter = interpreter;
+    this.scheduling = scheduling;
+    this.server = server;
     this.program = program;
     this.files = files;
     this.process = process;
@@ -101,13 +119,13 @@ final class LockstepGuest extends StreamGuest {
   }
 
   private void connect() throws IOException {
-    channel = interpreter.connect();
+    channel = server.connect();
     in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
     long wallClockOffsetNanos = world.wallClockNanos() - world.nanoTime();
     long seed = world.random().nextLong(Long.MAX_VALUE);
     String surroundings =
         (wallClockOffsetNanos + " " + seed + " " + process + " ")
-            + (files.areKept() + " " + backsOff + " " + files.folder());
+            + (files.areKept() + " " + scheduling.backsOff + " " + files.folder());
     input.writeBytes(surroundings.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -156,12 +174,31 @@ final class LockstepGuest extends StreamGuest {
         }
         case 'c' -> answer(world.disk().onChange().number());
         case 's' -> answer(sync(in.readLong()));
+        case 't' -> answer(ThreadDecisions.orderSeed(world.decisions()));
+        case 'l' -> answer(pauseNanos(readText(length)));
+        case 'r' ->
+            throw new Unsupported(
+                "The bench cannot simulate %s in lockstep: %s %s"
+                    .formatted(program, world.output().name(), readText(length)),
+                ALTERNATIVES);
         default -> {
           int status = in.readInt();
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }
       }
     }
+  }
+
+  private String readText(int length) throws IOException {
+    return new String(in.readNBytes(length), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the pause at a preemption point, which is a digit followed by a source line. */
+  private long pauseNanos(String point) {
+    return ThreadDecisions.pauseNanos(
+        world.decisions().about(" at " + point.substring(1)),
+        point.charAt(0) - '0',
+        scheduling.preemptionShare);
   }
 
   private void answer(long number) throws IOException {
@@ -217,23 +254,43 @@ final class LockstepGuest extends StreamGuest {
     }
     try {
       channel.write(turn(0, 0, new byte[0]).putInt(Long.BYTES, -1));
-      String reply =
-          in.readByte() == 'b'
-              ? new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8)
-              : "";
-      return reply
-          .lines()
-          .sorted()
-          .map(line -> List.of(line.split("\t")))
-          .map(fields ->
-              new BlockedThread(
-                  BlockedThread.Reason.valueOf(fields.getFirst()),
-                  false,
-                  fields.subList(1, fields.size())))
-          .toList();
+      return switch (in.readByte()) {
+        case 'b' -> pythonThreads(readText(in.readInt()));
+        case 'g' -> goroutines(readText(in.readInt()));
+        default -> List.of();
+      };
     } catch (IOException e) {
       return List.of(); // the process has been killed from outside
     }
+  }
+
+  private static List<BlockedThread> pythonThreads(String reply) {
+    return reply
+        .lines()
+        .sorted()
+        .map(line -> List.of(line.split("\t")))
+        .map(fields ->
+            new BlockedThread(
+                BlockedThread.Reason.valueOf(fields.getFirst()),
+                false,
+                fields.subList(1, fields.size())))
+        .toList();
+  }
+
+  private static List<BlockedThread> goroutines(String reply) {
+    Map<String, Optional<BlockedThread>> byStack = new HashMap<>();
+    return Stream.of(reply.split("\n\n"))
+        .flatMap(stack -> byStack.computeIfAbsent(stack, LockstepGuest::goroutine).stream())
+        .toList();
+  }
+
+  private static Optional<BlockedThread> goroutine(String stack) {
+    return StackFrame.classifyGoroutine(
+        stack
+            .lines()
+            .map(line -> line.split("\t", 2))
+            .map(fields -> new StackFrame(fields[0], fields[1]))
+            .toList());
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.lang.ref.Cleaner;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,11 +68,18 @@ public final class LockstepProgram implements ProgramSource {
   private static final Cleaner CLEANER = Cleaner.create();
   private static final AtomicInteger STARTED = new AtomicInteger();
 
+  /**
+   * How an interpreter was started.
+   *
+   * @param salt the seed for Python's string hashes
+   */
+  private record Start(List<String> arguments, int salt) {}
+
   private final Launch launch;
   private final Path folder;
   private final boolean keepsFiles;
 
-  private final Map<Interpreter.Start, Interpreter> interpreters = new ConcurrentHashMap<>();
+  private final Map<Start, NodeServer> interpreters = new ConcurrentHashMap<>();
 
   /** A copy of this program with separate interpreter processes; null until it is needed. */
   private LockstepProgram twin;
@@ -82,8 +90,8 @@ public final class LockstepProgram implements ProgramSource {
     this.launch = launch;
     this.folder = folder;
     this.keepsFiles = keepsFiles;
-    Map<?, Interpreter> started = interpreters;
-    CLEANER.register(this, () -> started.values().forEach(Interpreter::close));
+    Map<?, NodeServer> started = interpreters;
+    CLEANER.register(this, () -> started.values().forEach(NodeServer::close));
   }
 
   /**
@@ -132,21 +140,48 @@ public final class LockstepProgram implements ProgramSource {
   }
 
   /** Returns the interpreter for a node. Nodes with adjacent numbers get different hash seeds. */
-  private Interpreter interpreter(List<String> arguments, int number) {
+  private NodeServer interpreter(List<String> arguments, int number) {
     int salt = launch.executableName().startsWith("node") ? 0 : number % SALTS;
     return interpreters.computeIfAbsent(
-        new Interpreter.Start(arguments, salt),
-        start -> {
+        new Start(arguments, salt),
+        _ -> {
           try {
             // Keep the name short, because the length of a socket's path is limited.
             Path own = Files.createDirectory(folder.resolve("" + STARTED.incrementAndGet()));
-            var interpreter = new Interpreter(launch, start, folder, own, hasStarted);
+            var interpreter =
+                new NodeServer(launch, arguments, variables(salt, own), folder, own, hasStarted);
             hasStarted = true;
             return interpreter;
+          } catch (NodeServer.NotListening e) {
+            throw new UncheckedIOException(
+                new IOException(
+                    "it starts neither Python nor Node.js, or replaces PYTHONPATH or NODE_OPTIONS"
+                        + (e.getMessage().isEmpty() ? "" : ". Its output: " + e.getMessage())));
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
         });
+  }
+
+  /** Returns the environment variables that make an interpreter load the prelude first. */
+  private Map<String, String> variables(int salt, Path own) {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables.merge(
+        "PYTHONPATH", folder.resolve("python").toString(), (old, added) -> added + ":" + old);
+    variables.put("LOCKSTEP_USERBASE", variables.getOrDefault("PYTHONUSERBASE", ""));
+    variables.put("PYTHONUSERBASE", folder.resolve("python").toString());
+    variables.merge(
+        "NODE_OPTIONS",
+        "--require=\"" + folder.resolve("javascript/lockstep.js") + "\"",
+        (old, added) -> old + " " + added);
+    variables.put("PYTHONHASHSEED", "" + salt);
+    variables.put("UV_THREADPOOL_SIZE", "1");
+    variables.put("PYTHONDONTWRITEBYTECODE", "1");
+    if (!supports(launch)) {
+      // Shells and package managers need temporary files, and may not write them anywhere else.
+      variables.put("TMPDIR", own.toString());
+    }
+    return variables;
   }
 
   /** Starts the nodes of one run, with consecutive process IDs as on a single machine. */
@@ -172,9 +207,10 @@ public final class LockstepProgram implements ProgramSource {
           firstSalt = (int) (world.nanoTime() % SALTS); // varies by seed without using the RNG
         }
         try {
-          Interpreter interpreter = interpreter(arguments, firstSalt + started);
+          NodeServer interpreter = interpreter(arguments, firstSalt + started);
+          var scheduling = new LockstepGuest.Scheduling(backsOff, 0);
           return new LockstepGuest(
-              interpreter, launch.file(), files, FIRST_PROCESS + started++, backsOff, world);
+              interpreter, launch.file(), files, FIRST_PROCESS + started++, scheduling, world);
         } catch (UncheckedIOException e) {
           throw new Guest.Breakdown("could not be started (" + e.getCause().getMessage() + ")");
         }

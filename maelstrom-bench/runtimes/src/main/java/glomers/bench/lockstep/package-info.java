@@ -1,6 +1,7 @@
 /**
- * Simulates Python and JavaScript nodes on their own interpreters. A prelude makes the interpreter
- * process advance only when the simulation tells it to.
+ * Simulates Python, JavaScript and Go nodes in processes that advance only when the simulation
+ * tells them to. An interpreter loads a prelude for that purpose, and a Go program is built with
+ * the {@link glomers.bench.lockstep.GoOverlay}.
  *
  * <h2>Connections</h2>
  *
@@ -8,11 +9,11 @@
  * the node. In an untested version of its interpreter, it prints the version and exits with status
  * 78.
  *
- * <p>Otherwise, the prelude listens on the Unix socket whose path is in {@code LOCKSTEP}. The first
+ * <p>Otherwise, the prelude, or the supervisor of a Go program, listens on the Unix socket whose path is in {@code LOCKSTEP}. The first
  * connection is a control connection: the process exits when the bench closes it. Every later
  * connection represents one incarnation of a node, from its start until it is killed. Several
  * incarnations can run at once, each with its own memory. Python forks a process for each
- * incarnation, and Node.js starts a worker thread.
+ * incarnation, Node.js starts a worker thread, and the supervisor starts the Go program.
  *
  * <h2>Turns</h2>
  *
@@ -54,15 +55,24 @@
  *       bench responds with 0, or with the {@code errno} value of the error to raise (8 bytes).
  *   <li>{@code s}: The node is syncing a file. The payload is the file's inode number (8 bytes).
  *       The bench responds with the time at which the sync completes (8 bytes).
- *   <li>{@code b}: In its first turn, a Python node announces that it can list its blocked threads.
+ *   <li>{@code b}: In its first turn, a Python or Go node announces that it can list its blocked threads.
  *       The bench requests that list with an input length of -1, which is not a turn. The reply is
  *       another {@code b} frame, with one line per thread: a reason and source lines, separated by
  *       tabs.
+ *   <li>{@code g}: A Go node's reply to that request. It has the stack of each blocked goroutine,
+ *       followed by an empty line. A stack has one line per call, innermost first: the function, a
+ *       tab, and the source line if it is the program's own.
+ *   <li>{@code t}: A Go node requests the seed for the order of its goroutines. The bench responds
+ *       with 0 for Go's own order (8 bytes).
+ *   <li>{@code l}: A goroutine has reached a preemption point for the first time. The payload is a
+ *       digit for the kind of point, and a source line. The bench responds with the length of the
+ *       pause in nanoseconds, usually 0 (8 bytes).
+ *   <li>{@code r}: A Go node cannot be simulated, and exits. The payload is the reason.
  *   <li>{@code x}: The node has exited. The payload is the exit status (4 bytes). For a signal,
  *       this is the negated signal number, or 128 plus the signal number.
  * </ul>
  *
- * <p>If a node neither waits nor exits within five seconds, the prelude stops it. The prelude then
+ * <p>If a script neither waits nor exits within five seconds, the prelude stops it. The prelude then
  * writes {@code Stopped} and a stack trace, and closes the connection. The trace lists the
  * innermost call first. Each line is two spaces and then {@code File "/app/node.py", line 7}.
  */

@@ -1,2 +1,5 @@
-/** Describes how a node's program is started, for processes and for every kind of simulation. */
+/**
+ * What the runtimes share about a node's program: how it is started, how its threads are scheduled,
+ * and why they are blocked.
+ */
 package glomers.bench.program;

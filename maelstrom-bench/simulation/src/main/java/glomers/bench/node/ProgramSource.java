@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -100,6 +101,14 @@ public interface ProgramSource {
    */
   default boolean isCostlyToSimulate() {
     return false;
+  }
+
+  /**
+   * Returns the scheduler version that marks this runtime's plans. It is empty unless the same
+   * program can also run on another runtime, where the plans would replay differently.
+   */
+  default OptionalLong schedulerVersion() {
+    return OptionalLong.empty();
   }
 
   /** Returns a source whose nodes all share one program object. */

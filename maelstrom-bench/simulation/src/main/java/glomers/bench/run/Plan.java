@@ -3,6 +3,7 @@ package glomers.bench.run;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,6 +44,9 @@ public record Plan(
     SortedMap<DecisionName, Long> decisions,
     long endNanos,
     boolean hasFinalPhase) {
+
+  static final DecisionName SCHEDULER =
+      new DecisionName(Kind.SCHEDULER_VERSION, Decisions.ALL_NODES, 0, 0);
 
   public Plan {
     arguments = List.copyOf(arguments);
@@ -130,6 +135,17 @@ public record Plan(
     var changed = new TreeMap<>(decisions);
     change.accept(changed);
     return withDecisions(changed);
+  }
+
+  /** Returns a copy that records the program's {@link ProgramSource#schedulerVersion}. */
+  public Plan markedFor(ProgramSource program) {
+    OptionalLong version = program.schedulerVersion();
+    return version.isEmpty() ? this : deciding(all -> all.put(SCHEDULER, version.getAsLong()));
+  }
+
+  /** Returns whether the plan was recorded with the given version of the scheduler. */
+  public boolean hasSchedulerVersion(long version) {
+    return Long.valueOf(version).equals(decisions.get(SCHEDULER));
   }
 
   public Plan without(Collection<DecisionName> some) {

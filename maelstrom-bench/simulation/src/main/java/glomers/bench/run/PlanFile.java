@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
-import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
@@ -273,7 +272,7 @@ public final class PlanFile {
     operations.sort(Comparator.comparingLong(PlannedOperation::atNanos)); // the sort is stable
     SortedMap<DecisionName, Long> decisions = new TreeMap<>();
     if (content.version() == 1) {
-      decisions.put(new DecisionName(Kind.SCHEDULER_VERSION, Decisions.ALL_NODES, 0, 0), 1L);
+      decisions.put(Plan.SCHEDULER, 1L);
     }
     int line = 0;
     for (Decided decided : content.decisions()) {

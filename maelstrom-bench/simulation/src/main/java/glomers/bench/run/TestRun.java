@@ -330,15 +330,16 @@ public final class TestRun {
   /** Returns all decisions of the run as a plan. */
   private Plan plan() {
     return new Plan(
-        test.program().clock(),
-        options,
-        test.arguments(),
-        test.nodesByClient(),
-        clients.asked,
-        nemesis.spans(),
-        new TreeMap<>(decided),
-        endNanos,
-        hasFinalPhase());
+            test.program().clock(),
+            options,
+            test.arguments(),
+            test.nodesByClient(),
+            clients.asked,
+            nemesis.spans(),
+            new TreeMap<>(decided),
+            endNanos,
+            hasFinalPhase())
+        .markedFor(test.program());
   }
 
   private boolean hasFinalPhase() {

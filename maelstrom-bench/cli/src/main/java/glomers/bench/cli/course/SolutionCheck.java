@@ -14,6 +14,8 @@ import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.engine.Clock;
+import glomers.bench.launch.GoSimulation;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.launch.Programs;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.linux.TracedProgram;
@@ -25,6 +27,7 @@ import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
+import glomers.bench.project.GoSource;
 import glomers.bench.project.Program;
 import glomers.bench.project.Project;
 import glomers.bench.project.ProjectException;
@@ -46,6 +49,7 @@ import glomers.bench.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ParameterException;
 
@@ -77,16 +82,20 @@ final class SolutionCheck {
   private final Set<String> printedOnce = new HashSet<>();
 
   /**
-   * A program that is ready to run.
+   * A program with its options.
    *
    * @param flags the options from the choice file and the command line, with the program's
    *     arguments
    * @param given those of the options that describe a run
-   * @param executable the file that starts the program as a process
+   * @param executable builds the file that starts the program as a process, on the first call
    * @param needsSimulation whether the user has ruled out processes
    */
   private record Solution(
-      Program program, TestFlags flags, Settings given, Path executable, boolean needsSimulation) {}
+      Program program,
+      TestFlags flags,
+      Settings given,
+      Supplier<Path> executable,
+      boolean needsSimulation) {}
 
   SolutionCheck(CourseCommand command, Session session, Project project, Builder builder) {
     this.command = command;
@@ -187,6 +196,9 @@ final class SolutionCheck {
 
   /** Searches with the challenge's faults and consistency model. */
   private int search(Challenge challenge, Solution solution) {
+    if (solution.program.goSource().isPresent() && Programs.canTrace()) {
+      solution.flags.bin = solution.executable.get(); // tracing finds more races than lockstep
+    }
     terminal.println("");
     boolean isStrict = solution.given.get(Setting.RULES).orElse(RuleSet.ALL) == RuleSet.ALL;
     terminal.println(
@@ -332,22 +344,84 @@ final class SolutionCheck {
         command.nodeArguments().isEmpty() ? choice.arguments() : command.nodeArguments();
     boolean needsSimulation = command.deep || flags.simulate && !command.processes;
     Program program = choice.program();
-    Path executable;
-    try (var _ = new StageProgress(terminal, "build", "running")) {
-      executable =
-          needsSimulation && !TracedProgram.isSupported() && program.compilesToWebAssembly()
-              ? program.buildWebAssembly(builder)
-              : program.build(builder);
-    }
-    flags.bin = program.simulatedDirectly().orElse(executable);
+    Map<Program, Path> built = new HashMap<>();
+    Supplier<Path> executable =
+        () -> built.computeIfAbsent(program, _ -> build(program, needsSimulation));
+    flags.bin =
+        program
+            .goSource()
+            .map(GoSource::path)
+            .orElseGet(() -> program.simulatedDirectly().orElse(executable.get()));
     flags.simulate = true;
     flags.validate();
     return new Solution(program, flags, given, executable, needsSimulation);
   }
 
+  private Path build(Program program, boolean needsSimulation) {
+    try (var _ = new StageProgress(terminal, "build", "running")) {
+      return needsSimulation && !TracedProgram.isSupported() && program.compilesToWebAssembly()
+          ? program.buildWebAssembly(builder)
+          : program.build(builder);
+    }
+  }
+
   private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
+    if (command.processes) {
+      return check(challenge, solution, run, processes(solution));
+    }
+    return solution.program.goSource().isPresent()
+        ? checkGo(challenge, solution, run)
+        : check(challenge, solution, run, load(solution));
+  }
+
+  /**
+   * Checks a Go program in lockstep. If that cannot simulate the program, the check starts again
+   * with tracing, or with processes on a system without tracing.
+   */
+  private Result checkGo(Challenge challenge, Solution solution, ChallengeRun run) {
+    NodeOptions node = solution.flags.nodeOptions;
+    if (node.trace || node.preemption == PreemptionPolicy.ALWAYS && Programs.canTrace()) {
+      return checkExecutable(challenge, solution, run);
+    }
+    try {
+      return check(challenge, solution, run, loadInLockstep(solution));
+    } catch (Guest.Unsupported refusal) {
+      if (Programs.canTrace()) {
+        printOnce("  " + refusal.reason() + ", so it traces the executable.");
+        return checkExecutable(challenge, solution, run);
+      }
+      if (solution.needsSimulation) {
+        throw refusal;
+      }
+      ProgramSource processes = fallBack(solution, refusal.reason());
+      return check(challenge, solution, run, processes);
+    }
+  }
+
+  private ProgramSource loadInLockstep(Solution solution) {
+    var simulation =
+        new GoSimulation(solution.program.goSource().orElseThrow(), solution.flags.nodeOptions);
+    try (var _ = new StageProgress(terminal, "build", "running")) {
+      return solution.needsSimulation && !TracedProgram.isSupported()
+          ? simulation.inLockstepOrAsWebAssembly(builder)
+          : simulation.inLockstep(builder);
+    }
+  }
+
+  private Result checkExecutable(Challenge challenge, Solution solution, ChallengeRun run) {
+    solution.flags.bin = solution.executable.get();
+    return check(challenge, solution, run, load(solution));
+  }
+
+  private void printOnce(String line) {
+    if (printedOnce.add(line)) {
+      terminal.println(line);
+    }
+  }
+
+  private Result check(
+      Challenge challenge, Solution solution, ChallengeRun run, ProgramSource program) {
     TestFlags flags = solution.flags;
-    ProgramSource program = command.processes ? processes(solution) : load(solution);
     Settings given = solution.given.withDefault(RULES, RuleSet.MAELSTROM);
     long seed = flags.seed == null ? FIRST_SEED : flags.seed;
     Function<Settings, SeedTest> test =
@@ -390,6 +464,9 @@ final class SolutionCheck {
 
       @Override
       public ProgramSource afterRefusal(Guest.Unsupported refusal) {
+        if (GoSource.at(solution.flags.bin).isPresent()) {
+          throw refusal; // the check of a Go program starts again
+        }
         Programs.requireProcessesAreOnlyWay(refusal);
         return processes(refusal.reason());
       }
@@ -418,18 +495,16 @@ final class SolutionCheck {
         format(
             "  %s, so the nodes run as processes, which can change your files; %s.",
             reason, howToSimulate(solution.program));
-    if (printedOnce.add(line)) {
-      terminal.println(line);
-    }
+    printOnce(line);
     return processes;
   }
 
   private static ProgramSource processes(Solution solution) {
-    solution.flags.bin = solution.executable;
+    solution.flags.bin = solution.executable.get();
     try {
-      return Programs.processes(solution.executable);
+      return Programs.processes(solution.flags.bin);
     } catch (IOException e) {
-      throw new UsageException("Cannot run %s: %s.", solution.executable, e.getMessage());
+      throw new UsageException("Cannot run %s: %s.", solution.flags.bin, e.getMessage());
     }
   }
 

@@ -118,14 +118,14 @@ public final class PlayCommand extends Subcommand {
     Programs.requireExists(file);
     TestFlags.requireWorkload(name);
     TestOptions options = TestOptions.defaults(name, nodeCount).withSeed(1);
+    Optional<Plan> own = opened.filter(one -> one.options().workload().equals(name));
     return new Playable(
         name,
-        opened
-            .filter(one -> one.options().workload().equals(name))
-            .map(one -> options.withNodes(one.options().nodes()))
-            .orElse(options),
+        own.map(one -> options.withNodes(one.options().nodes())).orElse(options),
         List.copyOf(arguments),
-        commandLine -> Programs.load(file, commandLine, node),
+        commandLine ->
+            own.map(one -> Programs.loadFor(one, file, commandLine, node))
+                .orElseGet(() -> Programs.load(file, commandLine, node)),
         (played, run) -> keep(file, played, run));
   }
 

@@ -1,4 +1,4 @@
-package glomers.bench.linux;
+package glomers.bench.program;
 
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.BlockedThread.Reason;
@@ -12,14 +12,29 @@ import java.util.regex.Pattern;
  * @param function the name of the function as it appears in the executable; empty if it is unknown
  * @param line the file and the line, if they are in the program's own source; otherwise empty
  */
-record StackFrame(String function, String line) {
+public record StackFrame(String function, String line) {
 
   /** Maps a runtime or library function to the reason why a thread blocks in it. */
-  record Blocker(Pattern function, Reason reason) {
+  public record Blocker(Pattern function, Reason reason) {
 
-    Blocker(String function, Reason reason) {
+    public Blocker(String function, Reason reason) {
       this(Pattern.compile(function), reason);
     }
+  }
+
+  private static final List<Blocker> GO_BLOCKERS =
+      List.of(
+          new Blocker("^sync\\.\\(\\*RWMutex\\)\\.R?Lock$", Reason.READ_WRITE_LOCK),
+          new Blocker("sync\\.\\(\\*Mutex\\)\\.lockSlow$", Reason.MUTEX),
+          new Blocker("\\.\\(\\*Node\\)\\.SyncRPC$", Reason.RPC_REPLY),
+          new Blocker("^sync\\.\\(\\*WaitGroup\\)\\.Wait$", Reason.OTHER_THREADS),
+          new Blocker("^sync\\.\\(\\*Cond\\)\\.Wait$", Reason.CONDITION),
+          new Blocker("^runtime\\.chansend$", Reason.CHANNEL_SEND),
+          new Blocker("^runtime\\.chanrecv$", Reason.CHANNEL_RECEIVE));
+
+  /** Classifies a goroutine's stack; empty if the stack has none of the program's own lines. */
+  public static Optional<BlockedThread> classifyGoroutine(List<StackFrame> stack) {
+    return classify(stack, GO_BLOCKERS, true).filter(goroutine -> !goroutine.location().isEmpty());
   }
 
   /**
@@ -28,7 +43,7 @@ record StackFrame(String function, String line) {
    * @param stack the frames, innermost first
    * @param blockers the known blocking functions; the first match determines the reason
    */
-  static Optional<BlockedThread> classify(
+  public static Optional<BlockedThread> classify(
       List<StackFrame> stack, List<Blocker> blockers, boolean isGoroutine) {
     List<StackFrame> library = stack.stream().takeWhile(frame -> frame.line.isEmpty()).toList();
     List<String> location =

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * An interpreter process that has loaded a program, and creates a node for each connection. It is
- * started with the program's normal command, plus environment variables that make it load the
- * prelude first. On Linux, Landlock confines it to the folder of the preludes. Thread-safe.
+ * A process that creates a node for each connection: an interpreter that has loaded the prelude and
+ * a script, or the supervisor of a Go program. On Linux, Landlock confines it and its nodes to one
+ * folder. Thread-safe.
  */
-final class Interpreter implements AutoCloseable {
+final class NodeServer implements AutoCloseable {
 
   private static final long MAX_START_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_ASLEEP_SECONDS = 5;
@@ -45,6 +45,15 @@ final class Interpreter implements AutoCloseable {
       exec "$@"
       """;
 
+  /** The process has exited before it listened on its socket. The message is its output. */
+  static final class NotListening extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NotListening(String output) {
+      super(output);
+    }
+  }
+
   private final Path folder;
   private final UnixDomainSocketAddress address;
 
@@ -52,76 +61,57 @@ final class Interpreter implements AutoCloseable {
   private final SocketChannel bond;
 
   /**
-   * How to start a program.
+   * Starts the process.
    *
    * @param arguments the program's arguments
-   * @param salt the seed for Python's string hashes
-   */
-  record Start(List<String> arguments, int salt) {}
-
-  /**
-   * Starts an interpreter.
-   *
-   * @param preludes the folder that contains the preludes
-   * @param folder an empty folder for the socket and the interpreter's startup output
+   * @param variables the environment variables to set in addition to those of the bench
+   * @param writable the only folder in which the process and its nodes may change files
+   * @param folder an empty folder below that one, for the socket and the startup output
    * @param isKnownToStart whether the program has started before, in which case a slow start means
    *     a busy machine rather than a hang
    * @throws IOException if the process exits without connecting; the message includes its output
    */
-  Interpreter(Launch launch, Start start, Path preludes, Path folder, boolean isKnownToStart)
+  NodeServer(
+      Launch launch,
+      List<String> arguments,
+      Map<String, String> variables,
+      Path writable,
+      Path folder,
+      boolean isKnownToStart)
       throws IOException {
     this.folder = folder;
     address = UnixDomainSocketAddress.of(folder.resolve("socket"));
-    Process process = start(launch, start, preludes);
+    Process process = start(launch, arguments, variables, writable);
     bond = bond(process, isKnownToStart);
     if (bond == null) {
       String words = Files.readString(folder.resolve("output")).strip();
       if (process.exitValue() == UNTESTED_VERSION) {
         throw new NeedsTracing("runs on " + words + ", with which the prelude has not been tested");
       }
-      throw new IOException(
-          "it starts neither Python nor Node.js, or replaces PYTHONPATH or NODE_OPTIONS"
-              + (words.isEmpty() ? "" : ". Its output: " + words));
+      throw new NotListening(words);
     }
   }
 
-  private Process start(Launch launch, Start start, Path preludes) throws IOException {
-    Path directory = Files.createDirectories(preludes.resolve("start"));
+  private Process start(
+      Launch launch, List<String> nodeArguments, Map<String, String> variables, Path writable)
+      throws IOException {
+    Path directory = Files.createDirectories(writable.resolve("start"));
     List<String> arguments =
         new ArrayList<>(
             List.of("-c", GATE, "sh", directory.toString(), folder.resolve("output").toString()));
     arguments.addAll(launch.words());
-    arguments.addAll(start.arguments);
-    Map<String, String> environment = environment(start, preludes);
-    if (!LockstepProgram.supports(launch)) {
-      // Shells and package managers need temporary files, and may not write them anywhere else.
-      environment.put("TMPDIR", folder.toString());
-    }
+    arguments.addAll(nodeArguments);
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    environment.putAll(variables);
+    environment.put("LOCKSTEP", address.getPath().toString());
+    environment.put("TZ", "UTC");
     if (ConfinedProcess.isAvailable()) {
-      return ConfinedProcess.start(arguments, environment, preludes);
+      return ConfinedProcess.start(arguments, environment, writable);
     }
     arguments.addFirst("/bin/sh");
     var builder = new ProcessBuilder(arguments);
     builder.environment().putAll(environment);
     return builder.start();
-  }
-
-  private Map<String, String> environment(Start start, Path preludes) {
-    Map<String, String> environment = new HashMap<>(System.getenv());
-    environment.put("LOCKSTEP", address.getPath().toString());
-    environment.merge(
-        "PYTHONPATH", preludes.resolve("python").toString(), (old, own) -> own + ":" + old);
-    environment.put("LOCKSTEP_USERBASE", environment.getOrDefault("PYTHONUSERBASE", ""));
-    environment.put("PYTHONUSERBASE", preludes.resolve("python").toString());
-    environment.merge(
-        "NODE_OPTIONS",
-        "--require=\"" + preludes.resolve("javascript/lockstep.js") + "\"",
-        (old, own) -> old + " " + own);
-    environment.put("PYTHONHASHSEED", "" + start.salt);
-    environment.put("UV_THREADPOOL_SIZE", "1");
-    environment.put("PYTHONDONTWRITEBYTECODE", "1");
-    environment.put("TZ", "UTC");
-    return environment;
   }
 
   /** Opens the control connection. Returns null if the process exits first. */
@@ -138,7 +128,7 @@ final class Interpreter implements AutoCloseable {
         }
         if (System.nanoTime() - awake > TimeUnit.SECONDS.toNanos(MAX_ASLEEP_SECONDS)) {
           long before = usedMillis;
-          usedMillis = family(process).mapToLong(Interpreter::usedMillis).sum();
+          usedMillis = family(process).mapToLong(NodeServer::usedMillis).sum();
           awake = System.nanoTime();
           boolean isAsleep = !isKnownToStart && Math.abs(usedMillis - before) < ASLEEP_MILLIS;
           if (isAsleep || awake - begin > MAX_START_NANOS) {

@@ -1,0 +1,38 @@
+# Checks the Go and Rust examples on macOS, which has no tracing.
+name: macOS
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  examples:
+    name: Go in lockstep, Rust as processes
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - name: Install Go
+        run: brew install go@1.26 && echo "$(brew --prefix go@1.26)/bin" >> "$GITHUB_PATH"
+      - run: make build
+      - run: .ci/without-tracing
+      - name: Run the tests of Go in lockstep
+        run: >-
+          mvn --batch-mode --no-transfer-progress test --projects maelstrom-bench/cli --also-make
+          -Dtest=GoLockstepTest -Dsurefire.failIfNoSpecifiedTests=false

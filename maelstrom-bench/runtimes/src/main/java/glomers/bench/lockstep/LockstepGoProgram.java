@@ -1,0 +1,142 @@
+package glomers.bench.lockstep;
+
+import glomers.bench.linux.PreemptionPolicy;
+import glomers.bench.node.Guest;
+import glomers.bench.node.NodeFiles;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.node.ServerNode;
+import glomers.bench.program.Launch;
+import glomers.bench.run.Plan;
+import java.io.IOException;
+import java.lang.ref.Cleaner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/** A Go program that has been built with the {@link GoOverlay}. Thread-safe. */
+public final class LockstepGoProgram implements ProgramSource {
+
+  /**
+   * The scheduler version that marks a plan of this runtime. Earlier releases simulated Go sources
+   * as WebAssembly, and their plans replay only that way.
+   */
+  private static final long SCHEDULER_VERSION = 3;
+
+  private static final int FIRST_PROCESS = 100;
+
+  /**
+   * Makes one thread run all goroutines, and leaves garbage collection to the overlay, except in a
+   * turn that exhausts the memory limit.
+   */
+  private static final Map<String, String> ENVIRONMENT =
+      Map.of("GOMAXPROCS", "1", "GOGC", "off", "GOMEMLIMIT", "2GiB");
+
+  private static final Cleaner CLEANER = Cleaner.create();
+
+  private final Launch launch;
+  private final Path folder;
+  private final boolean keepsFiles;
+  private final PreemptionPolicy policy;
+  private final AtomicInteger started = new AtomicInteger();
+  private final Map<List<String>, NodeServer> supervisors = new ConcurrentHashMap<>();
+
+  /**
+   * Creates the program. Its supervisor starts with the first node.
+   *
+   * @param launch starts the supervisor, with the executable as its argument. Its file is the name
+   *     of the program in messages
+   * @param folder an empty folder, which is deleted on exit
+   * @param keepsFiles whether a node's files survive a kill
+   */
+  public LockstepGoProgram(
+      Launch launch, Path folder, boolean keepsFiles, PreemptionPolicy policy) {
+    this.launch = launch;
+    this.folder = folder;
+    this.keepsFiles = keepsFiles;
+    this.policy = policy;
+    Map<?, NodeServer> running = supervisors;
+    CLEANER.register(this, () -> running.values().forEach(NodeServer::close));
+  }
+
+  /** Returns whether a plan was recorded with this runtime. */
+  public static boolean hasRecorded(Plan plan) {
+    return plan.hasSchedulerVersion(SCHEDULER_VERSION);
+  }
+
+  @Override
+  public OptionalLong schedulerVersion() {
+    return OptionalLong.of(SCHEDULER_VERSION);
+  }
+
+  private NodeServer supervisor(List<String> arguments) {
+    return supervisors.computeIfAbsent(
+        arguments,
+        _ -> {
+          try {
+            Path own = Files.createDirectory(folder.resolve("" + started.incrementAndGet()));
+            return new NodeServer(launch, arguments, ENVIRONMENT, folder, own, true);
+          } catch (IOException e) {
+            throw new Guest.Unsupported(
+                "Cannot start the nodes of %s: %s".formatted(launch.file(), e.getMessage()),
+                LockstepGuest.ALTERNATIVES);
+          }
+        });
+  }
+
+  /** Starts the nodes of one run, with consecutive process IDs as on a single machine. */
+  private final class Run implements ProgramSource {
+    private int nextProcess = FIRST_PROCESS;
+    private double preemptionShare;
+
+    @Override
+    public ServerNode.Factory nodes(int count, List<String> arguments) {
+      ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
+      return (output, chance, decisions) -> {
+        preemptionShare = policy.sharePerNode(chance.seed(), count);
+        return nodes.create(output, chance, decisions);
+      };
+    }
+
+    @Override
+    public Function<Guest.World, Guest> starter(List<String> arguments) {
+      var files = new NodeFiles(folder, keepsFiles);
+      var starts = new AtomicInteger();
+      return world -> {
+        // As under tracing, later incarnations sample fewer preemption points.
+        var scheduling =
+            new LockstepGuest.Scheduling(false, preemptionShare / starts.incrementAndGet());
+        return new LockstepGuest(
+            supervisor(arguments), launch.file(), files, nextProcess++, scheduling, world);
+      };
+    }
+  }
+
+  @Override
+  public Function<Guest.World, Guest> starter(List<String> arguments) {
+    return new Run().starter(arguments);
+  }
+
+  @Override
+  public ServerNode.Factory nodes(int count, List<String> arguments) {
+    return new Run().nodes(count, arguments);
+  }
+
+  @Override
+  public boolean isCostlyToSimulate() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> uncontrolledInputs() {
+    return Optional.of(
+        "The program uses something that the bench does not control, such as file timestamps or"
+            + " its own memory statistics. "
+            + LockstepGuest.ALTERNATIVES);
+  }
+}

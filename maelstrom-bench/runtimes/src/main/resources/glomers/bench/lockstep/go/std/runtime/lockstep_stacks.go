@@ -1,0 +1,96 @@
+// Finds the lines of the program's own source on goroutine stacks.
+
+package runtime
+
+import (
+	"internal/abi"
+	"internal/bytealg"
+)
+
+// A lockstepLine is a line of the program's own source. The zero value stands for any other code.
+type lockstepLine struct {
+	file   string // without its directory
+	number int
+}
+
+// String returns a line as in "main.go:42", or an empty string for the zero value.
+func (line lockstepLine) String() string {
+	if line.file == "" {
+		return ""
+	}
+	var digits [20]byte
+	return line.file + ":" + string(itoa(digits[:], uint64(line.number)))
+}
+
+// lockstepOwnLine returns the innermost own line among the calls that are inlined at an address.
+func lockstepOwnLine(function funcInfo, address uintptr) lockstepLine {
+	unwinder, frame := newInlineUnwinder(function, address)
+	for ; frame.valid(); frame = unwinder.next(frame) {
+		if file, number := unwinder.fileLine(frame); lockstepIsOwn(unwinder.srcFunc(frame).name(), file) {
+			return lockstepLine{file[bytealg.LastIndexByteString(file, '/')+1:], number}
+		}
+	}
+	return lockstepLine{}
+}
+
+// lockstepIsOwn excludes the standard library, generated wrappers and dependencies.
+func lockstepIsOwn(function, file string) bool {
+	address := abi.FuncPCABIInternal(lockstepIsOwn)
+	thisFile, _ := funcline1(findfunc(address), address, false)
+	standardLibrary := thisFile[:len(thisFile)-len("runtime/lockstep_stacks.go")]
+	return lockstepHasPrefix(file, "/") && !lockstepHasPrefix(file, standardLibrary) &&
+		!lockstepContains(file, "@v") && !lockstepContains(file, "/vendor/") &&
+		!lockstepHasPrefix(function, "github.com/jepsen-io/maelstrom/")
+}
+
+func lockstepIsInRuntime(function funcInfo) bool {
+	name := funcname(function)
+	return lockstepHasPrefix(name, "runtime.") || lockstepHasPrefix(name, "internal/runtime/")
+}
+
+func lockstepHasPrefix(text, prefix string) bool {
+	return len(text) >= len(prefix) && text[:len(prefix)] == prefix
+}
+
+func lockstepContains(text, part string) bool {
+	for start := range len(text) {
+		if lockstepHasPrefix(text[start:], part) {
+			return true
+		}
+	}
+	return false
+}
+
+// lockstepFirstOwnLine returns the innermost own line of a stack.
+func lockstepFirstOwnLine(stack *unwinder) lockstepLine {
+	for ; stack.valid(); stack.next() {
+		if line := lockstepOwnLine(stack.frame.fn, stack.symPC()); line.file != "" {
+			return line
+		}
+	}
+	return lockstepLine{}
+}
+
+// lockstepSendStacks sends the stacks of all blocked goroutines in a g frame.
+func lockstepSendStacks() {
+	var text []byte
+	var addresses [32]uintptr
+	for _, goroutine := range allgs {
+		if readgstatus(goroutine) != _Gwaiting || isSystemGoroutine(goroutine, false) {
+			continue
+		}
+		for _, address := range addresses[:gcallers(goroutine, 0, addresses[:])] {
+			// gcallers gives each inlined call an address of its own.
+			unwinder, frame := newInlineUnwinder(findfunc(address), address-1)
+			function := unwinder.srcFunc(frame).name()
+			var line lockstepLine
+			if file, _ := unwinder.fileLine(frame); lockstepIsOwn(function, file) {
+				line = lockstepOwnLine(findfunc(address), address-1)
+			}
+			text = append(text, function+"\t"+line.String()+"\n"...)
+		}
+		text = append(text, '\n')
+	}
+	lockstepBeginFrame('g', len(text))
+	lockstepSend(string(text))
+}

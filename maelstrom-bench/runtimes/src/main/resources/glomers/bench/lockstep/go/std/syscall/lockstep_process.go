@@ -1,0 +1,46 @@
+// The node's process, and the calls that would reach outside the simulation.
+
+package syscall
+
+import _ "unsafe" // for go:linkname
+
+//go:linkname lockstepProcess runtime.lockstepProcess
+var lockstepProcess int
+
+//go:linkname lockstepRefuse runtime.lockstepRefuse
+func lockstepRefuse(reason string)
+
+//lockstep:replace
+func Getpid() int { return lockstepProcess }
+
+//lockstep:replace
+func Getppid() int { return 1 }
+
+//lockstep:replace
+func Kill(process int, signal Signal) error {
+	lockstepRefuse("sends a signal")
+	return nil
+}
+
+//lockstep:replace
+func forkExec(string, []string, *ProcAttr) (int, error) {
+	lockstepRefuse("starts another process")
+	return 0, nil
+}
+
+//lockstep:replace
+func Exec(string, []string, []string) error {
+	lockstepRefuse("starts another program")
+	return nil
+}
+
+// Socket fails for the socket with which a UUID library lists the network interfaces. Those
+// libraries then use a random address.
+//
+//lockstep:replace
+func Socket(domain, kind, protocol int) (int, error) {
+	if domain == AF_INET || domain == AF_INET6 || domain == AF_UNIX {
+		lockstepRefuse("opens a socket")
+	}
+	return -1, EAFNOSUPPORT
+}
