@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -25,6 +27,10 @@ record CargoProgram(
     implements Program {
 
   private static final String INSTALLATION = "https://rustup.rs";
+
+  private static final Pattern THREADS =
+      Pattern.compile(
+          "\\bspawn\\s*\\(|\\bthread::(scope|Builder)|name = \"(tokio|async-std|smol|rayon|actix|threadpool|timer)\"");
 
   /**
    * Asks Cargo for the targets of the manifests among the given files.
@@ -120,6 +126,19 @@ record CargoProgram(
   @Override
   public boolean compilesToWebAssembly() {
     return true;
+  }
+
+  /** Looks for threads in the workspace's sources, and for libraries that start threads. */
+  @Override
+  public boolean suitsWebAssembly() {
+    Path workspace =
+        SourceTree.nearestFile(directory, List.of("Cargo.lock"))
+            .map(Path::getParent)
+            .orElse(directory);
+    return Stream.concat(
+            Stream.of(workspace.resolve("Cargo.lock")),
+            SourceTree.files(workspace).stream().filter(file -> file.toString().endsWith(".rs")))
+        .noneMatch(file -> SourceTree.hasCode(file, THREADS));
   }
 
   @Override

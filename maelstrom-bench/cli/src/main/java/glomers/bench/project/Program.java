@@ -34,6 +34,11 @@ public sealed interface Program
     return false;
   }
 
+  /** Returns whether the program is expected to work as WebAssembly, which has no threads. */
+  default boolean suitsWebAssembly() {
+    return compilesToWebAssembly();
+  }
+
   /** Builds the program for WASI if {@link #compilesToWebAssembly}, and otherwise as usual. */
   default Path buildWebAssembly(Builder builder) {
     return build(builder);

@@ -119,6 +119,19 @@ final class WasmSourceTest {
   }
 
   @Test
+  void a_rust_program_that_starts_a_thread_is_refused_without_a_verdict() throws Exception {
+    assumeItCompilesForWasi("rustc");
+    Path source =
+        Files.writeString(
+            folder.resolve("threads.rs"),
+            "fn main() { std::thread::spawn(|| {}).join().unwrap(); }\n");
+    BenchCli bench = BenchCli.run(OPTIONS + source);
+    assertThat(bench.status()).as(bench.toString()).isEqualTo(254);
+    assertThat(bench.err()).contains("has no threads", "leave out --simulate");
+    assertThat(bench.out()).doesNotContain("ABORTED", "INVALID");
+  }
+
+  @Test
   void synced_data_survives_a_kill_and_unsynced_data_may_be_lost() throws Exception {
     assumeItCompilesForWasi("clang");
     String command =

@@ -156,6 +156,22 @@ final class BuildTest {
   }
 
   @Test
+  void a_cargo_program_suits_webassembly_only_without_threads() {
+    assumeInstalled("cargo");
+    repository.write("Cargo.toml", "[package]\nname = \"echo\"\nversion = \"0.1.0\"\n");
+    repository.write("src/main.rs", "// thread::spawn(f) is not needed\nfn main() {}");
+    Program program = repository.open("").choose("1").program();
+    assertThat(program.suitsWebAssembly()).isTrue();
+
+    repository.write("src/lib.rs", "pub fn start() { std::thread::spawn(|| {}); }");
+    assertThat(program.suitsWebAssembly()).isFalse();
+
+    repository.write("src/lib.rs", "");
+    repository.write("Cargo.lock", "[[package]]\nname = \"tokio\"\n");
+    assertThat(program.suitsWebAssembly()).isFalse();
+  }
+
+  @Test
   void a_broken_manifest_is_reported_with_the_error_message_of_cargo() {
     assumeInstalled("cargo");
     repository.write("Cargo.toml", "[package\n");

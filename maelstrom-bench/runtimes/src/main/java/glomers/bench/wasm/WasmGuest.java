@@ -28,6 +28,12 @@ final class WasmGuest extends StreamGuest {
   /** Matches the names that the compiler gives to the methods of WebAssembly functions. */
   private static final Pattern METHOD = Pattern.compile("func_(\\d+)");
 
+  /** Matches the panics of Rust's standard library and of tokio if a thread cannot be started. */
+  private static final Pattern NO_THREADS =
+      Pattern.compile(
+          "failed to spawn thread|can't spawn worker thread|operation not supported on this platform"
+              + "|Os \\{ code: 58, kind: Unsupported");
+
   /** A deadline that never expires. */
   static final long FOREVER = Long.MAX_VALUE;
 
@@ -111,6 +117,11 @@ final class WasmGuest extends StreamGuest {
     }
     if (end instanceof OutOfMemoryError error) {
       throw error; // the bench ran out of memory, not the node
+    }
+    if (end != null && NO_THREADS.matcher(super.lastOutput()).find()) {
+      throw new Unsupported(
+          "The program cannot be simulated as WebAssembly, which has no threads, sockets or child processes",
+          "To run it as processes, build it as usual, and leave out --simulate and --deep.");
     }
     return end == null ? "" : sentence(end);
   }
