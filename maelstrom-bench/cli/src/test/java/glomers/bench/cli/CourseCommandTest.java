@@ -287,7 +287,11 @@ final class CourseCommandTest {
   void several_clusters_of_processes_can_pass_in_parallel() throws IOException {
     Path node = ShellNode.write(repository, ShellNode.echo());
     BenchCli bench = run("1 " + node + " --processes --runs 3 --time-limit 1");
-    assertThat(bench.out()).contains("3 of 3 valid, as processes", "\nVALID  1 passes all 4 runs");
+    assertThat(bench.out())
+        .contains(
+            "3 of 3 valid, as processes",
+            "\nVALID  1 passes all 4 runs",
+            "evidence      weaker than a simulation");
   }
 
   @Test

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
+import glomers.bench.terminal.CommandText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ final class ProcessesTest {
   @TempDir Path directory;
 
   private BenchCli test(String script, String options) throws IOException {
-    return BenchCli.runProcesses(command(script, options));
+    return BenchCli.runProcesses(command(script, options + " --no-shrink"));
   }
 
   private String command(String script, String options) throws IOException {
@@ -99,12 +100,66 @@ final class ProcessesTest {
     BenchCli smaller =
         BenchCli.run("shrink " + directory.resolve("store/latest") + bin + " --shrink-seconds 600");
     assertThat(smaller.status()).as(smaller.toString()).isZero();
-    assertThat(smaller.out()).contains("Smallest failing run: ");
+    assertThat(smaller.out())
+        .containsPattern("Smallest failing run: .*; it failed in 5 of 5 replays");
     BenchCli again =
         BenchCli.run(
             "test --no-store --plan " + directory.resolve("store/latest/shrunk/plan.json") + bin);
     assertThat(again.status()).as(again.toString()).isEqualTo(1);
     assertThat(again.out()).contains("Testing", "duplicate-id");
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_failed_run_is_shrunk_at_once() throws IOException {
+    BenchCli bench =
+        BenchCli.runProcesses(
+            command(
+                ShellNode.wrongEcho(),
+                "-w echo --node-count 2 --time-limit 1 --shrink-seconds 600"));
+    assertThat(bench.out())
+        .contains("Smallest failing run: 1 node, 1 operation; it failed in 5 of 5 replays")
+        .containsPattern("reproduce .* --plan .*shrunk/plan.json");
+  }
+
+  /** The nodes outlive their input, and further clusters are waiting to start. */
+  @Tag("thorough")
+  @Test
+  void no_node_is_left_running_when_the_bench_is_terminated() throws Exception {
+    Path pids = directory.resolve("pids");
+    String script =
+        ShellNode.echo().replace("count=0", "count=0; echo $$ >> " + pids) + "exec sleep 600\n";
+    Path output = directory.resolve("out");
+    Process bench =
+        new ProcessBuilder(
+                CommandText.JAVA,
+                "-cp",
+                System.getProperty("java.class.path"),
+                CommandText.MAIN_CLASS,
+                "1",
+                ShellNode.write(directory, script).toString(),
+                "--processes",
+                "--no-store",
+                "--runs",
+                "500",
+                "--node-count",
+                "3")
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    while (bench.isAlive() && (!Files.exists(pids) || Files.readAllLines(pids).size() < 9)) {
+      Thread.sleep(10);
+    }
+    bench.destroy();
+    bench.waitFor();
+
+    assertThat(Files.readAllLines(pids))
+        .hasSizeGreaterThanOrEqualTo(9)
+        // A process that has exited has no command, even before its parent has collected it.
+        .allMatch(pid ->
+            ProcessHandle.of(Long.parseLong(pid)).flatMap(node -> node.info().command()).isEmpty());
+    assertThat(output).content().doesNotContain("VALID", "ABORTED", "Exception");
   }
 
   /** Uses enough clients that some remain active while others wait for a killed node. */

@@ -102,7 +102,8 @@ final class SuiteTest {
 
   @Test
   void real_time_scenarios_run_sequentially_in_separate_processes() throws IOException {
-    String options = "--node-count 1 --time-limit 1 --rate 20 --store " + directory.resolve("st");
+    String options =
+        "--node-count 1 --time-limit 1 --rate 20 --no-shrink --store " + directory.resolve("st");
     Path list =
         list(
             "wrong | -w echo --bin " + program("a", ShellNode.wrongEcho()) + " " + options,

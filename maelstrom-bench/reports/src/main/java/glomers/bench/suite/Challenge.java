@@ -60,6 +60,25 @@ public record Challenge(
 
   private static final int PARTITION_SEEDS = 2;
 
+  /**
+   * Keeps one partition in place until after the last of a few writes, which exposes a node that
+   * resends only when it has further updates.
+   */
+  private static final Settings LONG_PARTITION =
+      PARTITIONS.with(TIME_LIMIT, 3).with(RATE, 2).with(NEMESIS_INTERVAL, 1_000);
+
+  /**
+   * Ends after a few operations, so that some nodes have not seen the last write. Their final reads
+   * expose a stale read from {@code seq-kv}.
+   */
+  private static final Settings FEW_WRITES = PROTOCOL.with(RATE, 5).with(NEMESIS, Set.of());
+
+  /** The additional runs of processes of one kind have about this many nodes in total. */
+  private static final int AIMED_NODES = 30;
+
+  /** How much longer than the scenario's recovery time a quick run of processes waits. */
+  private static final int PROCESS_GRACE_SECONDS = 10;
+
   public Settings hardest() {
     return scenarios.lastEntry().getValue();
   }
@@ -96,6 +115,30 @@ public record Challenge(
       changes.addAll(Collections.nCopies(PARTITION_SEEDS, PARTITIONS));
     }
     return changes.stream().map(change -> shortened(given, change)).toList();
+  }
+
+  /**
+   * Returns the quick runs for processes. They run side by side, so more of them take no longer.
+   * Every second of waiting is real, however, so their recovery deadline is shorter.
+   *
+   * @param given the user's options, which override those of the course
+   */
+  public List<Settings> quickRunsOfProcesses(Settings given) {
+    TestOptions scenario = hardest().overriddenBy(given).toOptions();
+    WorkloadKind kind = WorkloadKind.named(workload());
+    long graceSeconds = Math.min(scenario.load().timeLimitSeconds(), PROCESS_GRACE_SECONDS);
+    Settings sooner =
+        given.withDefault(RECOVERY_DEADLINE, scenario.load().recoverySeconds() + graceSeconds);
+    int seeds = Math.ceilDiv(AIMED_NODES, Math.max(3, scenario.nodes().size()));
+    List<Settings> runs = new ArrayList<>(quickRuns(sooner));
+    if (kind.isCounter()) {
+      // These runs come first, because their failures need the least shrinking.
+      runs.addAll(0, Collections.nCopies(seeds, shortened(sooner, FEW_WRITES)));
+    }
+    if (toleratesPartitions() && kind.converges()) {
+      runs.addAll(Collections.nCopies(seeds, shortened(sooner, LONG_PARTITION)));
+    }
+    return runs;
   }
 
   /**

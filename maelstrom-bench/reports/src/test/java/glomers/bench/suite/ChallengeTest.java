@@ -48,6 +48,24 @@ final class ChallengeTest {
   }
 
   @Test
+  void processes_get_more_quick_runs_with_no_other_faults_and_a_shorter_deadline() {
+    for (Challenge challenge : Course.ALL) {
+      assertThat(challenge.quickRunsOfProcesses(Settings.NONE))
+          .map(Settings::toOptions)
+          .allMatch(run -> run.nodes().size() == challenge.hardest().number(NODE_COUNT))
+          .allMatch(run -> challenge.toleratesPartitions() || run.adversity().nemeses().isEmpty())
+          .allMatch(run -> run.load().recoveryDeadlineSeconds().orElseThrow() == 20);
+    }
+    assertThat(challenge("3c").quickRunsOfProcesses(Settings.NONE))
+        .map(Settings::toOptions)
+        .filteredOn(run -> run.adversity().nemesisIntervalSeconds() > 100)
+        .hasSize(6);
+    assertThat(challenge("4").quickRunsOfProcesses(Settings.parse("--recovery-deadline 3")))
+        .hasSize(24)
+        .allMatch(run -> run.toOptions().load().recoveryDeadlineSeconds().orElseThrow() == 3);
+  }
+
+  @Test
   void a_search_uses_the_faults_and_consistency_model_of_the_challenge() {
     assertThat(challenge("6c").searchSettings().texts())
         .containsEntry("--consistency-models", "read-committed")

@@ -1,6 +1,7 @@
 package glomers.bench.explain;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.engine.Clock;
 import glomers.bench.run.Diagnostic;
 import glomers.bench.run.Evidence;
 import glomers.bench.run.Explanation;
@@ -50,8 +51,8 @@ public final class Explainer {
    * Searches for the cause of a failure by experiment, and adds it to the verdict together with
    * what the run recorded.
    *
-   * @param record a simulated run, with its messages and its plan
-   * @param experiment simulates a plan, and returns its verdict; UNKNOWN if time has run out
+   * @param record a run with its messages and its plan
+   * @param experiment runs a plan, and returns its verdict; UNKNOWN if time has run out
    * @param isMinimal whether the failure is known to need every fault and decision of its plan
    */
   public static RunVerdict tested(
@@ -62,7 +63,10 @@ public final class Explainer {
     FailedRun failed = new FailedRun(new RecordedRun(record), verdict.anomalies());
     List<Disturbance> all = Disturbance.in(failed.recorded());
     Optional<Explanation> cause = new Causes(failed, all, experiment).find();
-    return explained(verdict, failed, cause, Facts.find(failed), isMinimal ? all : List.of());
+    // With processes there is time for only some experiments, so they rule out no suspect.
+    boolean isUntested = cause.isEmpty() && record.plan().orElseThrow().clock() == Clock.REAL;
+    Optional<Explanation> fact = isUntested ? Facts.untested(failed) : Facts.find(failed);
+    return explained(verdict, failed, cause, fact, isMinimal ? all : List.of());
   }
 
   /** Returns the first anomaly that replies had proved before a run was aborted. */

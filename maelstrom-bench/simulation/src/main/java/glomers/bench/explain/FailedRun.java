@@ -3,6 +3,7 @@ package glomers.bench.explain;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.run.RunRecord;
+import glomers.bench.run.WrongReplies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +20,6 @@ record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
   /** The types of anomalies that do not concern any request. */
   private static final Set<String> WITHOUT_REQUESTS =
       Set.of("invariant", RunRecord.Violation.NOT_REPEATABLE);
-
-  /**
-   * The anomaly types which mean that no later read returned a write. They can be established only
-   * at the end of the run.
-   */
-  private static final Set<String> NEEDS_WHOLE_RUN = Set.of("unseen", "lost", "lost-write");
 
   boolean isAborted() {
     return recorded.record().failure().isPresent();
@@ -80,12 +75,11 @@ record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
    * concerns availability, or became evident only at the end of the run.
    */
   static OptionalLong establishedNanos(Anomaly anomaly) {
-    if (NEEDS_WHOLE_RUN.contains(anomaly.type())
-        || anomaly.operations().stream().anyMatch(Operation::isFinal)) {
+    if (!WrongReplies.prove(anomaly)) {
       return OptionalLong.empty();
     }
     return operations(anomaly).stream()
-        .filter(one -> one.isOk() || one.errorKind() == Operation.ErrorKind.MALFORMED_REPLY)
+        .filter(WrongReplies::isEvidence)
         .mapToLong(Operation::completedNanos)
         .max();
   }

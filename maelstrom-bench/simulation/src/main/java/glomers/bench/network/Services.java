@@ -35,8 +35,19 @@ public final class Services {
   }
 
   public static void attachAll(Network network, Decisions decisions) {
+    attachAll(network, decisions, false);
+  }
+
+  /**
+   * Attaches the services to a network.
+   *
+   * @param numbersByLink whether the decisions of {@code seq-kv} identify a request by its index on
+   *     its link, instead of among all requests. The requests of several processes arrive in a
+   *     different order in each run
+   */
+  public static void attachAll(Network network, Decisions decisions, boolean numbersByLink) {
     attach(network, "lin-kv", new LinearizableKv());
-    attach(network, "seq-kv", new SequentialKv(decisions.about("seq-kv")));
+    attach(network, "seq-kv", new SequentialKv(decisions, numbersByLink));
     attach(network, "lww-kv", new LastWriteWinsKv(decisions.about("lww-kv")));
     attach(network, "lin-tso", new TimestampOracle());
   }
@@ -141,17 +152,36 @@ public final class Services {
   static final class SequentialKv implements Service {
     private static final int MAX_STATES = 32;
 
-    private final Decisions.Subject lags;
+    /** Makes the decisions about a sequence of requests, and counts them. */
+    private static final class Lags {
+      private final Decisions.Subject subject;
+      private long requests;
+
+      Lags(Decisions.Subject subject) {
+        this.subject = subject;
+      }
+
+      long next(long maxLag) {
+        return Math.min(
+            maxLag,
+            subject.decide(
+                Decisions.Kind.LAG, requests++, 0, 0, random -> random.nextLong(maxLag + 1)));
+      }
+    }
+
+    private final Decisions decisions;
+    private final boolean numbersByLink;
+    private final Map<String, Lags> lagsBySubject = new HashMap<>();
 
     /** The versions of each key, indexed by the number of the state in which each was written. */
     private final Map<JsonNode, TreeMap<Long, JsonNode>> versionsByKey = new HashMap<>();
 
     private final Map<String, Long> seenByClient = new HashMap<>();
     private long newest;
-    private long requests;
 
-    SequentialKv(Decisions.Subject lags) {
-      this.lags = lags;
+    SequentialKv(Decisions decisions, boolean numbersByLink) {
+      this.decisions = decisions;
+      this.numbersByLink = numbersByLink;
     }
 
     @Override
@@ -159,11 +189,11 @@ public final class Services {
       TreeMap<Long, JsonNode> versions =
           versionsByKey.computeIfAbsent(request.path("key"), unused -> new TreeMap<>());
       long maxLag = newest - seenByClient.getOrDefault(client, 0L);
+      String subject = numbersByLink ? client + ">seq-kv" : "seq-kv";
       long lag =
-          Math.min(
-              maxLag,
-              lags.decide(
-                  Decisions.Kind.LAG, requests++, 0, 0, random -> random.nextLong(maxLag + 1)));
+          lagsBySubject
+              .computeIfAbsent(subject, _ -> new Lags(decisions.about(subject)))
+              .next(maxLag);
       Optional<JsonNode> then = valueIn(versions, newest - lag % MAX_STATES);
       List<JsonNode> changes = new ArrayList<>();
       ObjectNode reply = answer(request, then, true, changes::add);

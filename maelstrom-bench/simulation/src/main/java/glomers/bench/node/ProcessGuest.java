@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -60,8 +60,15 @@ final class ProcessGuest implements Guest {
 
   /** Returns a factory for one node's processes. The command must start with an absolute path. */
   static Function<World, Guest> starter(List<String> command) {
+    // The thread ends when it is idle, because a search starts thousands of nodes.
     Executor control =
-        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("control").factory());
+        new ThreadPoolExecutor(
+            0,
+            1,
+            100,
+            TimeUnit.MILLISECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("control").factory());
     return world -> new ProcessGuest(command, world.output(), control);
   }
 
@@ -72,7 +79,7 @@ final class ProcessGuest implements Guest {
 
   private void launch() {
     try {
-      process = new ProcessBuilder(command).directory(workingDirectory()).start();
+      process = NodeProcesses.start(new ProcessBuilder(command).directory(workingDirectory()));
     } catch (IOException e) {
       post(() -> output.crashed(output.name() + " could not be started: " + e.getMessage()));
       return;
@@ -154,9 +161,7 @@ final class ProcessGuest implements Guest {
   /** Sends SIGKILL to the process and its descendants. Earlier output is still logged. */
   private void kill() {
     if (process != null) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      // Process.destroyForcibly would close the streams and discard their unread output.
-      process.toHandle().destroyForcibly();
+      NodeProcesses.kill(process);
       awaitEnd(MAX_KILL_MILLIS);
       process.destroyForcibly(); // closes the streams that a grandchild may keep open
     }

@@ -2,6 +2,7 @@ package glomers.bench.node;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
+import glomers.bench.engine.MachineLoad;
 import glomers.bench.engine.RealTimeEventLoop;
 import glomers.bench.engine.VirtualEventLoop;
 import glomers.core.node.Journal;
@@ -34,6 +35,11 @@ public interface ProgramSource {
   /** Returns the clock that the nodes run on. */
   default Clock clock() {
     return Clock.VIRTUAL;
+  }
+
+  /** Returns whether other programs compete with the nodes. Call it while no nodes are running. */
+  default boolean hasCompetingLoad() {
+    return false;
   }
 
   /** Creates the event loop for a run. */
@@ -128,6 +134,11 @@ public interface ProgramSource {
       @Override
       public Clock clock() {
         return Clock.REAL;
+      }
+
+      @Override
+      public boolean hasCompetingLoad() {
+        return MachineLoad.hasOtherLoad();
       }
 
       @Override

@@ -264,7 +264,8 @@ public final class RunChecker {
   /**
    * Combines the checkers' verdicts. A node crash aborts the run, as it does on Maelstrom, unless
    * an overloaded machine kept the nodes from starting. A message storm aborts only a simulation,
-   * so its verdict under Maelstrom's rules is unknown.
+   * so its verdict under Maelstrom's rules is unknown. On an overloaded machine, late or missing
+   * replies leave a run undecided.
    */
   private RunVerdict summedUp(Optional<Diagnostic> smallMachine) {
     if (run.failure().isPresent()) {
@@ -277,6 +278,11 @@ public final class RunChecker {
 
       diagnostics.clear();
       diagnostic(Diagnostic.Kind.ABORTED, run.failure().get().sentence());
+    } else if (smallMachine.isPresent()) {
+      validities.replaceAll((rules, validity) ->
+          validity.isFailure() && SmallMachine.dependOnSpeed(anomalies, rules)
+              ? Validity.UNKNOWN
+              : validity);
     }
     smallMachine.ifPresent(diagnostics::add);
     List<String> harsh = HarshCondition.in(run).stream().map(HarshCondition::name).toList();

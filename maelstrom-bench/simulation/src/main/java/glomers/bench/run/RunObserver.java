@@ -39,9 +39,17 @@ public interface RunObserver extends Network.Observer {
   /** Signals that the nemesis has started or ended a fault. */
   default void fault(FaultEvent event) {}
 
+  /** Signals that the clients have completed their operations, before any final phase. */
+  default void mainPhaseEnds() {}
+
   /** Signals that the cluster has not recovered yet, so that clients will try again. */
   default void awaitsRecovery() {}
 
   /** Signals that the run has ended and a checker is starting on its operations. */
   default void checks(String checker, int operations) {}
+
+  /** Returns an observer that notifies both observers. Only this one receives the nodes' logs. */
+  default RunObserver and(RunObserver other) {
+    return new BothObservers(this, other);
+  }
 }

@@ -1,6 +1,7 @@
 package glomers.bench.run;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import glomers.bench.engine.MachineLoad;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
@@ -35,8 +36,8 @@ import tools.jackson.databind.deser.std.NullifyingDeserializer;
  *     times; the end of the run if they never began
  * @param elapsedNanos how long the run took on the loop's clock, including its setup
  * @param exceptions the first exception that each node logged, by node name
- * @param busyPart the processor utilization during the load, from 0 to 1; empty if it was not
- *     measured, as on virtual time
+ * @param busyPart the processor utilization during the load or the final phase, whichever is
+ *     higher, from 0 to 1; empty if it was not measured, as on virtual time
  * @param plan the run's decisions, if they were planned or recorded. Only {@link PlanFile} reads
  *     them
  * @param logs what the nodes wrote to STDERR
@@ -146,6 +147,10 @@ public record RunRecord(
         unresolved);
   }
 
+  public RunRecord withPlan(Plan other) {
+    return withEvents(history, faults, messages, logs.lines(), Optional.of(other));
+  }
+
   /** Returns a copy with one more violation. */
   public RunRecord with(Violation violation) {
     return new RunRecord(
@@ -181,7 +186,7 @@ public record RunRecord(
 
   /** Returns whether the processors were saturated, which can delay nodes that are processes. */
   public boolean wasMachineBusy() {
-    return busyPart.orElse(0) >= SmallMachine.BUSY;
+    return busyPart.orElse(0) >= MachineLoad.BUSY;
   }
 
   /** Returns whether the run was aborted in the middle of a message storm. */

@@ -2,30 +2,63 @@ package glomers.bench.run;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Rule;
+import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Uses measurements to distinguish an overloaded machine from slow nodes. */
-final class SmallMachine {
+public final class SmallMachine {
 
-  /** Below this processor utilization, the machine is not considered overloaded. */
-  static final double BUSY = 0.85;
+  /** The anomalies of replies that are correct, but late. */
+  private static final Set<String> LATENESS = Set.of("stalled", "stale-read");
+
+  private static final Set<ErrorKind> UNSERVED =
+      Set.of(ErrorKind.NO_ANSWER, ErrorKind.REFUSED, ErrorKind.CRASHED);
 
   /** Half of the timeout for {@code init}. */
   private static final double LONG_START_SECONDS = 5;
 
   private static final double MANY_UNANSWERED = 0.02;
 
-  /** The minimum mean latency of successful operations that indicates an overloaded machine. */
+  /** The minimum typical latency of successful operations that indicates an overloaded machine. */
   private static final double LATE_NANOS = 5e8;
 
   private SmallMachine() {}
+
+  /**
+   * Returns whether a run that is not valid under the given rules might pass with more processor
+   * time. That requires a busy machine, and slow or failed requests. A short timeout within a node
+   * can fail a request long before the machine counts as overloaded.
+   */
+  public static boolean mayExplain(RunRecord run, RunVerdict verdict, RuleSet rules) {
+    boolean isSlow =
+        run.failure().isEmpty() && run.history().stream().anyMatch(SmallMachine::isSlowOrUnserved);
+    return run.wasMachineBusy()
+        && verdict.validity(rules) != Validity.VALID
+        && (isSlow || verdict.has(Diagnostic.Kind.SMALL_MACHINE))
+        && dependOnSpeed(verdict.anomalies(), rules);
+  }
+
+  private static boolean isSlowOrUnserved(Operation operation) {
+    return UNSERVED.contains(operation.errorKind())
+        || operation.completedNanos() - operation.invokedNanos() >= LATE_NANOS;
+  }
+
+  /** Returns whether slow nodes could cause all the anomalies that count under the given rules. */
+  static boolean dependOnSpeed(List<Anomaly> anomalies, RuleSet rules) {
+    return anomalies.stream()
+        .filter(anomaly -> rules == RuleSet.ALL || anomaly.rule() == Rule.MAELSTROM)
+        .allMatch(anomaly -> LATENESS.contains(anomaly.type()) || !WrongReplies.prove(anomaly));
+  }
 
   /**
    * Returns a diagnostic if the machine was overloaded. Returns empty if the nodes were not slow,
@@ -34,7 +67,7 @@ final class SmallMachine {
   static Optional<Diagnostic> diagnostic(int nodes, RunRecord run) {
     double busyPart = run.busyPart().orElse(0);
     double startSeconds = run.beganNanos() / 1e9;
-    if (busyPart < BUSY) {
+    if (!run.wasMachineBusy()) {
       return Optional.empty();
     }
     if (run.failure().isPresent() && run.history().isEmpty()) {
@@ -42,14 +75,19 @@ final class SmallMachine {
     }
     long unanswered =
         run.history().stream().filter(one -> one.errorKind() == ErrorKind.NO_ANSWER).count();
-    // Ignore timeouts in a run with faults, because the faults may have caused them.
-    double unansweredPart =
-        run.isDisturbed() ? 0 : (double) unanswered / Math.max(1, run.history().size());
-    double meanNanos =
+    double unansweredPart = (double) unanswered / Math.max(1, run.history().size());
+    // A fault delays some operations, but an overloaded machine delays most of them.
+    long[] latencies =
         run.history().stream()
             .filter(Operation::isOk)
-            .collect(Collectors.averagingLong(one -> one.completedNanos() - one.invokedNanos()));
-    boolean isLate = unansweredPart >= MANY_UNANSWERED && meanNanos >= LATE_NANOS;
+            .mapToLong(one -> one.completedNanos() - one.invokedNanos())
+            .sorted()
+            .toArray();
+    double typicalNanos =
+        run.isDisturbed() && latencies.length > 0
+            ? latencies[latencies.length / 2]
+            : Arrays.stream(latencies).average().orElse(0);
+    boolean isLate = unansweredPart >= MANY_UNANSWERED && typicalNanos >= LATE_NANOS;
     if (run.failure().isPresent() || startSeconds < LONG_START_SECONDS && !isLate) {
       return Optional.empty();
     }

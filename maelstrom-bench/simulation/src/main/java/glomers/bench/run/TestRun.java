@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -88,6 +89,7 @@ public final class TestRun {
   /** When the clients stop invoking operations. */
   long endNanos;
 
+  private boolean isFinalPhaseSkipped;
   private int completed;
   private int failures;
   private long messages;
@@ -123,7 +125,12 @@ public final class TestRun {
     if (plan.filter(Plan::hasAdaptiveDrops).isPresent()) {
       network.attributeLossesToPartitions();
     }
-    Services.attachAll(network, decisions);
+    // For processes too, the plans of earlier releases number all requests to seq-kv together.
+    boolean hasJointLags =
+        plan.stream()
+            .flatMap(one -> one.named(Set.of(Decisions.Kind.LAG)).stream())
+            .anyMatch(name -> name.subject().equals("seq-kv"));
+    Services.attachAll(network, decisions, !test.isSimulated() && !hasJointLags);
     this.workload = Workloads.create(options);
     network.observe(observer);
     network.observe(journal);
@@ -143,7 +150,7 @@ public final class TestRun {
     try {
       loop.run();
       adaptive.ifPresent(AdaptiveNemesis::end);
-      busyPart = busyPart.isPresent() ? busyPart : loop.busyPart();
+      busyPart = higher(busyPart, loop.busyPart());
       if (failure.isEmpty()) {
         cluster.checkAllAreUp(); // a node may have crashed after its last reply
       }
@@ -175,6 +182,10 @@ public final class TestRun {
         List.of(),
         blockedThreads,
         unresolved);
+  }
+
+  private static OptionalDouble higher(OptionalDouble one, OptionalDouble other) {
+    return one.orElse(-1) >= other.orElse(-1) ? one : other;
   }
 
   /**
@@ -267,8 +278,14 @@ public final class TestRun {
     }
   }
 
+  /** Lets the run end with its main phase. The recorded plan has no final phase either. */
+  public void skipFinalPhase() {
+    isFinalPhaseSkipped = true;
+  }
+
   /** Ends the main phase, and starts the final phase if there is one. */
   void mainPhaseDone() {
+    observer.mainPhaseEnds();
     Optional<FinalPhase> finalPhase =
         hasFinalPhase()
             ? workload
@@ -342,7 +359,7 @@ public final class TestRun {
   }
 
   private boolean hasFinalPhase() {
-    return test.plan().map(Plan::hasFinalPhase).orElse(true);
+    return !isFinalPhaseSkipped && test.plan().map(Plan::hasFinalPhase).orElse(true);
   }
 
   /** Returns the time since the clients started, or 0 before then. */

@@ -1,9 +1,13 @@
 package glomers.bench.runner;
 
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.run.RunRecord;
 import glomers.bench.search.SeedRun;
 import glomers.bench.swarm.FaultCoverage;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A run that has ended.
@@ -31,6 +35,56 @@ public record Finished(
 
   public boolean isWithinLimits() {
     return trial.series().limits().areKept(outcome.metrics());
+  }
+
+  /**
+   * Returns this run without a verdict if it exceeded a limit on a busy machine. Waiting for a
+   * processor raises latencies, and causes retries.
+   */
+  Finished excusingBusyMachine() {
+    Optional<RunRecord> busy = run.map(SeedRun::record).filter(RunRecord::wasMachineBusy);
+    if (!outcome.isValid() || isWithinLimits() || busy.isEmpty()) {
+      return this;
+    }
+    String exceeded =
+        trial.series().limits().compare(outcome.metrics()).stream()
+            .filter(row -> !row.isKept())
+            .map(row -> format("%s: %s, limit %s", row.name(), row.value(), row.limit()))
+            .collect(Collectors.joining("; "));
+    String reason =
+        format(
+            "the run is valid and exceeds a limit (%s), but the processors were %.0f %% busy. Try again on an idle or faster machine",
+            exceeded, 100 * busy.get().busyPart().orElseThrow());
+    return undecided(reason);
+  }
+
+  /** Returns whether this run does not pass, but might with more processor time. */
+  boolean mayBeDueToBusyMachine() {
+    return preventsPass()
+        && run.filter(it -> it.mayBeDueToBusyMachine(it.verdict().rules())).isPresent();
+  }
+
+  /**
+   * Returns this run without a verdict if other programs may have made it fail. Call it while no
+   * nodes are running. Nodes that saturate the processors by themselves keep their verdict.
+   */
+  Finished excusingOtherLoad() {
+    return outcome.validity().isFailure()
+            && mayBeDueToBusyMachine()
+            && trial.test().program().hasCompetingLoad()
+        ? undecided(
+            "requests were slow or failed while other programs kept the processors busy. Try again when the machine is idle. The run showed: "
+                + outcome.reason())
+        : this;
+  }
+
+  private Finished undecided(String reason) {
+    long seed = outcome.seed();
+    return new Finished(
+        trial,
+        SeedOutcome.unfinished(seed, SeedOutcome.BUSY_MACHINE, reason),
+        Optional.empty(),
+        seconds);
   }
 
   /** Returns whether this run alone keeps the verdict of all runs from being valid. */

@@ -1,18 +1,21 @@
 package glomers.bench.runner;
 
+import glomers.bench.engine.Clock;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun.Detail;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
  * How a {@link Runner} performs its runs.
  *
  * @param repetition which runs are simulated twice to check that they are reproducible, by index
- * @param shrinkSeconds the time limit for shrinking all failures; empty to shrink none
+ * @param shrinkSeconds the time limit for shrinking all failures, by their clock; empty to shrink
+ *     none
  * @param shard the part of the runs to perform
  * @param fallback starts the program as processes if it cannot be simulated
  */
@@ -20,11 +23,14 @@ public record Policy(
     Stop stop,
     Detail detail,
     IntFunction<Repetition> repetition,
-    OptionalInt shrinkSeconds,
+    Function<Clock, OptionalInt> shrinkSeconds,
     Shard shard,
     Optional<Fallback> fallback) {
 
   public static final int DEFAULT_SHRINK_SECONDS = 20;
+
+  /** Allows two rounds of processes that each wait for a recovery deadline. */
+  private static final int DEFAULT_PROCESS_SHRINK_SECONDS = 60;
 
   /** Stops at the first run that does not pass. */
   public static final Policy CHECK =
@@ -74,9 +80,13 @@ public record Policy(
         stop,
         detail,
         repetition,
-        OptionalInt.of(DEFAULT_SHRINK_SECONDS),
+        clock -> OptionalInt.of(defaultShrinkSeconds(clock)),
         Shard.WHOLE,
         Optional.empty());
+  }
+
+  public static int defaultShrinkSeconds(Clock clock) {
+    return clock == Clock.VIRTUAL ? DEFAULT_SHRINK_SECONDS : DEFAULT_PROCESS_SHRINK_SECONDS;
   }
 
   public Policy stopping(Stop other) {
@@ -84,6 +94,10 @@ public record Policy(
   }
 
   public Policy shrinkingFor(OptionalInt seconds) {
+    return shrinkingFor(_ -> seconds);
+  }
+
+  public Policy shrinkingFor(Function<Clock, OptionalInt> seconds) {
     return new Policy(stop, detail, repetition, seconds, shard, fallback);
   }
 

@@ -1,6 +1,5 @@
 package glomers.bench.runner;
 
-import glomers.bench.run.Plan;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
@@ -10,6 +9,7 @@ import glomers.bench.search.Shrinker;
 import glomers.bench.search.Shrunk;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The verdict of a {@link Runner}'s runs, and the runs that explain it. */
@@ -48,7 +48,7 @@ public final class Result {
   public boolean isShrinkTimeUp() {
     return shrinkStartNanos.isPresent()
         && System.nanoTime() - shrinkStartNanos.getAsLong()
-            >= 1e9 * policy.shrinkSeconds().orElse(0);
+            >= 1e9 * failures.getFirst().shrinkSeconds().orElse(0);
   }
 
   /** A run that is not valid. It is explained and shrunk on demand, after the verdict is known. */
@@ -77,16 +77,17 @@ public final class Result {
       return explained;
     }
 
+    private OptionalInt shrinkSeconds() {
+      return policy.shrinkSeconds().apply(trial().test().program().clock());
+    }
+
     private SeedRun explain(SeedRun run) {
       SeedTest test = trial().test();
       RunRecord record = run.record();
       if (record.messages().isEmpty() && test.isSimulated()) {
         return SeedRun.recorded(test);
       }
-      Optional<Plan> plan = record.plan().or(() -> Optional.of(test.toPlan()));
-      RunRecord planned =
-          record.withEvents(
-              record.history(), record.faults(), record.messages(), record.logs().lines(), plan);
+      RunRecord planned = record.withPlan(record.plan().orElseGet(test::toPlan));
       return policy.detail() == Detail.FULL
           ? new SeedRun(planned, run.verdict())
           : SeedRun.check(planned, _ -> {});
@@ -98,7 +99,7 @@ public final class Result {
      * message storm too.
      */
     public boolean canShrink() {
-      return policy.shrinkSeconds().isPresent()
+      return shrinkSeconds().isPresent()
           && outcome().validity().isFailure()
           && finished
               .run()
@@ -118,7 +119,7 @@ public final class Result {
           trial().test().program(),
           failed,
           shrinkStartNanos.getAsLong(),
-          policy.shrinkSeconds().getAsInt(),
+          shrinkSeconds().getAsInt(),
           progress);
     }
   }

@@ -2,10 +2,12 @@ package glomers.bench.runner;
 
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
+import glomers.bench.search.ClusterPool;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedPool;
 import glomers.bench.search.SeedRun.Detail;
@@ -30,8 +32,8 @@ public final class Runner {
   /** Beyond this processor time, running the longest scenario in real time would be faster. */
   private static final int MAX_SIMULATION_SECONDS = 40;
 
-  /** More node processes than this would compete for the processor, and distort the latencies. */
-  private static final int MAX_PROCESSES = 25;
+  /** The most runs of processes that are queued at once. */
+  private static final int MAX_QUEUED_CLUSTERS = 1_000;
 
   private static final Comparator<Finished> MILDEST_FIRST =
       Comparator.comparingInt(run -> run.outcome().harshConditions().size());
@@ -63,7 +65,7 @@ public final class Runner {
 
   private List<Series> all = List.of();
   private Optional<ProgramSource> processes = Optional.empty();
-  private int maxProcesses = MAX_PROCESSES;
+  private boolean isOneAtATime;
   private boolean isStopped;
 
   private Runner(Policy policy, Listener listener) {
@@ -140,10 +142,10 @@ public final class Runner {
       try (Stream<Finished> runs = start()) {
         for (Iterator<Finished> next = runs.iterator(); !isStopped && next.hasNext(); ) {
           Finished run = next.next();
-          if (fallsBackAfter(run)) {
+          if (fallsBackAfter(run) || slowsDownAfter(run)) {
             break;
           }
-          add(run);
+          add(run.excusingBusyMachine());
         }
       } catch (Guest.Unsupported e) {
         processes = Optional.of(policy.fallback().orElseThrow(() -> e).afterRefusal(e));
@@ -167,40 +169,50 @@ public final class Runner {
     return new Trial(all.get(order), index, processes.map(test::withProgram).orElse(test));
   }
 
-  /** Starts all remaining simulations, or the next few clusters of processes. */
+  /** Starts the remaining runs. Closing the stream cancels those that have not ended. */
   private Stream<Finished> start() {
-    Trial first = remaining().findFirst().orElseThrow();
-    if (first.test().isSimulated()) {
-      return SeedPool.inOrder(remaining().map(this::task).iterator());
-    }
-    List<Supplier<Finished>> batch =
-        remaining()
-            .limit(Math.max(1, maxProcesses / first.test().options().nodes().size()))
-            .filter(trial -> trial.series() == first.series())
-            .map(this::task)
-            .toList();
-    // Wait for the whole batch, because a run in real time cannot be cancelled.
-    List<Finished> runs = SeedPool.inOrder(batch.iterator(), batch.size()).toList();
-    if (runs.size() > 1 && runs.stream().anyMatch(Runner::failedOnBusyMachine)) {
-      listener.note("A run failed on a busy machine. Repeating the runs one at a time.");
-      maxProcesses = 1;
-      return start();
-    }
-    return runs.stream();
+    return remaining().findFirst().orElseThrow().test().isSimulated()
+        ? SeedPool.inOrder(remaining().map(this::task).iterator())
+        : ClusterPool.inOrder(remaining().limit(MAX_QUEUED_CLUSTERS).map(this::job).toList());
   }
 
-  private static boolean failedOnBusyMachine(Finished run) {
-    return !run.outcome().isValid()
-        && run.run().filter(it -> it.record().wasMachineBusy()).isPresent();
+  private ClusterPool.Job<Finished> job(Trial trial) {
+    TestOptions options = trial.test().options();
+    return new ClusterPool.Job<>(
+        options.nodes().size(),
+        options.load().rate(),
+        runsAlone(trial),
+        pool -> {
+          Finished run =
+              trial.performAsProcesses(policy.detail(), () -> listener.observe(trial).and(pool));
+          // A single test, which keeps all details, reports what happened, as Maelstrom does.
+          return runsAlone(trial) && policy.detail() != Detail.FULL ? run.excusingOtherLoad() : run;
+        });
+  }
+
+  /** Other clusters would distort the metrics of a run that has limits. */
+  private boolean runsAlone(Trial trial) {
+    return isOneAtATime
+        || !trial.series().limits().equals(Limits.NONE)
+        || all.size() == 1 && all.getFirst().size() == 1;
+  }
+
+  /** Stops running clusters side by side if they may have made this run fail. */
+  private boolean slowsDownAfter(Finished run) {
+    if (runsAlone(run.trial()) || !run.mayBeDueToBusyMachine()) {
+      return false;
+    }
+    listener.note("A run failed on a busy machine. Repeating it, with one run at a time.");
+    isOneAtATime = true;
+    return true;
   }
 
   private Supplier<Finished> task(Trial trial) {
-    Repetition repetition =
-        trial.test().isSimulated() ? policy.repetition().apply(trial.index()) : Repetition.NEVER;
+    Repetition repetition = policy.repetition().apply(trial.index());
     if (policy.detail() == Detail.BRIEF) {
       return () -> performShared(trial, repetition);
     }
-    if (policy.fallback().isEmpty() || !trial.test().isSimulated()) {
+    if (policy.fallback().isEmpty()) {
       return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
     }
     Supplier<Finished> run =
@@ -254,7 +266,7 @@ public final class Runner {
             ? "The course tolerates a message storm, but a simulation cannot finish one"
             : "Simulating this program is slower than running it";
     processes = Optional.of(policy.fallback().get().processes(reason));
-    maxProcesses = 1; // one cluster of these nodes already uses all cores
+    isOneAtATime = true; // one cluster of these nodes already uses all cores
     return true;
   }
 }

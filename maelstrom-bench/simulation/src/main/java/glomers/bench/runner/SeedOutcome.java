@@ -54,6 +54,9 @@ public record SeedOutcome(
   /** The finding of a seed that took too much memory. */
   public static final String OUT_OF_MEMORY = "out-of-memory";
 
+  /** The finding of a run of processes that a busy machine may have kept from passing. */
+  static final String BUSY_MACHINE = "busy-machine";
+
   /** The finding of a seed in which the bench itself failed. */
   public static final String BENCH_FAILED = "broke-down";
 

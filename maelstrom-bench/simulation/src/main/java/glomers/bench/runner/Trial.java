@@ -3,11 +3,13 @@ package glomers.bench.runner;
 import glomers.bench.node.Guest;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.search.EarlyStop;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun;
 import glomers.bench.search.SeedRun.Detail;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 
 /**
  * One run of a series.
@@ -26,6 +28,22 @@ public record Trial(Series series, int index, SeedTest test) {
     SeedRun run = SeedRun.of(test, repetition, detail, observer);
     return new Finished(
         this, SeedOutcome.of(run), Optional.of(run), (System.nanoTime() - startNanos) / 1e9);
+  }
+
+  /**
+   * Performs the run on real time. Unless all its details are wanted, the run ends as soon as wrong
+   * replies have decided its verdict.
+   */
+  Finished performAsProcesses(Detail detail, Supplier<RunObserver> observer) {
+    if (detail != Detail.FULL && test.plan().isEmpty()) {
+      EarlyStop stop = EarlyStop.atWrongReply(test.options());
+      Finished run = perform(Repetition.NEVER, detail, observer.get().and(stop));
+      // A truncated run must never pass, even if the complete checks excuse its anomaly.
+      if (!stop.hasStopped() || run.outcome().validity().isFailure()) {
+        return run;
+      }
+    }
+    return perform(Repetition.NEVER, detail, observer.get());
   }
 
   /** Performs the run as one of many. If the bench itself fails, only this run has no verdict. */

@@ -2,7 +2,6 @@ package glomers.bench.search;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
-import glomers.bench.history.Operation;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
@@ -33,10 +32,9 @@ import java.util.stream.Stream;
  * Runs the candidate plans of a {@link Shrinker} until a deadline, and keeps the latest plan that
  * reproduced the symptom.
  *
- * <p>Simulated candidates run on all cores, with the same result as a sequential search. On real
- * time a plan is not deterministic, so each candidate is tried three times before it is rejected.
+ * <p>The candidates are simulated on all cores, with the same result as a sequential search.
  */
-final class Attempts {
+sealed class Attempts permits ProcessAttempts {
 
   /**
    * An in-process simulation with at most this many events ends almost at once, so it may finish
@@ -50,11 +48,10 @@ final class Attempts {
    */
   private static final int MAX_REMEMBERED_SIZE = 300;
 
-  private final ProgramSource program;
-  private final Symptom symptom;
-  private final TimeLimit limit;
+  final ProgramSource program;
+  final Symptom symptom;
+  final TimeLimit limit;
   private final Shrinker.Progress progress;
-  private final boolean isSimulated;
   private final AtomicInteger count = new AtomicInteger();
   private final Set<Plan> rejected = Collections.synchronizedSet(new HashSet<>());
 
@@ -73,7 +70,6 @@ final class Attempts {
     this.symptom = symptom;
     this.limit = limit;
     this.progress = progress;
-    this.isSimulated = program.clock() == Clock.VIRTUAL;
   }
 
   SeedRun best() {
@@ -86,6 +82,10 @@ final class Attempts {
 
   int count() {
     return count.get();
+  }
+
+  void countAttempt() {
+    count.incrementAndGet();
   }
 
   boolean isTimeUp() {
@@ -126,13 +126,12 @@ final class Attempts {
   private OptionalInt adoptFirst(IntStream indexes, IntFunction<Optional<SeedRun>> attempt) {
     Stream<Supplier<Optional<SeedRun>>> tasks =
         indexes.takeWhile(_ -> !isTimeUp()).mapToObj(index -> () -> attempt.apply(index));
-    try (Stream<Optional<SeedRun>> results =
-        isSimulated ? SeedPool.inOrder(tasks.iterator()) : tasks.map(Supplier::get)) {
+    try (Stream<Optional<SeedRun>> results = SeedPool.inOrder(tasks.iterator())) {
       int index = 0;
       for (Iterator<Optional<SeedRun>> each = results.iterator(); each.hasNext(); index++) {
         Optional<SeedRun> failed = each.next();
         failed.ifPresent(this::adopt);
-        progress.update(plan(), count());
+        reportProgress();
         if (failed.isPresent()) {
           return OptionalInt.of(index);
         }
@@ -141,7 +140,11 @@ final class Attempts {
     return OptionalInt.empty();
   }
 
-  private void adopt(SeedRun run) {
+  void reportProgress() {
+    progress.update(plan(), count());
+  }
+
+  void adopt(SeedRun run) {
     int before = Shrunk.elements(plan());
     best = run;
     if (Shrunk.elements(plan()) < before) {
@@ -150,21 +153,13 @@ final class Attempts {
   }
 
   private Optional<SeedRun> attempt(Plan candidate) {
-    // A real-time run without operations can fail only if a node crashes by itself, so skip it
-    // unless the original run was aborted.
-    boolean isHopeless =
-        !isSimulated && candidate.operations().isEmpty() && best.record().failure().isEmpty();
     boolean isRemembered =
         candidate.operations().size() + candidate.decisions().size() <= MAX_REMEMBERED_SIZE;
-    if (isHopeless || candidate.equals(plan()) || isRemembered && rejected.contains(candidate)) {
+    if (candidate.equals(plan()) || isRemembered && rejected.contains(candidate)) {
       return Optional.empty();
     }
-    Optional<SeedRun> failed = Optional.empty();
-    for (int i = 0;
-        failed.isEmpty() && i < (isSimulated ? 1 : Shrinker.REAL_TIME_TRIES) && !isTimeUp();
-        i++) {
-      failed = run(SeedTest.of(candidate, program), Integer.MAX_VALUE);
-    }
+    Optional<SeedRun> failed =
+        isTimeUp() ? Optional.empty() : run(SeedTest.of(candidate, program), Integer.MAX_VALUE);
     if (failed.isEmpty() && isRemembered && !Thread.currentThread().isInterrupted()) {
       rejected.add(candidate);
     }
@@ -175,31 +170,31 @@ final class Attempts {
 
   /** Runs a test, and returns the run if it has the symptom. */
   private Optional<SeedRun> run(SeedTest test, int maxOperations) {
-    count.incrementAndGet();
-    var earlyStop = new EarlyStop(test.options(), symptom, maxOperations);
-    boolean hasMessages =
-        !isSimulated || program.isCostlyToSimulate() || best.record().failure().isPresent();
+    countAttempt();
+    var earlyStop = EarlyStop.atSymptom(test.options(), symptom, maxOperations);
+    boolean hasMessages = program.isCostlyToSimulate() || best.record().failure().isPresent();
     Optional<SeedRun> failed =
-        run(test, hasMessages, new Deadline(earlyStop, limit.deadlineNanos()))
+        run(test, hasMessages, earlyStop, limit.deadlineNanos())
             .filter(run -> symptom.in(run).isPresent());
     // If the clients were stopped early, verify the recorded plan by replaying it. Events at the
     // time of the stop may be ordered differently in a replay.
-    return failed.isPresent() && earlyStop.hasStopped() && isSimulated
+    return failed.isPresent() && earlyStop.hasStopped()
         ? run(
                 SeedTest.of(failed.get().record().plan().orElseThrow(), program),
                 hasMessages,
-                new Deadline(RunObserver.NONE, limit.deadlineNanos()))
+                RunObserver.NONE,
+                limit.deadlineNanos())
             .filter(run -> symptom.in(run).isPresent())
         : failed;
   }
 
   /**
-   * Simulates a plan as an experiment, and returns its verdict.
+   * Runs a plan as an experiment, and returns its verdict.
    *
    * @param endNanos the value of {@link System#nanoTime} at which to give up with UNKNOWN
    */
   Validity verdictOf(Plan plan, long endNanos) {
-    return run(SeedTest.of(plan, program), false, new Deadline(RunObserver.NONE, endNanos))
+    return run(SeedTest.of(plan, program), false, RunObserver.NONE, endNanos)
         .map(run -> run.verdict().validity())
         .orElse(Validity.UNKNOWN);
   }
@@ -207,16 +202,19 @@ final class Attempts {
   /** Returns a run's record with its messages. Reruns the test if they were not recorded. */
   RunRecord withMessages(SeedRun run) {
     RunRecord record = run.record();
-    return record.messages().isEmpty() && isSimulated
+    return record.messages().isEmpty() && program.clock() == Clock.VIRTUAL
         ? SeedTest.of(record.plan().orElseThrow(), program)
             .run(RunObserver.NONE, new MessageJournal())
         : record;
   }
 
-  private Optional<SeedRun> run(SeedTest test, boolean hasMessages, Deadline deadline) {
+  /** Runs and checks a test; empty if it was cancelled, or had not ended by the given time. */
+  Optional<SeedRun> run(SeedTest test, boolean hasMessages, RunObserver observer, long endNanos) {
+    var deadline = new Deadline(endNanos);
     try {
       RunRecord record =
-          test.record(deadline, hasMessages ? new MessageJournal() : new MessageJournal(0));
+          test.record(
+              observer.and(deadline), hasMessages ? new MessageJournal() : new MessageJournal(0));
       return deadline.hasExpired
           ? Optional.empty()
           : Optional.of(new SeedRun(record, RunChecker.check(record, true, _ -> {})));
@@ -228,29 +226,21 @@ final class Attempts {
   /** Aborts a run when the time limit expires. The incomplete run is not checked. */
   private final class Deadline implements RunObserver {
 
-    private final RunObserver next;
     private final long endNanos;
     private EventLoop loop;
     private long events;
     private boolean hasExpired;
 
-    Deadline(RunObserver next, long endNanos) {
-      this.next = next;
+    Deadline(long endNanos) {
       this.endNanos = endNanos;
     }
 
     @Override
     public void starts(TestRun run) {
-      next.starts(run);
       loop = run.loop();
-      if (!isSimulated) {
+      if (program.clock() == Clock.REAL) {
         loop.after(Math.max(0, endNanos - System.nanoTime()), this::expire);
       }
-    }
-
-    @Override
-    public void operation(Operation operation) {
-      next.operation(operation);
     }
 
     @Override

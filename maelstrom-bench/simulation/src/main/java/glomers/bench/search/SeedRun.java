@@ -1,5 +1,6 @@
 package glomers.bench.search;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Trace;
@@ -14,6 +15,7 @@ import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.SmallMachine;
 import glomers.bench.run.TestRun;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -153,6 +155,11 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
           "Two runs of seed " + test.options().seed() + " differ",
           test.program().uncontrolledInputs().orElse(""));
     }
+  }
+
+  /** Returns whether the run might be valid under the given rules on an idle machine. */
+  public boolean mayBeDueToBusyMachine(RuleSet rules) {
+    return SmallMachine.mayExplain(record, verdict, rules);
   }
 
   /** Returns the trace of a failed run. */

@@ -31,7 +31,7 @@ import java.util.function.Function;
  * the most come first: truncating the run at the anomaly, keeping only what the anomaly involves,
  * and searching very short runs with new seeds. Delta debugging removes the rest (Zeller and
  * Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), and a last step makes the
- * result easier to read. On real time, decisions about single messages are not considered.
+ * result easier to read. With processes, the steps work in rounds; see {@link ProcessAttempts}.
  */
 public final class Shrinker {
 
@@ -46,7 +46,7 @@ public final class Shrinker {
   }
 
   /** How often a plan is tried on real time, where it is not deterministic. */
-  public static final int REAL_TIME_TRIES = 3;
+  public static final int REAL_TIME_TRIES = 5;
 
   /** Delta debugging is cheap for a run with this many operations. */
   private static final int FEW_OPERATIONS = 10;
@@ -65,6 +65,9 @@ public final class Shrinker {
 
   /** The experiments on the smallest run may take one part in this many of the time limit. */
   private static final int EXPERIMENT_SHARE = 4;
+
+  /** Processes need a larger share, which must also cover the replays of the smallest plan. */
+  private static final int PROCESS_EXPERIMENT_SHARE = 2;
 
   private final Attempts attempts;
   private final TimeLimit limit;
@@ -90,8 +93,11 @@ public final class Shrinker {
     this.startNanos = startNanos;
     this.budgetNanos = TimeUnit.SECONDS.toNanos(maxSeconds);
     this.limit = new TimeLimit(startNanos, budgetNanos);
-    this.attempts = new Attempts(program, failed, symptom, limit, progress);
     this.isSimulated = program.clock() == Clock.VIRTUAL;
+    this.attempts =
+        isSimulated
+            ? new Attempts(program, failed, symptom, limit, progress)
+            : new ProcessAttempts(program, failed, symptom, limit, progress);
     this.isCostly = program.isCostlyToSimulate();
     this.canLose = !plan().named(Set.of(Kind.LOSS)).isEmpty() && !plan().hasAdaptiveDrops();
     this.originalOptions = plan().options();
@@ -120,6 +126,27 @@ public final class Shrinker {
   }
 
   private Shrunk shrink() {
+    return attempts instanceof ProcessAttempts rounds ? shrinkInRounds(rounds) : shrinkInSteps();
+  }
+
+  /** Omits the steps that only make a run easier to read, because each would take a round. */
+  private Shrunk shrinkInRounds(ProcessAttempts rounds) {
+    SeedRun original = attempts.best();
+    boolean isMinimal = false;
+    while (!attempts.isTimeUp()) {
+      takeBigSteps();
+      removeAllThatCanGo();
+      isMinimal = !rounds.hasProposals() && !attempts.isTimeUp();
+      if (isMinimal || !rounds.hasTimeForRound()) {
+        break;
+      }
+      rounds.runRound();
+    }
+    long endNanos = System.nanoTime() + budgetNanos / PROCESS_EXPERIMENT_SHARE;
+    return result(original, attempts.best(), isMinimal, rounds.replays(endNanos), endNanos);
+  }
+
+  private Shrunk shrinkInSteps() {
     SeedRun original = attempts.best();
     takeBigSteps();
     Optional<SeedRun> minimal = Optional.empty();
@@ -130,11 +157,9 @@ public final class Shrinker {
         expectLittleGain();
       }
       before = plan();
-      if (isSimulated) {
-        simplify();
-        if (plan().equals(before) && plan().operations().size() <= MAX_PAIRED) {
-          removeWhatCannotGoAlone();
-        }
+      simplify();
+      if (plan().equals(before) && plan().operations().size() <= MAX_PAIRED) {
+        removeWhatCannotGoAlone();
       }
     }
     // If time ran out during the last round, prefer the earlier result that is known to be minimal,
@@ -145,14 +170,41 @@ public final class Shrinker {
                 Shrunk.elements(run.record().plan().orElseThrow()) <= Shrunk.elements(plan()))
             .orElse(attempts.best());
     boolean isMinimal = minimal.filter(run -> run == smallest).isPresent();
-    SeedRun explained = explain(smallest, isMinimal);
+    long endNanos = System.nanoTime() + budgetNanos / EXPERIMENT_SHARE;
+    return result(original, smallest, isMinimal, Optional.empty(), endNanos);
+  }
+
+  /**
+   * Explains the smallest run. The experiments have their own time limit, because shrinking may use
+   * all. If a plan seldom fails, a smaller or changed plan may pass by chance, which proves
+   * nothing.
+   */
+  private Shrunk result(
+      SeedRun original,
+      SeedRun smallest,
+      boolean isMinimal,
+      Optional<Replays> replays,
+      long endNanos) {
+    RunRecord record = attempts.withMessages(smallest);
+    SeedRun checked = new SeedRun(record, RunChecker.check(record));
+    RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
+    boolean isReliable = isSimulated || replays.filter(Replays::areReliable).isPresent();
+    SeedRun explained =
+        new SeedRun(
+            record,
+            isReliable
+                ? Explainer.tested(
+                    verdict, record, plan -> attempts.verdictOf(plan, endNanos), isMinimal)
+                : Explainer.explained(verdict, record));
+    Extent ifFinished = isReliable ? Extent.MINIMAL : Extent.INTERMITTENT;
     return new Shrunk(
         smallest.record().plan().orElseThrow(),
         explained,
         symptom.in(explained).orElseThrow(),
         attempts.count(),
         (System.nanoTime() - startNanos) / 1e9,
-        isMinimal ? Extent.MINIMAL : smallest == original ? Extent.NONE : Extent.PARTIAL);
+        isMinimal ? ifFinished : smallest == original ? Extent.NONE : Extent.PARTIAL,
+        replays);
   }
 
   /**
@@ -163,20 +215,6 @@ public final class Shrinker {
     if (isSimulated && !isAdaptive()) {
       limit.expectLittleGain(System.nanoTime());
     }
-  }
-
-  /** Explains a run. The experiments have their own time limit, because shrinking may use all. */
-  private SeedRun explain(SeedRun run, boolean isMinimal) {
-    RunRecord record = attempts.withMessages(run);
-    SeedRun checked = new SeedRun(record, RunChecker.check(record));
-    RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
-    long endNanos = System.nanoTime() + budgetNanos / EXPERIMENT_SHARE;
-    return new SeedRun(
-        record,
-        isSimulated
-            ? Explainer.tested(
-                verdict, record, plan -> attempts.verdictOf(plan, endNanos), isMinimal)
-            : Explainer.explained(verdict, record));
   }
 
   // ------------------------------------------------------------------------------------ big steps
@@ -190,11 +228,6 @@ public final class Shrinker {
   }
 
   private void takeBigSteps() {
-    if (!isSimulated) {
-      attempts.accept(List.of(slices().aboutTheSubject(), slices().cutOff()));
-      cutTheEnd();
-      return;
-    }
     if (attempts.accept(slices().tiny())) {
       return;
     }
@@ -281,9 +314,7 @@ public final class Shrinker {
   /** Truncates the run to its shortest failing prefix, doubling the length in each attempt. */
   private void cutTheEnd() {
     List<Plan> prefixes = new ArrayList<>();
-    for (int count = isSimulated ? 4 : 16;
-        count < plan().operations().size();
-        count *= isSimulated ? 2 : 4) {
+    for (int count = 4; count < plan().operations().size(); count *= 2) {
       prefixes.add(Simplifications.firstOf(plan(), count));
     }
     // If the anomaly occurs before the final phase, the run has already been truncated at the
@@ -305,7 +336,7 @@ public final class Shrinker {
         attempts.accept(plan().withoutFinalPhase());
       }
       attempts.accept(Simplifications.firstOf(plan(), plan().operations().size()));
-      if (isSimulated && plan().named(Set.of(Kind.LOSS)).size() > 1 && !isLarge()) {
+      if (plan().named(Set.of(Kind.LOSS)).size() > 1 && !isLarge()) {
         attempts.accept(Simplifications.withCut(plan()));
       }
       keepSome(plan -> plan.options().nodes(), Plan::withNodes);
@@ -318,12 +349,8 @@ public final class Shrinker {
       keepFewer(
           plan -> List.copyOf(plan.clients().keySet()),
           (plan, kept) -> plan.withClients(new HashSet<>(kept)::contains));
-      if (isSimulated) {
-        removeKindsOfDecisions();
-        removeFromSingleElements();
-      } else {
-        attempts.accept(plan().withDecisions(new TreeMap<>()));
-      }
+      removeKindsOfDecisions();
+      removeFromSingleElements();
     }
   }
 

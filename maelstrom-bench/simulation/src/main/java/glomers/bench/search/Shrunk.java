@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,15 +24,25 @@ import java.util.stream.Collectors;
  * @param anomaly the anomaly that it shares with the original run
  * @param attempts how many smaller runs were tried
  * @param seconds how long that took
+ * @param replays how often the plan fails with processes; empty if it is simulated, or if time ran
+ *     out
  */
 public record Shrunk(
-    Plan plan, SeedRun run, Anomaly anomaly, int attempts, double seconds, Extent extent) {
+    Plan plan,
+    SeedRun run,
+    Anomaly anomaly,
+    int attempts,
+    double seconds,
+    Extent extent,
+    Optional<Replays> replays) {
 
   /** How far shrinking got within its time limit. */
   public enum Extent {
     /** No smaller run was found, so the result is the original run. */
     NONE,
     PARTIAL,
+    /** No smaller run failed, but the plan itself fails too seldom to rule such a run out. */
+    INTERMITTENT,
     /** No single element can be removed. */
     MINIMAL
   }
@@ -43,11 +54,17 @@ public record Shrunk(
   /** Describes the run's size, and whether a smaller run may exist. */
   public String headline() {
     String limit = " (time ran out; see --shrink-seconds)";
+    String size = sizeAndReplays();
     return switch (extent) {
-      case MINIMAL -> "Smallest failing run: " + size();
-      case PARTIAL -> "Partly shrunk failing run: " + size() + limit;
-      case NONE -> "Not shrunk: " + size() + limit;
+      case MINIMAL -> "Smallest failing run: " + size;
+      case INTERMITTENT -> "Smallest failing run found: " + size;
+      case PARTIAL -> "Partly shrunk failing run: " + size + limit;
+      case NONE -> "Not shrunk: " + size + limit;
     };
+  }
+
+  private String sizeAndReplays() {
+    return size() + replays.map(known -> "; " + known).orElse("");
   }
 
   /** Returns the headline and the explanation. */
@@ -60,9 +77,14 @@ public record Shrunk(
   /** Describes the result of shrinking, for the run's report. */
   public List<String> takenAway() {
     String outcome =
-        isMinimal() ? "nothing more can be removed" : "time ran out, so a smaller run may fail too";
+        switch (extent) {
+          case MINIMAL -> "nothing more can be removed";
+          case INTERMITTENT -> "the failure is intermittent, so a smaller run may fail too";
+          case PARTIAL, NONE -> "time ran out, so a smaller run may fail too";
+        };
     return List.of(
-        size(), format("%s in %.1f s; %s.", count(attempts, "attempt"), seconds, outcome));
+        sizeAndReplays(),
+        format("%s in %.1f s; %s.", count(attempts, "attempt"), seconds, outcome));
   }
 
   /** Counts the elements of a plan that shrinking can remove. */

@@ -72,7 +72,7 @@ final class ServicesTest {
   void seq_kv_reads_may_be_stale_but_are_monotonic() {
     boolean sawStale = false;
     for (int seed = 0; seed < 50; seed++) {
-      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)).about("kv"));
+      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)), false);
       int last = 0;
       for (int i = 1; i <= 20; i++) {
         write(kv, "writer", i);
@@ -91,7 +91,7 @@ final class ServicesTest {
   void seq_kv_reads_can_go_backwards_for_a_client_that_is_more_than_32_states_behind() {
     boolean goesBack = false;
     for (int seed = 0; seed < 50; seed++) {
-      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)).about("kv"));
+      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)), false);
       for (int i = 1; i <= 200; i++) {
         write(kv, "writer", i);
       }
@@ -106,7 +106,7 @@ final class ServicesTest {
   @Test
   void seq_kv_keeps_only_the_last_32_states() {
     for (int seed = 0; seed < 200; seed++) {
-      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)).about("kv"));
+      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)), false);
       for (int i = 1; i <= 100; i++) {
         write(kv, "writer", i);
       }
@@ -117,7 +117,7 @@ final class ServicesTest {
   @Test
   void seq_kv_lets_a_client_catch_up_by_writing_something_new() {
     for (int seed = 0; seed < 50; seed++) {
-      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)).about("kv"));
+      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)), false);
       for (int i = 1; i <= 10; i++) {
         write(kv, "writer", i);
       }
@@ -129,7 +129,7 @@ final class ServicesTest {
   @Test
   void seq_kv_evaluates_a_modifying_compare_and_set_against_the_newest_state() {
     for (int seed = 0; seed < 200; seed++) {
-      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)).about("kv"));
+      Service kv = new Services.SequentialKv(Decisions.drawnFrom(new Chance(seed)), false);
       write(kv, "a", 1);
       write(kv, "a", 2);
       // The cas would succeed on a stale state, but must fail with a definite error.

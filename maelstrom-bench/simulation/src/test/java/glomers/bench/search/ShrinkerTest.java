@@ -135,7 +135,13 @@ final class ShrinkerTest {
 
     var partial =
         new Shrunk(
-            unfinished.plan(), unfinished.run(), unfinished.anomaly(), 1, 1, Shrunk.Extent.PARTIAL);
+            unfinished.plan(),
+            unfinished.run(),
+            unfinished.anomaly(),
+            1,
+            1,
+            Shrunk.Extent.PARTIAL,
+            Optional.empty());
     assertThat(partial.headline())
         .startsWith("Partly shrunk failing run: 4 nodes")
         .doesNotContain("delay");

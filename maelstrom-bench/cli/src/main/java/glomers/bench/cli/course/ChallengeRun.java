@@ -9,6 +9,7 @@ import glomers.bench.run.RunMetrics;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunVerdict;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
@@ -99,8 +100,11 @@ final class ChallengeRun implements Runner.Listener {
     if (run.outcome().isValid()) {
       validInStage++;
       stricterFinding =
-          stricterFinding.or(
-              () -> run.run().map(SeedRun::verdict).flatMap(ChallengeRun::stricterFinding));
+          stricterFinding.or(() ->
+              run.run()
+                  .filter(it -> !it.mayBeDueToBusyMachine(RuleSet.ALL))
+                  .map(SeedRun::verdict)
+                  .flatMap(ChallengeRun::stricterFinding));
     }
     int done = run.trial().index() + 1;
     progress.update(format("%d of %d done", done, stage.size()));
@@ -138,6 +142,13 @@ final class ChallengeRun implements Runner.Listener {
 
   boolean isSimulated() {
     return last.trial().test().isSimulated();
+  }
+
+  /** Returns a line that qualifies a pass of processes. */
+  Optional<String> weakEvidence() {
+    return Optional.of(
+            "  evidence      weaker than a simulation: with processes, the bench cannot control timers or thread order, so races can go unnoticed")
+        .filter(_ -> !isSimulated() && result.validity() == Validity.VALID);
   }
 
   /** Returns whether all runs were valid, but one exceeded the challenge's limits. */

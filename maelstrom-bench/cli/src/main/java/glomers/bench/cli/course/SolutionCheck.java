@@ -130,6 +130,7 @@ final class SolutionCheck {
               "                Maelstrom does not report this. For a trace, run: "
                   + command.commandWith(challenge.id(), "--rules", "all"));
         });
+    run.weakEvidence().ifPresent(terminal::println);
     result.tally().notes().forEach(terminal::println);
     run.comparison().forEach(terminal::println);
     if (result.validity() != Validity.VALID) {
@@ -272,6 +273,7 @@ final class SolutionCheck {
     }
     String verdict = run.isOverLimit() ? "OVER LIMIT" : result.validity().word();
     terminal.println("  " + verdict + "  " + run.headline());
+    run.weakEvidence().filter(printedOnce::add).ifPresent(terminal::println);
     for (Result.Failure failure : result.failures()) {
       String reason =
           failure
@@ -367,7 +369,11 @@ final class SolutionCheck {
                     flags.runs == null ? challenge.runs() : flags.runs,
                     challenge.limits())));
     if (!command.noQuick) {
-      List<SeedTest> quick = challenge.quickRuns(given).stream().map(test).toList();
+      List<Settings> settings =
+          program.clock() == Clock.VIRTUAL
+              ? challenge.quickRuns(given)
+              : challenge.quickRunsOfProcesses(given);
+      List<SeedTest> quick = settings.stream().map(test).toList();
       stages.addFirst(
           new Series(
               "quick runs",
@@ -376,7 +382,7 @@ final class SolutionCheck {
               Limits.NONE,
               true));
     }
-    Policy policy = Policy.CHECK.shrinkingFor(flags.shrinkSeconds());
+    Policy policy = Policy.CHECK.shrinkingFor(flags::shrinkSeconds);
     return run.perform(
         stages, solution.needsSimulation ? policy : policy.fallingBackTo(fallback(solution)));
   }
@@ -385,13 +391,13 @@ final class SolutionCheck {
     return new Policy.Fallback() {
       @Override
       public ProgramSource processes(String reason) {
-        return fallBack(solution, reason);
+        return fallBack(solution, reason, "add --simulate to insist on simulation");
       }
 
       @Override
       public ProgramSource afterRefusal(Guest.Unsupported refusal) {
         Programs.requireProcessesAreOnlyWay(refusal);
-        return processes(refusal.reason());
+        return fallBack(solution, refusal.reason(), howToSimulate(solution.program));
       }
     };
   }
@@ -407,17 +413,19 @@ final class SolutionCheck {
       }
       Programs.requireProcessesAreOnlyWay(e);
       return fallBack(
-          solution, e instanceof Guest.Unsupported refusal ? refusal.reason() : e.getMessage());
+          solution,
+          e instanceof Guest.Unsupported refusal ? refusal.reason() : e.getMessage(),
+          howToSimulate(solution.program));
     }
   }
 
   /** Switches to processes, and prints, once, why and how to enable simulation. */
-  private ProgramSource fallBack(Solution solution, String reason) {
+  private ProgramSource fallBack(Solution solution, String reason, String advice) {
     ProgramSource processes = processes(solution);
     String line =
         format(
             "  %s, so the nodes run as processes, which can change your files; %s.",
-            reason, howToSimulate(solution.program));
+            reason, advice);
     if (printedOnce.add(line)) {
       terminal.println(line);
     }
@@ -433,11 +441,12 @@ final class SolutionCheck {
     }
   }
 
+  /** Returns the advice for a program that the simulator has refused on this machine. */
   private static String howToSimulate(Program program) {
     if (TracedProgram.isSupported()) {
-      return "add --simulate to insist on simulation";
+      return "allow tracing on this machine to simulate it";
     }
-    return program.compilesToWebAssembly()
+    return program.suitsWebAssembly()
         ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
         : "use Linux or the bench's dev container to simulate it";
   }

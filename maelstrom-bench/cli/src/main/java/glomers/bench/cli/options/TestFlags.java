@@ -8,6 +8,7 @@ import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.checker.stale.Freshness;
+import glomers.bench.engine.Clock;
 import glomers.bench.exchange.UserText;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
@@ -105,11 +106,8 @@ public final class TestFlags {
   @Option(names = "--no-shrink")
   boolean noShrink;
 
-  @Option(
-      names = "--shrink-seconds",
-      paramLabel = "SECONDS",
-      defaultValue = "" + Policy.DEFAULT_SHRINK_SECONDS)
-  int shrinkSeconds;
+  @Option(names = "--shrink-seconds", paramLabel = "SECONDS")
+  Integer shrinkSeconds;
 
   @Option(names = "--plan", paramLabel = "FILE")
   public Path plan;
@@ -165,8 +163,11 @@ public final class TestFlags {
   }
 
   /** Returns the time limit for shrinking; empty if failures are not to be shrunk. */
-  public OptionalInt shrinkSeconds() {
-    return noShrink || plan != null ? OptionalInt.empty() : OptionalInt.of(shrinkSeconds);
+  public OptionalInt shrinkSeconds(Clock clock) {
+    return noShrink || plan != null
+        ? OptionalInt.empty()
+        : OptionalInt.of(
+            shrinkSeconds == null ? Policy.defaultShrinkSeconds(clock) : shrinkSeconds);
   }
 
   public TestedProgram program() {

@@ -47,7 +47,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   /**
-   * Explains a failed run that has been saved already. A simulated run is shrunk first.
+   * Shrinks and explains a failed run that has been saved already.
    *
    * @param command the command that reproduces the original run
    */
@@ -57,8 +57,11 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       String command,
       int linesAbove,
       Supplier<List<String>> remarks) {
-    Optional<Shrunk> shrunk =
-        failure.trial().test().isSimulated() ? shrink(failure) : Optional.empty();
+    if (failure.canShrink() && !failure.trial().test().isSimulated()) {
+      terminal.progress(
+          "  shrinking with processes, which can take over a minute; --no-shrink skips it");
+    }
+    Optional<Shrunk> shrunk = shrink(failure);
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     List<String> closing = new ArrayList<>(remarks.get());
     closing.addAll(
@@ -106,8 +109,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   /**
-   * Shrinks a stored run, which may have used processes, and explains the result. Returns false if
-   * the failure cannot be shrunk.
+   * Shrinks a stored run, and explains the result. Returns false if the failure cannot be shrunk.
    */
   public boolean shrinkStored(Result.Failure failure, Path folder) {
     Optional<Shrunk> shrunk = shrink(failure);

@@ -66,7 +66,7 @@ public record SearchRun(
     Probe probe = mode == SwarmSchedule.Mode.BROAD ? Probe.NONE : space.probe();
     Policy policy =
         Policy.SWEEP
-            .shrinkingFor(flags.shrinkSeconds())
+            .shrinkingFor(flags::shrinkSeconds)
             .limitedTo(sharding.shard(flags.seed != null));
 
     var output =

@@ -14,6 +14,7 @@ import glomers.bench.cli.output.LogPrinter;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.RunWatch;
 import glomers.bench.cli.output.SweepOutput;
+import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
 import glomers.bench.launch.Programs;
 import glomers.bench.node.ProgramSource;
@@ -122,7 +123,7 @@ public final class TestCommand extends Subcommand {
     Policy policy =
         Policy.SWEEP
             .stopping(sweeping.areGiven() ? Policy.Stop.NEVER : Policy.Stop.IF_HOPELESS)
-            .shrinkingFor(flags.shrinkSeconds())
+            .shrinkingFor(flags::shrinkSeconds)
             .limitedTo(sweeping.shard(flags.seed != null));
     var output =
         new SweepOutput(terminal, flags.program().testCommand(test, "--runs", "" + flags.runs));
@@ -187,7 +188,7 @@ public final class TestCommand extends Subcommand {
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
       result =
           Runner.run(
-              List.of(Series.of(test)), Policy.INSPECT.shrinkingFor(flags.shrinkSeconds()), watch);
+              List.of(Series.of(test)), Policy.INSPECT.shrinkingFor(flags::shrinkSeconds), watch);
     }
     watch.close();
     Optional<Result.Failure> failure = result.failures().stream().findFirst();
@@ -206,7 +207,9 @@ public final class TestCommand extends Subcommand {
       path.ifPresent(where -> files.add("  files         " + where));
       if (isSimulated) {
         files.add("  history hash  " + historyHash);
-      } else if (path.isPresent() && verdict.validity() == Validity.INVALID) {
+      } else if (path.isPresent()
+          && verdict.validity() == Validity.INVALID
+          && flags.shrinkSeconds(Clock.REAL).isEmpty()) {
         files.add(
             "  shrink        "
                 + CommandText.of("shrink", path.get().toString(), "--bin", flags.bin.toString()));

@@ -1,0 +1,277 @@
+package glomers.bench.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.fixture.ImitatedProcesses;
+import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.DecisionName;
+import glomers.bench.run.Diagnostic;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.Replays;
+import glomers.bench.search.Shrinker;
+import glomers.bench.search.Shrunk;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Tests how runs of processes are performed, excused and shrunk. */
+final class ProcessRunsTest {
+
+  private static final double IDLE = 0.1;
+  private static final double BUSY = 0.99;
+  private static final int SHRINK_SECONDS = 3_600;
+
+  private final List<String> notes = new ArrayList<>();
+  private final List<Finished> finished = new ArrayList<>();
+  private final AtomicBoolean isAlone = new AtomicBoolean();
+
+  private static SeedTest test(ProgramSource nodes, double busyPart, TestOptions options) {
+    return new SeedTest(
+        options.withSeed(1), new ImitatedProcesses(nodes, busyPart, false), List.of());
+  }
+
+  private Result run(SeedTest test, Policy policy, Limits limits) {
+    return Runner.run(
+        List.of(Series.ofSeeds("", test, 2, limits)),
+        policy,
+        new Runner.Listener() {
+          @Override
+          public void finished(Finished run) {
+            finished.add(run);
+          }
+
+          @Override
+          public void note(String sentence) {
+            notes.add(sentence);
+            isAlone.set(true);
+          }
+        });
+  }
+
+  private Result check(SeedTest test) {
+    return run(test, Policy.CHECK, Limits.NONE);
+  }
+
+  /** Returns a broadcast node that forwards each value once. */
+  private static ProgramSource flooding(int readMillis) {
+    return SmallNode.program(node -> {
+      Set<JsonNode> values = new LinkedHashSet<>();
+      node.on(
+          "broadcast",
+          request -> {
+            if (values.add(request.get("message")) && request.src.startsWith("c")) {
+              node.others.forEach(
+                  peer -> node.send(peer, "broadcast", "message", request.get("message")));
+            }
+            request.reply();
+          });
+      node.on(
+          "read",
+          request -> node.after(readMillis, () -> request.reply("messages", List.copyOf(values))));
+    });
+  }
+
+  /** Returns a counter with one seq-kv key per node, which may read an old value of another key. */
+  private static ProgramSource staleCounter() {
+    return SmallNode.program(node -> {
+      int[] own = {0};
+      node.on(
+          "add",
+          request -> {
+            own[0] += request.get("delta").asInt();
+            node.ask("seq-kv", _ -> request.reply(), "write", "key", node.name, "value", own[0]);
+          });
+      node.on(
+          "read",
+          request ->
+              node.ask(
+                  "seq-kv",
+                  reply -> request.reply("value", own[0] + reply.path("value").asInt(0)),
+                  "read",
+                  "key",
+                  node.others.getFirst()));
+    });
+  }
+
+  /** Returns an echo node whose every third reply is slower than the others by five seconds. */
+  private static ProgramSource slowEcho(IntSupplier millis, String suffix) {
+    return SmallNode.program(node -> {
+      int[] count = {0};
+      node.on(
+          "echo",
+          request -> {
+            int delay = millis.getAsInt();
+            node.after(
+                delay > 0 && ++count[0] % 3 == 0 ? delay + 5_000 : delay,
+                () -> request.reply("echo", request.get("echo").asString() + suffix));
+          });
+    });
+  }
+
+  private static final TestOptions ECHO =
+      TestOptions.defaults("echo", 1).with("--time-limit 20 --availability total");
+
+  @Test
+  void a_check_ends_a_run_at_a_wrong_reply_and_a_single_test_does_not() {
+    ProgramSource inventing =
+        SmallNode.program(
+            node -> node.on("read", request -> request.reply("messages", List.of(-1))));
+    SeedTest test =
+        test(
+            inventing,
+            IDLE,
+            TestOptions.defaults("broadcast", 1).with("--time-limit 20 --rate 10"));
+
+    assertThat(check(test).validity()).isEqualTo(Validity.INVALID);
+    assertThat(run(test, Policy.INSPECT, Limits.NONE).validity()).isEqualTo(Validity.INVALID);
+
+    RunRecord early = finished.getFirst().run().orElseThrow().record();
+    assertThat(early.history()).hasSize(16).noneMatch(one -> one.isFinal());
+    assertThat(early.plan().orElseThrow().hasFinalPhase()).isFalse();
+    assertThat(finished.getLast().run().orElseThrow().record().history()).hasSizeGreaterThan(100);
+  }
+
+  @Test
+  void timeouts_on_a_busy_machine_are_repeated_alone_and_do_not_count() {
+    Result result = check(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO));
+    assertThat(notes).singleElement().asString().contains("busy machine");
+    assertThat(result.validity()).isEqualTo(Validity.VALID);
+    assertThat(result.tally().valid()).isEqualTo(2);
+  }
+
+  @Test
+  void slow_nodes_fail_on_an_idle_machine_and_get_no_verdict_on_an_overloaded_one() {
+    assertThat(check(test(slowEcho(() -> 1_000, ""), IDLE, ECHO)).validity())
+        .isEqualTo(Validity.INVALID);
+    assertThat(notes).isEmpty();
+
+    Result busy = check(test(slowEcho(() -> 1_000, ""), BUSY, ECHO));
+    assertThat(busy.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(busy.failures().getFirst().run().orElseThrow().verdict().reasons())
+        .anyMatch(reason -> reason.contains("this machine is overloaded"));
+  }
+
+  @Test
+  void a_busy_machine_excuses_neither_a_wrong_reply_nor_a_loss_among_prompt_nodes() {
+    assertThat(check(test(slowEcho(() -> 1_000, "!"), BUSY, ECHO)).validity())
+        .isEqualTo(Validity.INVALID);
+    assertThat(check(test(flooding(0), BUSY, PARTITIONED)).validity()).isEqualTo(Validity.INVALID);
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void a_loss_among_slow_nodes_on_a_busy_machine_is_repeated_alone() {
+    Result result = check(test(flooding(600), BUSY, PARTITIONED));
+    assertThat(notes).hasSize(1);
+    assertThat(result.validity()).isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void slow_nodes_that_fail_again_beside_other_programs_get_no_verdict() {
+    SeedTest test = test(flooding(600), BUSY, PARTITIONED);
+    Result result = check(test.withProgram(new ImitatedProcesses(flooding(600), BUSY, true)));
+    assertThat(result.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(result.failures().getFirst().outcome().reason()).contains("other programs", "lost");
+  }
+
+  @Test
+  void a_limit_that_is_exceeded_on_a_busy_machine_gives_no_verdict() {
+    TestOptions options = TestOptions.defaults("broadcast", 3).with("--time-limit 2 --rate 10");
+    Limits limits = Limits.parse(Map.of("--messages-per-operation", "0.1"));
+    assertThat(run(test(flooding(0), IDLE, options), Policy.CHECK, limits).validity())
+        .isEqualTo(Validity.INVALID);
+
+    Result busy = run(test(flooding(0), BUSY, options), Policy.CHECK, limits);
+    assertThat(busy.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(busy.failures().getFirst().outcome().reason())
+        .contains("exceeds a limit", "99 % busy");
+  }
+
+  private static final TestOptions PARTITIONED =
+      TestOptions.defaults("broadcast", 5)
+          .with("--time-limit 2 --rate 10 --nemesis partition --nemesis-interval 100");
+
+  @Test
+  void a_lost_value_is_shrunk_and_its_cause_is_confirmed() {
+    Shrunk shrunk = Runs.shrink(test(flooding(0), IDLE, PARTITIONED), SHRINK_SECONDS).orElseThrow();
+
+    assertThat(shrunk.headline())
+        .isEqualTo(
+            "Smallest failing run: 2 nodes, 2 operations, 1 fault; it failed in 5 of 5 replays");
+    assertThat(shrunk.run().verdict().cause().orElseThrow())
+        .contains("a partition dropped it", "Without this fault, the same run passes.");
+    assertThat(shrunk.run().verdict().has(Diagnostic.Kind.ADVICE)).isTrue();
+  }
+
+  private static SeedTest staleRun() {
+    SeedTest first =
+        test(
+            staleCounter(),
+            IDLE,
+            TestOptions.defaults("g-counter", 2).with("--time-limit 1 --rate 5"));
+    return LongStream.range(0, 100)
+        .mapToObj(first::withSeed)
+        .filter(test -> !Runs.outcome(test).isValid())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void a_stale_read_is_planned_by_its_link_and_confirmed_as_the_cause() {
+    Shrunk shrunk = Runs.shrink(staleRun(), SHRINK_SECONDS).orElseThrow();
+
+    assertThat(shrunk.plan().named(Set.of(Kind.LAG)))
+        .isNotEmpty()
+        .allMatch(name -> name.subject().matches("n[01]>seq-kv"));
+    assertThat(shrunk.run().verdict().cause().orElseThrow())
+        .contains("If the service always uses its latest state, the same run passes.");
+  }
+
+  @Test
+  void a_plan_that_numbers_all_requests_to_seq_kv_together_still_has_its_stale_reads() {
+    SeedTest test = staleRun();
+    Plan fresh = test.toPlan().deciding(Map::clear);
+    Plan stale =
+        fresh.deciding(all ->
+            LongStream.range(0, 50)
+                .forEach(index -> all.put(new DecisionName(Kind.LAG, "seq-kv", index, 0), 9L)));
+
+    assertThat(Runs.outcome(SeedTest.of(fresh, test.program())).isValid()).isTrue();
+    assertThat(Runs.outcome(SeedTest.of(stale, test.program())).findings()).contains("wrong-sum");
+  }
+
+  @Test
+  void a_failure_that_does_not_recur_says_so_and_names_no_cause() {
+    var isBuggy = new AtomicBoolean(true);
+    ProgramSource once =
+        SmallNode.program(node ->
+            node.on(
+                "echo",
+                request -> request.reply("echo", isBuggy.get() ? "?" : request.get("echo"))));
+    Result result =
+        check(test(once, IDLE, TestOptions.defaults("echo", 1).with("--time-limit 1 --rate 4")));
+    isBuggy.set(false);
+
+    Shrunk shrunk = result.failures().getFirst().shrink(Shrinker.Progress.NONE).orElseThrow();
+
+    assertThat(shrunk.replays()).contains(new Replays(0, 5));
+    assertThat(shrunk.isMinimal()).isFalse();
+    assertThat(String.join("\n", shrunk.text()))
+        .contains("it failed in 0 of 5 replays")
+        .doesNotContain("the same run passes", "time ran out");
+  }
+}
