@@ -25,7 +25,7 @@ public record GoSimulation(GoSource source, NodeOptions node) {
           node.preemption);
     } catch (GoSource.NoLockstep e) {
       throw new Guest.Unsupported(
-          "The bench cannot simulate %s in lockstep: %s".formatted(source.path(), e.getMessage()));
+          "Cannot simulate %s in lockstep: %s".formatted(source.path(), e.getMessage()));
     }
   }
 
@@ -38,7 +38,7 @@ public record GoSimulation(GoSource source, NodeOptions node) {
     try {
       return inLockstep(builder);
     } catch (Guest.Unsupported refusal) {
-      System.err.println(refusal.reason() + ", so it compiles the program to WebAssembly.");
+      System.err.println(refusal.reason() + ", so the bench compiles it to WebAssembly.");
       return Programs.webAssembly(source.path(), node);
     }
   }

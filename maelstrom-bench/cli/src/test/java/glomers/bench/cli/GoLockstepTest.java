@@ -191,7 +191,7 @@ final class GoLockstepTest {
     assertThat(bench.out())
         .as(bench.toString())
         .contains(
-            "without letting another goroutine run at " + line("SPIN") + ", so it traces",
+            "without letting another goroutine run at " + line("SPIN") + ", so the bench traces",
             "\nVALID  2 passes");
   }
 
@@ -210,7 +210,7 @@ final class GoLockstepTest {
     environment.put("PATH", tools + ":" + System.getenv("PATH"));
     String check = "1 %s --no-store --no-quick --time-limit 1".formatted(EXPERIMENTS);
     assertThat(BenchCli.inOwnJvm(folder, environment, check).out())
-        .containsOnlyOnce("cannot simulate")
+        .containsOnlyOnce("Cannot simulate")
         .contains("and this is " + version + ", so the nodes run as processes", "as processes in");
   }
 

@@ -100,7 +100,10 @@ public final class TracedProgram implements ProgramSource {
 
   static void requireSupportedSystem(String system, String processor) {
     if (!isSupported(system, processor)) {
-      String linux = system.startsWith("Windows") ? "Run the bench in WSL2. " : "The bench's dev container provides Linux; see docs/native.md. ";
+      String linux =
+          system.startsWith("Windows")
+              ? "Run the bench in WSL2. "
+              : "The bench's dev container provides Linux; see docs/native.md. ";
       throw new Guest.Unsupported(
           "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s"
               .formatted(system, processor),

@@ -14,11 +14,7 @@ import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.engine.Clock;
-import glomers.bench.launch.GoSimulation;
-import glomers.bench.launch.NodeOptions;
-import glomers.bench.launch.Programs;
 import glomers.bench.linux.PreemptionPolicy;
-import glomers.bench.linux.TracedProgram;
 import glomers.bench.network.Packet;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LogLine;
@@ -27,8 +23,6 @@ import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
-import glomers.bench.project.GoSource;
-import glomers.bench.project.Program;
 import glomers.bench.project.Project;
 import glomers.bench.project.ProjectException;
 import glomers.bench.run.RunMetrics;
@@ -43,13 +37,9 @@ import glomers.bench.search.SeedRun;
 import glomers.bench.suite.Challenge;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.swarm.SwarmSchedule;
-import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ParameterException;
 
@@ -87,15 +76,8 @@ final class SolutionCheck {
    * @param flags the options from the choice file and the command line, with the program's
    *     arguments
    * @param given those of the options that describe a run
-   * @param executable builds the file that starts the program as a process, on the first call
-   * @param needsSimulation whether the user has ruled out processes
    */
-  private record Solution(
-      Program program,
-      TestFlags flags,
-      Settings given,
-      Supplier<Path> executable,
-      boolean needsSimulation) {}
+  private record Solution(TestFlags flags, Settings given, RuntimeChoice runtime) {}
 
   SolutionCheck(CourseCommand command, Session session, Project project, Builder builder) {
     this.command = command;
@@ -139,6 +121,7 @@ final class SolutionCheck {
               "                Maelstrom does not report this. For a trace, run: "
                   + command.commandWith(challenge.id(), "--rules", "all"));
         });
+    run.weakEvidence().ifPresent(terminal::println);
     result.tally().notes().forEach(terminal::println);
     run.comparison().forEach(terminal::println);
     if (result.validity() != Validity.VALID) {
@@ -196,9 +179,7 @@ final class SolutionCheck {
 
   /** Searches with the challenge's faults and consistency model. */
   private int search(Challenge challenge, Solution solution) {
-    if (solution.program.goSource().isPresent() && Programs.canTrace()) {
-      solution.flags.bin = solution.executable.get(); // tracing finds more races than lockstep
-    }
+    solution.runtime.prepareSearch();
     terminal.println("");
     boolean isStrict = solution.given.get(Setting.RULES).orElse(RuleSet.ALL) == RuleSet.ALL;
     terminal.println(
@@ -284,6 +265,7 @@ final class SolutionCheck {
     }
     String verdict = run.isOverLimit() ? "OVER LIMIT" : result.validity().word();
     terminal.println("  " + verdict + "  " + run.headline());
+    run.weakEvidence().filter(printedOnce::add).ifPresent(terminal::println);
     for (Result.Failure failure : result.failures()) {
       String reason =
           failure
@@ -343,80 +325,26 @@ final class SolutionCheck {
     flags.arguments =
         command.nodeArguments().isEmpty() ? choice.arguments() : command.nodeArguments();
     boolean needsSimulation = command.deep || flags.simulate && !command.processes;
-    Program program = choice.program();
-    Map<Program, Path> built = new HashMap<>();
-    Supplier<Path> executable =
-        () -> built.computeIfAbsent(program, _ -> build(program, needsSimulation));
-    flags.bin =
-        program
-            .goSource()
-            .map(GoSource::path)
-            .orElseGet(() -> program.simulatedDirectly().orElse(executable.get()));
+    var runtime =
+        new RuntimeChoice(
+            choice.program(), flags, needsSimulation, builder, terminal, this::printOnce);
+    runtime.prepare();
     flags.simulate = true;
     flags.validate();
-    return new Solution(program, flags, given, executable, needsSimulation);
-  }
-
-  private Path build(Program program, boolean needsSimulation) {
-    try (var _ = new StageProgress(terminal, "build", "running")) {
-      return needsSimulation && !TracedProgram.isSupported() && program.compilesToWebAssembly()
-          ? program.buildWebAssembly(builder)
-          : program.build(builder);
-    }
-  }
-
-  private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
-    if (command.processes) {
-      return check(challenge, solution, run, processes(solution));
-    }
-    return solution.program.goSource().isPresent()
-        ? checkGo(challenge, solution, run)
-        : check(challenge, solution, run, load(solution));
-  }
-
-  /**
-   * Checks a Go program in lockstep. If that cannot simulate the program, the check starts again
-   * with tracing, or with processes on a system without tracing.
-   */
-  private Result checkGo(Challenge challenge, Solution solution, ChallengeRun run) {
-    NodeOptions node = solution.flags.nodeOptions;
-    if (node.trace || node.preemption == PreemptionPolicy.ALWAYS && Programs.canTrace()) {
-      return checkExecutable(challenge, solution, run);
-    }
-    try {
-      return check(challenge, solution, run, loadInLockstep(solution));
-    } catch (Guest.Unsupported refusal) {
-      if (Programs.canTrace()) {
-        printOnce("  " + refusal.reason() + ", so it traces the executable.");
-        return checkExecutable(challenge, solution, run);
-      }
-      if (solution.needsSimulation) {
-        throw refusal;
-      }
-      ProgramSource processes = fallBack(solution, refusal.reason());
-      return check(challenge, solution, run, processes);
-    }
-  }
-
-  private ProgramSource loadInLockstep(Solution solution) {
-    var simulation =
-        new GoSimulation(solution.program.goSource().orElseThrow(), solution.flags.nodeOptions);
-    try (var _ = new StageProgress(terminal, "build", "running")) {
-      return solution.needsSimulation && !TracedProgram.isSupported()
-          ? simulation.inLockstepOrAsWebAssembly(builder)
-          : simulation.inLockstep(builder);
-    }
-  }
-
-  private Result checkExecutable(Challenge challenge, Solution solution, ChallengeRun run) {
-    solution.flags.bin = solution.executable.get();
-    return check(challenge, solution, run, load(solution));
+    return new Solution(flags, given, runtime);
   }
 
   private void printOnce(String line) {
     if (printedOnce.add(line)) {
       terminal.println(line);
     }
+  }
+
+  private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
+    Function<ProgramSource, Result> check = program -> check(challenge, solution, run, program);
+    return command.processes
+        ? check.apply(solution.runtime.processes())
+        : solution.runtime.simulateIfPossible(check);
   }
 
   private Result check(
@@ -441,7 +369,11 @@ final class SolutionCheck {
                     flags.runs == null ? challenge.runs() : flags.runs,
                     challenge.limits())));
     if (!command.noQuick) {
-      List<SeedTest> quick = challenge.quickRuns(given).stream().map(test).toList();
+      List<Settings> settings =
+          program.clock() == Clock.VIRTUAL
+              ? challenge.quickRuns(given)
+              : challenge.quickRunsOfProcesses(given);
+      List<SeedTest> quick = settings.stream().map(test).toList();
       stages.addFirst(
           new Series(
               "quick runs",
@@ -450,71 +382,8 @@ final class SolutionCheck {
               Limits.NONE,
               true));
     }
-    Policy policy = Policy.CHECK.shrinkingFor(flags.shrinkSeconds());
-    return run.perform(
-        stages, solution.needsSimulation ? policy : policy.fallingBackTo(fallback(solution)));
-  }
-
-  private Policy.Fallback fallback(Solution solution) {
-    return new Policy.Fallback() {
-      @Override
-      public ProgramSource processes(String reason) {
-        return fallBack(solution, reason);
-      }
-
-      @Override
-      public ProgramSource afterRefusal(Guest.Unsupported refusal) {
-        if (GoSource.at(solution.flags.bin).isPresent()) {
-          throw refusal; // the check of a Go program starts again
-        }
-        Programs.requireProcessesAreOnlyWay(refusal);
-        return processes(refusal.reason());
-      }
-    };
-  }
-
-  /** Loads the program for simulation if possible, and otherwise as processes. */
-  private ProgramSource load(Solution solution) {
-    try {
-      return Programs.load(
-          solution.flags.bin, solution.flags.arguments, solution.flags.nodeOptions);
-    } catch (Guest.Unsupported | UsageException e) {
-      if (solution.needsSimulation) {
-        throw e;
-      }
-      Programs.requireProcessesAreOnlyWay(e);
-      return fallBack(
-          solution, e instanceof Guest.Unsupported refusal ? refusal.reason() : e.getMessage());
-    }
-  }
-
-  /** Switches to processes, and prints, once, why and how to enable simulation. */
-  private ProgramSource fallBack(Solution solution, String reason) {
-    ProgramSource processes = processes(solution);
-    String line =
-        format(
-            "  %s, so the nodes run as processes, which can change your files; %s.",
-            reason, howToSimulate(solution.program));
-    printOnce(line);
-    return processes;
-  }
-
-  private static ProgramSource processes(Solution solution) {
-    solution.flags.bin = solution.executable.get();
-    try {
-      return Programs.processes(solution.flags.bin);
-    } catch (IOException e) {
-      throw new UsageException("Cannot run %s: %s.", solution.flags.bin, e.getMessage());
-    }
-  }
-
-  private static String howToSimulate(Program program) {
-    if (TracedProgram.isSupported()) {
-      return "add --simulate to insist on simulation";
-    }
-    return program.compilesToWebAssembly()
-        ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
-        : "use Linux or the bench's dev container to simulate it";
+    Policy policy = Policy.CHECK.shrinkingFor(flags::shrinkSeconds);
+    return run.perform(stages, solution.runtime.withFallback(policy));
   }
 
   private static double secondsSince(long startNanos) {
