@@ -65,6 +65,8 @@
       are Linux's alone. What is exported are the virtual threads' insides: each simulated WebAssembly node is one.
     -->
     <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</tests.jvmOptions>
+    <!-- With -Dtest=SomeTest, most modules have no matching class. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- How many classes of tests run side by side, for each core. -->
     <tests.perCore>1.5</tests.perCore>
     <!-- JUnit's tags of the tests to run, and of those to leave out; see the profiles. -->
@@ -307,6 +309,7 @@
                     <mainClass>${program.mainClass}</mainClass>
                     <manifestEntries>
                       <Multi-Release>true</Multi-Release>
+                      <Launcher-Agent-Class>glomers.core.runtime.JavaVersionCheck</Launcher-Agent-Class>
                       <!-- For the bench, to say where a virtual thread runs: each node in another language is one. -->
                       <Add-Opens>java.base/java.lang</Add-Opens>
                       <!-- For the bench, which calls ptrace. -->

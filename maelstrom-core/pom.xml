@@ -28,6 +28,35 @@
 
   <build>
     <plugins>
+      <!-- JavaVersionCheck must run on the old JVMs that it rejects. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <excludes>
+                <exclude>**/JavaVersionCheck.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>java-version-check</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>11</release>
+              <proc>none</proc>
+              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <includes>
+                <include>**/JavaVersionCheck.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The challenges' tests use this module's test cluster. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,6 +1,7 @@
 package glomers.core.node;
 
 import glomers.core.message.Body;
+import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
 import java.util.function.Consumer;
 
@@ -12,6 +13,17 @@ public sealed interface CallResult<T extends Body> {
 
   /** The callee replied with an error, or the call timed out. */
   record Failed<T extends Body>(ErrorReply error) implements CallResult<T> {}
+
+  /**
+   * Returns the body with which to answer a client whose request was forwarded. Every error becomes
+   * the indefinite error 0, because another attempt of the request may have taken effect.
+   */
+  default Body replyOrTimeout() {
+    return switch (this) {
+      case Answered<T>(T reply) -> reply;
+      case Failed<T>(ErrorReply error) -> new ErrorReply(ErrorCode.TIMEOUT, error.text());
+    };
+  }
 
   /** Passes the reply to the action if the call succeeded, and does nothing otherwise. */
   default void ifAnswered(Consumer<T> action) {

@@ -20,7 +20,10 @@ public enum Hardship {
   /** Messages between nodes are reordered. */
   REORDERING,
 
-  /** A client retries a request with the same {@code msg_id}. It must take effect only once. */
+  /**
+   * A client retries a request with the same {@code msg_id}. It must take effect only once, and a
+   * retry after the cluster has recovered must get a definite reply.
+   */
   REPETITION,
 
   /**

@@ -1,11 +1,10 @@
 package glomers.core.node;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A node's command-line options, given as {@code --name value} pairs. The values are immutable, but
@@ -14,7 +13,7 @@ import java.util.Set;
 public final class Options {
 
   private final Map<String, String> values = new LinkedHashMap<>();
-  private final Set<String> knownNames = new LinkedHashSet<>();
+  private final Map<String, String> defaults = new LinkedHashMap<>();
 
   private Options() {}
 
@@ -40,7 +39,7 @@ public final class Options {
 
   /** Returns the value of a string option. */
   public String text(String name, String defaultValue) {
-    knownNames.add(name);
+    defaults.putIfAbsent(name, defaultValue);
     return values.getOrDefault(name, defaultValue);
   }
 
@@ -90,6 +89,11 @@ public final class Options {
     return !text(Journal.OPTION, "").isEmpty();
   }
 
+  /** Returns the default value of each option that the program has read so far, by name. */
+  public Map<String, String> defaults() {
+    return Collections.unmodifiableMap(defaults);
+  }
+
   /**
    * Checks that the program has read every option on the command line.
    *
@@ -97,13 +101,13 @@ public final class Options {
    */
   public void rejectUnknown() {
     for (String name : values.keySet()) {
-      if (!knownNames.contains(name)) {
+      if (!defaults.containsKey(name)) {
         throw new IllegalArgumentException(
             "unknown option "
                 + name
-                + (knownNames.isEmpty()
+                + (defaults.isEmpty()
                     ? "; this program has no options"
-                    : "; known: " + String.join(", ", knownNames)));
+                    : "; known: " + String.join(", ", defaults.keySet())));
       }
     }
   }

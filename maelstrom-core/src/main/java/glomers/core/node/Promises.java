@@ -48,7 +48,10 @@ public record Promises(
     ALL_BUT_ONE,
 
     /** All nodes. */
-    ALL
+    ALL,
+
+    /** All nodes but one. The first node, such as a fixed leader, may pause but never crashes. */
+    ALL_BUT_FIRST
   }
 
   /** Which acknowledged data survives when nodes crash. */

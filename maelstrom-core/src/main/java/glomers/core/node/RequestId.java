@@ -23,4 +23,13 @@ public record RequestId(String client, long msgId, long fingerprint) {
     long fingerprint = context.fingerprint(request.body());
     return Optional.of(new RequestId(request.src(), request.msgId().getAsLong(), fingerprint));
   }
+
+  /**
+   * Returns a request's ID. A request without a {@code msg_id} is never a retry, and gets a random
+   * ID.
+   */
+  public static RequestId orRandom(Message<?> request, Context context) {
+    return of(request, context)
+        .orElseGet(() -> new RequestId(request.src(), -1, context.random().nextLong()));
+  }
 }

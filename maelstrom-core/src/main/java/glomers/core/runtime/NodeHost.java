@@ -67,6 +67,8 @@ public final class NodeHost {
   /** The client request that the running handler belongs to, or null. */
   private OpenRequest open;
 
+  private long unansweredCount;
+
   /** A client request, and whether it has been answered. */
   private static final class OpenRequest {
     private final Message<?> message;
@@ -143,6 +145,15 @@ public final class NodeHost {
     return context == null ? 0 : context.members().size();
   }
 
+  /** Returns whether the node has sent fewer replies than it has received requests. */
+  boolean hasUnansweredRequests() {
+    return unansweredCount > 0;
+  }
+
+  private boolean expectsReply(Message<?> message) {
+    return message.msgId().isPresent() && program.requestType().isInstance(message.body());
+  }
+
   private void deliver(Message<?> message) {
     if (message.body() instanceof Init init) {
       start(message, init);
@@ -177,6 +188,7 @@ public final class NodeHost {
     Supplier<String> work =
         () -> message.body().getClass().getSimpleName() + " from " + message.src();
     if (program.requestType().isInstance(message.body())) {
+      unansweredCount += expectsReply(message) ? 1 : 0;
       run(work, new OpenRequest(message), () -> node.onRequest((Message<Request>) message));
     } else {
       run(work, null, () -> dispatchPeerMessage((Message<PeerMessage>) message));
@@ -330,6 +342,7 @@ public final class NodeHost {
       if (open != null && open.message == request) {
         open.isAnswered = true;
       }
+      unansweredCount -= expectsReply(request) ? 1 : 0;
       answer(self, request.src(), request.msgId(), body);
     }
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The entry point for a node's {@code main}. It runs a program on STDIN and STDOUT until the input
@@ -51,7 +50,7 @@ public final class Nodes {
 
   /** Runs a program, and exits with a status that {@link StdioRuntime#main} describes. */
   public static void run(String[] commandLine, NodeProgram<?, ?> program) {
-    start(commandLine, () -> program);
+    start(commandLine, _ -> program);
   }
 
   /**
@@ -61,14 +60,15 @@ public final class Nodes {
    *     the error and exits
    */
   public static void run(String[] commandLine, Step... steps) {
-    start(commandLine, () -> Step.choose(commandLine, steps));
+    start(commandLine, arguments -> Step.choose(arguments, steps));
   }
 
-  private static void start(String[] commandLine, Supplier<NodeProgram<?, ?>> program) {
+  private static void start(
+      String[] commandLine, Function<String[], NodeProgram<?, ?>> programFor) {
     if (TAKER.get() != null) {
-      TAKER.get().accept(program.get());
+      TAKER.get().accept(programFor.apply(commandLine));
     } else {
-      StdioRuntime.main(program, commandLine);
+      StdioRuntime.main(programFor, commandLine);
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -34,7 +34,8 @@ import java.util.random.RandomGenerator;
  * <p>A virtual thread reads lines into a bounded queue. A single event loop passes them to the
  * node, fires its timers, and flushes the output whenever the queue is empty. A node starts behind
  * a {@link StartupGate}. At the end of STDIN, or on SIGTERM, the loop finishes the queued input
- * before exiting.
+ * before exiting. At the end of STDIN, it also keeps firing timers while a client waits for a
+ * reply.
  */
 public final class StdioRuntime {
 
@@ -58,7 +59,9 @@ public final class StdioRuntime {
   /** Leaves most of the 10 s in which Maelstrom expects {@code init_ok}. */
   private static final long WARM_UP_DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** As long as a client waits for a reply. */
   private static final int MAX_FINISH_SECONDS = 5;
+
   private static final int STATUS_OUTPUT_BROKEN = 1;
   private static final int STATUS_USAGE = 2;
   private static final int STATUS_NODE_FAILED = 3;
@@ -91,6 +94,8 @@ public final class StdioRuntime {
   /** The error that ended the reader thread or the disk's writer thread, or null. */
   private volatile Throwable failure;
 
+  private volatile boolean isSignaled;
+
   /**
    * Creates a runtime on the given streams. Nothing else may write to {@code out}.
    *
@@ -116,15 +121,20 @@ public final class StdioRuntime {
   /**
    * Runs a program on the process's standard streams until the input ends. The exit status is 0 on
    * success, 1 if the input, the output or the journal fails, 2 if the options are invalid, and 3
-   * if the node fails.
+   * if the node fails. With {@code --help}, it only prints the program's steps and options.
    */
-  static void main(Supplier<NodeProgram<?, ?>> program, String[] arguments) {
+  static void main(Function<String[], NodeProgram<?, ?>> programFor, String[] arguments) {
     OutputStream stdout = new FileOutputStream(FileDescriptor.out);
+    PrintStream console = System.out;
     System.setOut(System.err); // a library's output must not corrupt the message stream
     try {
+      if (Help.isRequested(arguments)) {
+        console.print(Help.text(programFor, arguments));
+        return;
+      }
       var runtime =
           new StdioRuntime(
-              program.get(),
+              programFor.apply(arguments),
               List.of(arguments),
               new FileInputStream(FileDescriptor.in),
               stdout,
@@ -160,6 +170,7 @@ public final class StdioRuntime {
     if (!isEndedBySignal()) {
       return;
     }
+    isSignaled = true;
     queue.add(END);
     try {
       if (finished.await(MAX_FINISH_SECONDS, TimeUnit.SECONDS)) {
@@ -205,6 +216,7 @@ public final class StdioRuntime {
           warmUp();
         }
       }
+      finishRequests();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -216,6 +228,20 @@ public final class StdioRuntime {
       case Error e -> throw e;
       case RuntimeException e -> throw e;
       case Throwable e -> throw new IllegalStateException(e);
+    }
+  }
+
+  /** Fires timers after the input has ended, because a request may be waiting for one. */
+  private void finishRequests() throws InterruptedException {
+    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_FINISH_SECONDS);
+    while (host.hasUnansweredRequests() && failure == null && !isSignaled) {
+      long waitNanos = gate.nanosUntil(host.nextTimerNanos());
+      if (waitNanos > endNanos - System.nanoTime()) {
+        return;
+      }
+      output.flush();
+      queue.poll(waitNanos, TimeUnit.NANOSECONDS); // a signal or a failure ends the wait
+      host.runTimers();
     }
   }
 

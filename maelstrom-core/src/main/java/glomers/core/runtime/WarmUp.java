@@ -78,6 +78,15 @@ final class WarmUp implements Platform, Disk {
     }
   }
 
+  /** Starts a node, and returns the options that it has read. */
+  Options readOptions() {
+    Options options = Options.parse(arguments);
+    Init init = new Init(CLUSTER.getFirst(), CLUSTER);
+    new NodeHost(program, options, this)
+        .receive(new Inbound.Delivered(new Message<>("c0", init.nodeId(), init)));
+    return options;
+  }
+
   private void runCluster() {
     List<NodeHost> hosts = new ArrayList<>();
     for (String name : CLUSTER) {

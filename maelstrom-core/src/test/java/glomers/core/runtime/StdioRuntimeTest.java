@@ -77,6 +77,27 @@ class StdioRuntimeTest {
   }
 
   @Test
+  void timers_keep_firing_after_the_input_has_ended_until_every_request_has_its_reply() {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            context ->
+                request -> {
+                  EchoOk ok = new EchoOk(((Echo) request.body()).echo());
+                  context.after(Duration.ofMillis(20), () -> context.reply(request, ok));
+                  context.after(Duration.ofDays(1), () -> context.reply(request, ok));
+                });
+    var in = new ByteArrayInputStream((INIT + echo(1) + echo(2)).getBytes(StandardCharsets.UTF_8));
+    var out = new ByteArrayOutputStream();
+
+    new StdioRuntime(program, List.of(), in, out, new PrintStream(OutputStream.nullOutputStream()))
+        .run();
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines().skip(1))
+        .containsExactly(reply(1), reply(2));
+  }
+
+  @Test
   void a_reply_is_flushed_immediately_when_no_input_is_pending() throws Exception {
     var toNode = new PipedOutputStream();
     var fromNode = new PipedInputStream();

@@ -33,10 +33,21 @@ public final class RandomValues {
   private static final String[] TEXTS = {"", "n0", "é\u2028\ud83d\ude00", "a\"\\\n\u0000", "type"};
 
   private final RandomGenerator random;
+  private final boolean hasExactDecimals;
 
   /** Creates a generator that uses the given source of randomness. */
   public RandomValues(RandomGenerator random) {
+    this(random, true);
+  }
+
+  private RandomValues(RandomGenerator random, boolean hasExactDecimals) {
     this.random = random;
+    this.hasExactDecimals = hasExactDecimals;
+  }
+
+  /** Creates a generator for mappers that read decimals as doubles, which is Jackson's default. */
+  public static RandomValues withinDoublePrecision(RandomGenerator random) {
+    return new RandomValues(random, false);
   }
 
   /** Returns a random value of the type. Transaction operations are always well-formed. */
@@ -146,8 +157,8 @@ public final class RandomValues {
       case 2 -> NODES.numberNode(random.nextInt());
       case 3 -> NODES.numberNode(random.nextLong());
       case 4 -> NODES.numberNode(BigInteger.TWO.pow(70).negate());
-      case 5 -> NODES.numberNode(new BigDecimal("1.50"));
-      case 6 -> NODES.numberNode(new BigDecimal("6.5E+400"));
+      case 5 -> NODES.numberNode(new BigDecimal(hasExactDecimals ? "1.50" : "1.5"));
+      case 6 -> NODES.numberNode(new BigDecimal(hasExactDecimals ? "6.5E+400" : "0.25"));
       case 7 -> NODES.arrayNode().add(json()).add(json());
       case 8 -> NODES.objectNode().set(text(), json()).set(text(), json());
       case 9 -> NODES.numberNode(random.nextInt(3));

@@ -1,0 +1,79 @@
+package glomers.core.runtime;
+
+import glomers.core.node.Journal;
+import glomers.core.node.NodeProgram;
+import glomers.core.node.Options;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Writes the output of {@code --help}. A node reads its options when it is created, so this class
+ * starts a throwaway node to find out which options exist.
+ */
+final class Help {
+
+  private static final List<String> NAMES = List.of("--help", "-h");
+
+  private static final String INTRODUCTION =
+      """
+      Usage: %s [--OPTION VALUE]...
+      Runs a Maelstrom node, which reads messages from STDIN and writes messages to STDOUT.
+      """;
+
+  private Help() {}
+
+  static boolean isRequested(String[] commandLine) {
+    return Arrays.stream(commandLine).anyMatch(NAMES::contains);
+  }
+
+  /**
+   * Lists the program's steps, and the options of the step that the command line selects.
+   *
+   * @throws IllegalArgumentException if the other arguments are invalid
+   */
+  static String text(Function<String[], NodeProgram<?, ?>> programFor, String[] commandLine) {
+    List<String> arguments = Arrays.stream(commandLine).filter(it -> !NAMES.contains(it)).toList();
+    NodeProgram<?, ?> program = programFor.apply(arguments.toArray(String[]::new));
+    Options options = optionsOf(program, arguments);
+    List<String> rows =
+        options.defaults().entrySet().stream()
+            // Other options without a default are --step, and those that the step ignores.
+            .filter(
+                option -> !option.getValue().isEmpty() || option.getKey().equals(Journal.OPTION))
+            .map(option -> row(option.getKey(), option.getValue()))
+            .toList();
+
+    StringBuilder text =
+        new StringBuilder(INTRODUCTION.formatted(System.getProperty("glomers.program", "NODE")));
+    String subject = "This program";
+    List<String> steps = program.steps();
+    if (!steps.isEmpty()) {
+      text.append("\nSelect a step with --step NAME. The last is the default:\n  ")
+          .append(String.join(", ", steps))
+          .append('\n');
+      subject = "The step " + options.text(Step.OPTION, steps.getLast());
+    }
+    return text.append('\n')
+        .append(subject)
+        .append(rows.isEmpty() ? " has no options.\n" : " has these options:\n")
+        .append(String.join("", rows))
+        .toString();
+  }
+
+  private static String row(String name, String defaultValue) {
+    return name.equals(Journal.OPTION)
+        ? "  %-26s a folder for persistent data; default: none\n".formatted(name)
+        : "  %-26s default: %s\n".formatted(name, defaultValue);
+  }
+
+  private static Options optionsOf(NodeProgram<?, ?> program, List<String> arguments) {
+    try {
+      return new WarmUp(program, arguments, NodeHost.codecFor(program)).readOptions();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

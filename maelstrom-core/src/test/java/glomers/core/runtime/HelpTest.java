@@ -1,0 +1,51 @@
+package glomers.core.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.core.message.EchoVerbs.Request;
+import glomers.core.message.PeerMessage;
+import glomers.core.node.NodeProgram;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import org.junit.jupiter.api.Test;
+
+/** Tests what a jar prints to a person who starts it by hand. */
+final class HelpTest {
+
+  private static Step step(String name, String option) {
+    return new Step(
+        name,
+        NodeProgram.of(
+            Request.class,
+            PeerMessage.class,
+            (_, options) -> {
+              options.number(option, 7, 0);
+              return _ -> {};
+            }));
+  }
+
+  private static String help(String... commandLine) {
+    assertThat(Help.isRequested(commandLine)).isTrue();
+    return Help.text(
+        arguments -> Step.choose(arguments, step("first", "--size"), step("last", "--delay")),
+        commandLine);
+  }
+
+  @Test
+  void the_help_lists_the_steps_and_the_options_of_the_selected_step() {
+    assertThat(help("--help"))
+        .contains("first, last", "The step last")
+        .containsPattern("--delay +default: 7")
+        .doesNotContain("--size");
+    assertThat(help("-h", "--step", "first")).contains("--size").doesNotContain("--delay");
+  }
+
+  @Test
+  void the_version_check_can_be_loaded_by_java_11() throws IOException {
+    try (InputStream in = HelpTest.class.getResourceAsStream("JavaVersionCheck.class")) {
+      assertThat(ClassFile.of().parse(in.readAllBytes()).majorVersion())
+          .isEqualTo(ClassFile.JAVA_11_VERSION);
+    }
+  }
+}
