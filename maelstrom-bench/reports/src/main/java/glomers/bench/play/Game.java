@@ -201,7 +201,13 @@ final class Game {
    */
   boolean isPromised(Choice choice) {
     return choice.act().hardship.stream().allMatch(promises::tolerates)
+        && (choice.act() != Act.KILL || !neverKilled().contains(choice.node()))
         && (choice.act() != Act.LOSE || choice.message().stream().allMatch(this::isAmongNodes));
+  }
+
+  /** Returns the nodes whose crash the program does not tolerate, although it tolerates others. */
+  List<String> neverKilled() {
+    return promises.down() == Promises.Down.ALL_BUT_FIRST ? nodes().subList(0, 1) : List.of();
   }
 
   /**
@@ -212,7 +218,7 @@ final class Game {
     int maxDown =
         switch (promises.down()) {
           case MINORITY -> (count - 1) / 2;
-          case ALL_BUT_ONE -> count - 1;
+          case ALL_BUT_ONE, ALL_BUT_FIRST -> count - 1;
           case ALL -> count;
         };
     return checked(
@@ -233,7 +239,9 @@ final class Game {
     TestOptions killed = promised(true);
     int maxDown = killed.adversity().maxDown().orElseThrow();
     List<String> limits = new ArrayList<>();
-    if (maxDown < nodes().size()) {
+    if (!neverKilled().isEmpty()) {
+      limits.add(neverKilled().getFirst() + " must not crash");
+    } else if (maxDown < nodes().size()) {
       limits.add("at most %d of %d nodes may be down at once".formatted(maxDown, nodes().size()));
     }
     if (promises.durability() == Durability.SURVIVORS) {

@@ -80,6 +80,7 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Metric.
             : harm == Act.CUT ? Set.of(NemesisKind.PARTITION) : Set.of();
     Adversity adversity =
         new Adversity(LATENCY, links, nemeses, 1, promised.adversity().maxDown())
+            .withNeverKilled(game.neverKilled())
             .withDurability(promised.adversity().durability());
     Load load = new Load(clients, SECONDS, RATE, 10);
     TestOptions options = promised.withLoad(load).withAdversity(adversity).withSeed(seed);

@@ -41,7 +41,7 @@ final class StoredRecords {
    * record.
    */
   private static final Set<String> NEED_COMPLETE_RECORD =
-      Set.of(Violation.NOT_REPEATABLE, "invariant");
+      Set.of(Violation.NOT_REPEATABLE, Violation.FAILED_RETRY, "invariant");
 
   private StoredRecords() {}
 

@@ -48,10 +48,18 @@ public final class RpcClient implements Receiver {
     record TimedOut(String stray) implements Result {}
   }
 
+  /** A request as it was sent, with its {@code msg_id}. */
+  public record SentRequest(String node, ObjectNode body) {}
+
   private final EventLoop loop;
   private final Network network;
   private final String name;
   private long lastMsgId;
+  private boolean isClosed;
+
+  /** The latest request and its first recipient, unless a definite error has ended the request. */
+  private Optional<SentRequest> retriable = Optional.empty();
+
   private String stray = "";
   private Consumer<Result> waiting;
   private Context.Timer timeout = () -> {};
@@ -91,7 +99,32 @@ public final class RpcClient implements Receiver {
     asked.clear();
     stray = "";
     body.put("msg_id", ++lastMsgId);
+    retriable = Optional.of(new SentRequest(nodes.getFirst(), body));
     ask(nodes, body, patienceNanos, timeoutNanos);
+  }
+
+  /** Returns the latest request, unless a node has guaranteed that it has no effect. */
+  public Optional<SentRequest> retriable() {
+    return retriable;
+  }
+
+  /**
+   * Sends the {@link #retriable} request again, to the same node and with the same {@code msg_id}.
+   * A closed client rejoins the network. No request may be outstanding.
+   */
+  public void retry(long timeoutNanos, Consumer<Result> onResult) {
+    SentRequest request = retriable.orElseThrow();
+    if (isClosed) {
+      network.attach(name, this);
+      isClosed = false;
+    }
+    waiting = onResult;
+    unanswered.clear();
+    ask(List.of(request.node()), request.body(), 0, timeoutNanos);
+  }
+
+  public String name() {
+    return name;
   }
 
   private void ask(List<String> nodes, ObjectNode body, long patienceNanos, long timeoutNanos) {
@@ -141,6 +174,8 @@ public final class RpcClient implements Receiver {
     unanswered.remove(refusal.node());
     if (!refusal.isDefinite()) {
       failOver.run();
+    } else {
+      retriable = Optional.empty();
     }
     if (refusal.isDefinite() || unanswered.isEmpty()) {
       finish(refusal);
@@ -162,5 +197,6 @@ public final class RpcClient implements Receiver {
 
   public void close() {
     network.detach(name);
+    isClosed = true;
   }
 }

@@ -18,7 +18,7 @@ record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
 
   /** The types of anomalies that do not concern any request. */
   private static final Set<String> WITHOUT_REQUESTS =
-      Set.of("invariant", RunRecord.Violation.NOT_REPEATABLE);
+      Set.of("invariant", RunRecord.Violation.NOT_REPEATABLE, RunRecord.Violation.FAILED_RETRY);
 
   /**
    * The anomaly types which mean that no later read returned a write. They can be established only

@@ -37,6 +37,7 @@ public record Setting<T>(String name) {
   public static final Setting<Number> DUPLICATE = new Setting<>("--duplicate");
   public static final Setting<Number> REORDER = new Setting<>("--reorder");
   public static final Setting<Number> RETRY = new Setting<>("--retry");
+  public static final Setting<Number> LATE_RETRIES = new Setting<>("--late-retries");
   public static final Setting<Number> SERVICE_DELAY = new Setting<>("--service-delay");
 
   public static final Setting<Set<NemesisKind>> NEMESIS = new Setting<>("--nemesis");
@@ -45,6 +46,7 @@ public record Setting<T>(String name) {
   public static final Setting<Number> NEMESIS_END = new Setting<>("--nemesis-end");
   public static final Setting<NemesisTiming> NEMESIS_TIMING = new Setting<>("--nemesis-timing");
   public static final Setting<Count> MAX_DOWN = new Setting<>("--max-down");
+  public static final Setting<List<String>> NEVER_KILL = new Setting<>("--never-kill");
   public static final Setting<Durability> DURABILITY = new Setting<>("--durability");
 
   public static final Setting<String> TOPOLOGY = new Setting<>("--topology");

@@ -12,6 +12,10 @@ public final class StoredOptions {
   /** Adds the options that an earlier release did not have, with values that match its behavior. */
   public static void upgrade(JsonNode options) {
     addDefault(options.path("adversity"), "timing", TestOptions.NemesisTiming.RANDOM);
+    if (options.path("adversity") instanceof ObjectNode adversity) {
+      adversity.putIfAbsent("neverKilled", adversity.arrayNode());
+      adversity.putIfAbsent("lateRetries", Json.number(0));
+    }
     addDefault(options.path("data"), "generator", TestOptions.Generator.MAELSTROM);
     addDefault(options.path("demands"), "exceptions", TestOptions.Severity.FAIL);
   }

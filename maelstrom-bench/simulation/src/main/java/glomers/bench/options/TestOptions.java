@@ -83,6 +83,9 @@ public record TestOptions(
    *
    * @param maxDown how many nodes may be killed or paused at once; a minority if empty. If all
    *     nodes may be down, each fault chooses its number of targets as Maelstrom does
+   * @param neverKilled the nodes that no fault may crash
+   * @param lateRetries how often a client may retry a request after the cluster has recovered,
+   *     before it must have a definite reply; 0 if clients do not retry then
    */
   public record Adversity(
       Latency latency,
@@ -94,10 +97,37 @@ public record TestOptions(
       @Flag(value = "--nemesis-end", label = "SECONDS") OptionalDouble nemesisEndSeconds,
       @Flag(value = "--max-down", label = "NUM") OptionalInt maxDown,
       @Flag(value = "--durability", label = "SCOPE", preset = "cluster") Durability durability,
-      @Flag(value = "--nemesis-timing", label = "TIMING", preset = "random") NemesisTiming timing) {
+      @Flag(value = "--nemesis-timing", label = "TIMING", preset = "random") NemesisTiming timing,
+      @Flag(value = "--never-kill", label = "LIST") List<String> neverKilled,
+      @Flag(value = "--late-retries", label = "NUM", preset = "0") int lateRetries) {
 
     /** No latency and no faults. */
     public static final Adversity NONE = Flags.build(Adversity.class, Map.of());
+
+    /** Creates faults that may crash any node, without late retries. */
+    public Adversity(
+        Latency latency,
+        LinkFaults linkFaults,
+        Set<NemesisKind> nemeses,
+        double nemesisIntervalSeconds,
+        double nemesisDelaySeconds,
+        OptionalDouble nemesisEndSeconds,
+        OptionalInt maxDown,
+        Durability durability,
+        NemesisTiming timing) {
+      this(
+          latency,
+          linkFaults,
+          nemeses,
+          nemesisIntervalSeconds,
+          nemesisDelaySeconds,
+          nemesisEndSeconds,
+          maxDown,
+          durability,
+          timing,
+          List.of(),
+          0);
+    }
 
     /** Creates faults with random timing. */
     public Adversity(
@@ -171,6 +201,10 @@ public record TestOptions(
 
     public Adversity withMaxDown(int nodes) {
       return Flags.with(this, Map.of(Setting.MAX_DOWN.name(), nodes));
+    }
+
+    public Adversity withNeverKilled(List<String> nodes) {
+      return Flags.with(this, Map.of(Setting.NEVER_KILL.name(), List.copyOf(nodes)));
     }
 
     public Adversity withDurability(Durability other) {
@@ -375,6 +409,10 @@ public record TestOptions(
         !adversity.isAdaptive()
             || demands.maxStallSeconds().isEmpty() && demands.maxStaleSeconds().isEmpty(),
         "--max-stall and --max-stale need --nemesis-timing random, because adaptive faults never leave the network stable");
+    require(
+        nodes.containsAll(adversity.neverKilled()),
+        "--never-kill must list nodes of the cluster: %s",
+        String.join(", ", nodes));
     require(
         maxDownOrMinority() >= 1 && maxDownOrMinority() <= nodes.size(),
         "--max-down must be from 1 to " + nodes.size() + ", the number of nodes");

@@ -1,6 +1,7 @@
 package glomers.bench.run;
 
 import glomers.bench.client.Invocation;
+import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Chance;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -107,6 +108,11 @@ final class Clients {
       isDone = true;
       run.mainPhaseDone();
     }
+  }
+
+  /** Returns each worker's {@link Worker#recentClients}. */
+  List<RpcClient> recent() {
+    return workers.stream().flatMap(worker -> worker.recentClients().stream()).toList();
   }
 
   /**

@@ -50,12 +50,12 @@ final class DownBudget {
   }
 
   /**
-   * Marks a random set of running nodes as down, and returns them. The set has at least one node if
-   * the limit allows it.
+   * Marks a random set of the running candidates as down, and returns them. The set has at least
+   * one node if the limit allows it.
    */
-  List<String> take(RandomGenerator random) {
+  List<String> take(List<String> candidates, RandomGenerator random) {
     int wanted = maxDown < nodes.size() ? 1 + random.nextInt(Math.max(1, maxDown)) : any(random);
-    List<String> up = nodes.stream().filter(this::isUp).toList();
+    List<String> up = candidates.stream().filter(this::isUp).toList();
     return PartitionKind.shuffled(up, random).stream().filter(this::take).limit(wanted).toList();
   }
 

@@ -28,6 +28,8 @@ public record HarshCondition(String name, Setting<?> option, Optional<NemesisKin
   private static final HarshCondition LOSS =
       ofOption("messages lost outside partitions", Setting.LOSS);
   private static final HarshCondition RETRIES = ofOption("retried client requests", Setting.RETRY);
+  private static final HarshCondition LATE_RETRIES =
+      ofOption("retries after recovery", Setting.LATE_RETRIES);
   private static final HarshCondition FAILOVER =
       ofOption("clients that retry at another node", Setting.PATIENCE);
   private static final HarshCondition STRINGS =
@@ -82,6 +84,7 @@ public record HarshCondition(String name, Setting<?> option, Optional<NemesisKin
         conditions,
         FAILOVER,
         options.load().patienceSeconds().isPresent() && options.nodes().size() > 1);
+    addIf(conditions, LATE_RETRIES, options.adversity().lateRetries() > 0);
     addIf(conditions, STRINGS, options.data().valueBytes() > 0);
   }
 

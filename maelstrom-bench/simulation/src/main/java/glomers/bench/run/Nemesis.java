@@ -101,13 +101,19 @@ public final class Nemesis {
   /** Returns the requested nodes that a fault may affect now. */
   private List<String> take(NemesisKind kind, List<String> wanted) {
     if (kind.takesNodesDown()) {
-      return budget.take(wanted);
+      return budget.take(eligible(kind, wanted));
     }
     List<String> free = new ArrayList<>(wanted);
     present.keySet().stream()
         .filter(span -> span.kind() == kind)
         .forEach(span -> free.removeAll(span.nodes()));
     return free;
+  }
+
+  /** Returns the given nodes without those that {@code --never-kill} protects from this fault. */
+  private List<String> eligible(NemesisKind kind, List<String> nodes) {
+    List<String> exempt = kind.takesMemory() ? options.adversity().neverKilled() : List.of();
+    return nodes.stream().filter(node -> !exempt.contains(node)).toList();
   }
 
   private void later(long delayNanos, Runnable action) {
@@ -157,7 +163,7 @@ public final class Nemesis {
   private FaultSpan draw(NemesisKind kind, long now, long stop, RandomGenerator random) {
     List<String> nodes = options.nodes();
     if (kind.takesNodesDown()) {
-      return nodeFault(kind, now, stop, budget.take(random), random);
+      return nodeFault(kind, now, stop, budget.take(eligible(kind, nodes), random), random);
     }
     if (kind != NemesisKind.PARTITION) {
       int count = 1 + random.nextInt(Math.max(1, nodes.size() - 1));

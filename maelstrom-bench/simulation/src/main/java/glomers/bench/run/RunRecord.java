@@ -244,5 +244,8 @@ public record RunRecord(
 
     /** The type for two runs of one seed that differ. */
     public static final String NOT_REPEATABLE = "not-repeatable";
+
+    /** The type for a request whose late retries got no definite reply. */
+    public static final String FAILED_RETRY = "failed-retry";
   }
 }

@@ -77,6 +77,7 @@ public final class TestRun {
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
   Map<String, String> waiting = Map.of();
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
+  final List<RunRecord.Violation> violations = new ArrayList<>();
   private OptionalDouble busyPart = OptionalDouble.empty();
   private Optional<RunRecord.Failure> failure = Optional.empty();
 
@@ -172,7 +173,7 @@ public final class TestRun {
         busyPart,
         isRecorded ? Optional.of(plan()) : test.plan(),
         cluster.logs(beganNanos),
-        List.of(),
+        List.copyOf(violations),
         blockedThreads,
         unresolved);
   }
@@ -277,7 +278,8 @@ public final class TestRun {
             : Optional.empty();
     boolean requiresRecovery =
         hasFinalPhase() && options.load().recoveryDeadlineSeconds().isPresent();
-    if (finalPhase.isEmpty() && !requiresRecovery) {
+    boolean hasLateRetries = hasFinalPhase() && options.adversity().lateRetries() > 0;
+    if (finalPhase.isEmpty() && !requiresRecovery && !hasLateRetries) {
       nemesis.end();
       loop.stop();
       return;
@@ -288,10 +290,23 @@ public final class TestRun {
       network.statistics().endCounting();
     }
     endFaults();
+    Runnable finish = () -> startFinalPhase(finalPhase, requiresRecovery);
+    if (hasLateRetries) {
+      // A retry may be the first attempt to take effect, so a second recovery time follows.
+      loop.after(recoveryNanos(), () -> new LateRetries(this, finish).start(clients.recent()));
+    } else {
+      finish.run();
+    }
+  }
+
+  /** Performs the final reads after the recovery time, and ends the run. */
+  private void startFinalPhase(Optional<FinalPhase> finalPhase, boolean requiresRecovery) {
     if (!requiresRecovery) {
-      loop.after(
-          recoveryNanos(),
-          () -> readFinally(finalPhase.get(), clients.forFinalPhase(), loop::stop));
+      finalPhase.ifPresentOrElse(
+          reads ->
+              loop.after(
+                  recoveryNanos(), () -> readFinally(reads, clients.forFinalPhase(), loop::stop)),
+          loop::stop);
       return;
     }
     RecoveryPhase recovery = new RecoveryPhase(this, clients.forFinalPhase());

@@ -15,8 +15,10 @@ import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,6 +40,9 @@ final class Worker {
   private int process;
   private RpcClient rpc;
   private Client client;
+
+  /** The client that had to give up most recently, because it got no definite reply. */
+  private Optional<RpcClient> abandoned = Optional.empty();
 
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   boolean isBusy;
@@ -69,6 +74,11 @@ final class Worker {
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
     waiting.add(() -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
     invokeNext();
+  }
+
+  /** Returns the current client, and the latest client that gave up on a request. */
+  List<RpcClient> recentClients() {
+    return Stream.concat(abandoned.stream(), Stream.of(rpc)).toList();
   }
 
   private void invokeNext() {
@@ -210,6 +220,9 @@ final class Worker {
       run.endOperation(operation);
       if (outcome == Outcome.INFO) {
         rpc.close();
+        if (rpc.retriable().isPresent()) {
+          abandoned = Optional.of(rpc);
+        }
         // As in Jepsen, add the number of workers, so that the workers' process numbers stay
         // distinct.
         int step = Math.max(run.options.load().concurrency(), run.options.nodes().size());

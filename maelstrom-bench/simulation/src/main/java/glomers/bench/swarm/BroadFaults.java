@@ -68,6 +68,11 @@ final class BroadFaults {
   }
 
   void sampleNetwork() {
+    if (scenario == Scenario.INTERRUPTED_CATCH_UP) {
+      sample.set(DUPLICATE, 0.9);
+      sample.set(REORDER, 0.5);
+      return;
+    }
     if (hasPeers) {
       sampleLatency();
     }
@@ -122,7 +127,9 @@ final class BroadFaults {
     int mostDown = sample.space.maxDown(promises, sample.nodes);
     boolean isKilled =
         mostDown > 0
-            && (scenario == Scenario.LATE_MESSAGES || scenario == Scenario.RETRIES_ACROSS_RESTARTS);
+            && (scenario == Scenario.LATE_MESSAGES
+                || scenario == Scenario.RETRIES_ACROSS_RESTARTS
+                || scenario == Scenario.INTERRUPTED_CATCH_UP);
     boolean isHarmed = mostDown > 0 && (isKilled || sample.happens("harm to nodes", 0.7));
     boolean hasDisk =
         sample.arguments.contains(Journal.OPTION) && promises.tolerates(Hardship.KILL);
@@ -133,6 +140,9 @@ final class BroadFaults {
     isSampled.put(NemesisKind.PAUSE, isHarmed && isEnabled(Hardship.PAUSE, 0.4));
     isSampled.put(NemesisKind.DISK, isHarmed && hasDisk && sample.happens("disk", 0.4));
     isSampled.values().removeIf(isEnabled -> !isEnabled);
+    if (scenario == Scenario.INTERRUPTED_CATCH_UP) {
+      isSampled.keySet().retainAll(List.of(NemesisKind.KILL)); // other faults stop the transfer
+    }
     if (!isSampled.isEmpty()) {
       sample.set(NEMESIS, new LinkedHashSet<>(isSampled.keySet()));
     }
@@ -142,6 +152,7 @@ final class BroadFaults {
     if (sample.settings.hasFault(NemesisKind::takesNodesDown)) {
       sample.set(MAX_DOWN, Count.of(sample.count("nodes down", 1, Math.max(1, mostDown))));
     }
+    sample.settings = SearchSpace.withNeverKilled(sample.settings, promises);
     if (sample.settings.hasFault(NemesisKind::takesMemory)
         && promises.durability() == Durability.SURVIVORS) {
       // A killed node also forgets which requests it has executed, so clients must not retry.
@@ -156,6 +167,9 @@ final class BroadFaults {
       sample.set(RETRY, 0.5);
     }
     sampleProbability(RETRY, Hardship.REPETITION, 0.5);
+    if (promises.tolerates(Hardship.REPETITION) && sample.happens("late retries", 0.5)) {
+      sample.settings = SearchSpace.withLateRetries(sample.settings, sample.arguments);
+    }
     if (hasPeers && isEnabled(Hardship.REPETITION_ELSEWHERE, 0.3)) {
       sample.setRounded(PATIENCE, sample.magnitude("patience", 0.01, 4));
     }
@@ -166,6 +180,10 @@ final class BroadFaults {
   }
 
   private void sampleSchedule(double seconds) {
+    if (scenario == Scenario.INTERRUPTED_CATCH_UP) {
+      sample.set(NEMESIS_INTERVAL, 0.04); // a duplicate follows its original within 200 ms
+      return;
+    }
     if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
       // A retry follows its request within 200 ms, and the restart must happen between the two.
       boolean isSlow = sample.settings.number(VALUE_BYTES) >= HUGE_VALUE_BYTES;

@@ -43,6 +43,12 @@ final class BroadLoad {
    */
   private static final int LATE_RECOVERY_SECONDS = 100;
 
+  /** Two values of this size do not fit into one message between nodes. */
+  private static final long CATCH_UP_VALUE_BYTES = 550 * KILOBYTE;
+
+  private static final int CATCH_UP_RATE = 3;
+  private static final int CATCH_UP_SECONDS = 4;
+
   /** Requests per second in the scenarios that need a steady load. */
   private static final int STEADY_RATE = 50;
 
@@ -86,6 +92,9 @@ final class BroadLoad {
   private long sampleValueBytes() {
     if (scenario == Scenario.LATE_MESSAGES) {
       return 20 * KILOBYTE;
+    }
+    if (scenario == Scenario.INTERRUPTED_CATCH_UP) {
+      return fittingGivenLoad(CATCH_UP_VALUE_BYTES);
     }
     if (scenario == Scenario.SUSTAINED_WRITES) {
       // Most writes go to two or three hot keys. Make the values so large that those keys do not
@@ -140,7 +149,9 @@ final class BroadLoad {
     long seconds = sampleRateAndDuration();
     long unit = Workloads.concurrencyUnit(sample.space.workload(), sample.nodes);
     sample.set(CONCURRENCY, Count.of(Math.ceilDiv(sampleClients(), unit) * unit));
-    if (scenario != Scenario.SUSTAINED_WRITES && sample.happens("idle stretches", 0.3)) {
+    if (scenario != Scenario.SUSTAINED_WRITES
+        && scenario != Scenario.INTERRUPTED_CATCH_UP
+        && sample.happens("idle stretches", 0.3)) {
       sample.setRounded(IDLE, sample.magnitude("idle stretches", 0.3, Math.max(0.4, seconds)));
     }
     sample.setRounded(
@@ -170,6 +181,10 @@ final class BroadLoad {
       rate = Math.min(rate, (double) most / seconds);
     } else if (scenario == Scenario.RETRIES_ACROSS_RESTARTS) {
       rate = Math.max(rate, Math.min(most, STEADY_RATE));
+    } else if (scenario == Scenario.INTERRUPTED_CATCH_UP) {
+      // Every restart transfers all values again, so the run is short.
+      rate = CATCH_UP_RATE;
+      seconds = CATCH_UP_SECONDS;
     }
     if (valueBytes > 0 && (kind.isSet() || scenario != Scenario.SUSTAINED_WRITES)) {
       rate = Math.min(rate, most / shortestSeconds());
@@ -183,7 +198,7 @@ final class BroadLoad {
 
   private long sampleClients() {
     return switch (scenario) {
-      case LATE_MESSAGES -> LATE_RATE;
+      case LATE_MESSAGES, INTERRUPTED_CATCH_UP -> LATE_RATE;
       // Use enough clients to sustain the request rate while some of them wait for a timeout.
       case SUSTAINED_WRITES, RETRIES_ACROSS_RESTARTS -> STEADY_RATE;
       case HIGH_LATENCY, NONE ->

@@ -48,6 +48,9 @@ final class BroadSample {
    */
   private static final int HIGH_LATENCY_FACTOR = 10;
 
+  private static final List<Hardship> CATCH_UP_FAULTS =
+      List.of(Hardship.KILL, Hardship.DUPLICATION, Hardship.REORDERING);
+
   final SearchSpace space;
   final WorkloadKind kind;
   final Scenario scenario;
@@ -74,7 +77,7 @@ final class BroadSample {
     long size =
         needsLinkedRegisters() && scenario == Scenario.SUSTAINED_WRITES
             ? count("nodes under sustained writes", 3, 5)
-            : oneOf("nodes", NODE_COUNTS);
+            : scenario == Scenario.INTERRUPTED_CATCH_UP ? 3 : oneOf("nodes", NODE_COUNTS);
     this.nodes = (int) setInteger(NODE_COUNT, Math.max(size, space.smallestCluster(promises)));
   }
 
@@ -93,6 +96,11 @@ final class BroadSample {
     }
     if (deduplicatesAcrossRestarts() && happens("retries across restarts", 0.08)) {
       return Scenario.RETRIES_ACROSS_RESTARTS;
+    }
+    if (takesLongValues()
+        && guaranteed.hardships().containsAll(CATCH_UP_FAULTS)
+        && happens("interrupted catch-up", 0.1)) {
+      return Scenario.INTERRUPTED_CATCH_UP;
     }
     return Scenario.NONE;
   }

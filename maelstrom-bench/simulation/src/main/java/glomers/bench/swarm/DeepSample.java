@@ -102,6 +102,7 @@ final class DeepSample {
       set(DURABILITY, Durability.SURVIVORS);
     } else if (promises.tolerates(Hardship.REPETITION) && random.nextInt(4) == 0) {
       set(RETRY, 0.3);
+      settings = SearchSpace.withLateRetries(settings, arguments);
     }
     // Other clients finish many operations while a service's request is delayed, which exposes
     // updates that take several requests.
@@ -159,6 +160,7 @@ final class DeepSample {
     if (settings.hasFault(NemesisKind::takesNodesDown)) {
       set(MAX_DOWN, Count.of(Math.max(1, maxDown)));
     }
+    settings = SearchSpace.withNeverKilled(settings, promises);
   }
 
   private void addIf(

@@ -19,6 +19,12 @@ enum Scenario {
   /** Nodes with a disk restart between a request and its retry. */
   RETRIES_ACROSS_RESTARTS,
 
+  /**
+   * Nodes restart again while they are catching up on values that each need a message of their own,
+   * and duplicates of those messages arrive after the restart.
+   */
+  INTERRUPTED_CATCH_UP,
+
   /** All conditions are sampled independently. */
   NONE
 }

@@ -2,12 +2,15 @@ package glomers.bench.swarm;
 
 import static glomers.bench.options.Setting.AVAILABILITY;
 import static glomers.bench.options.Setting.EXCEPTIONS;
+import static glomers.bench.options.Setting.LATE_RETRIES;
 import static glomers.bench.options.Setting.MAX_DOWN;
 import static glomers.bench.options.Setting.MODELS;
+import static glomers.bench.options.Setting.NEVER_KILL;
 import static glomers.bench.options.Setting.NODE_COUNT;
 import static glomers.bench.options.Setting.RECOVERY;
 import static glomers.bench.options.Setting.RECOVERY_DEADLINE;
 import static glomers.bench.options.Setting.TIME_LIMIT;
+import static glomers.bench.options.Setting.VALUE_BYTES;
 import static glomers.bench.options.Setting.WORKLOAD;
 
 import glomers.bench.node.ProgramSource;
@@ -39,6 +42,9 @@ public record SearchSpace(ProgramSource program, Settings given, List<String> gi
 
   /** The allowance for latency in a guaranteed time bound, as a multiple of the mean latency. */
   private static final int LATENCIES_PER_SPAN = 30;
+
+  /** Enough attempts that latency alone does not make all of them time out. */
+  private static final int LATE_ATTEMPTS = 10;
 
   private static final int MIN_DEADLINE_SECONDS = 60;
 
@@ -114,7 +120,7 @@ public record SearchSpace(ProgramSource program, Settings given, List<String> gi
     }
     return switch (promises.down()) {
       case MINORITY -> (nodes - 1) / 2;
-      case ALL_BUT_ONE -> nodes - 1;
+      case ALL_BUT_ONE, ALL_BUT_FIRST -> nodes - 1;
       case ALL -> nodes;
     };
   }
@@ -131,9 +137,29 @@ public record SearchSpace(ProgramSource program, Settings given, List<String> gi
             .orElse(0L);
     return switch (promises.down()) {
       case MINORITY -> 2 * down + 1;
-      case ALL_BUT_ONE -> down + 1;
+      case ALL_BUT_ONE, ALL_BUT_FIRST -> down + 1;
       case ALL -> down;
     };
+  }
+
+  /** Keeps the first node from crashing if the program depends on that node. */
+  static Settings withNeverKilled(Settings sampled, Promises promises) {
+    if (promises.down() != Promises.Down.ALL_BUT_FIRST
+        || !sampled.hasFault(NemesisKind::takesMemory)) {
+      return sampled;
+    }
+    return sampled.withDefault(NEVER_KILL, List.of("n0"));
+  }
+
+  /**
+   * Adds late retries, unless a node may have lost the reply to a request that it has executed. A
+   * journal need not store replies, and a cache may evict large ones.
+   */
+  static Settings withLateRetries(Settings sampled, List<String> arguments) {
+    boolean mayLoseReplies =
+        sampled.number(VALUE_BYTES) > 0
+            || arguments.contains(Journal.OPTION) && sampled.hasFault(NemesisKind::takesMemory);
+    return mayLoseReplies ? sampled : sampled.withDefault(LATE_RETRIES, LATE_ATTEMPTS);
   }
 
   /** Adds the checks that all runs of a search share, unless they are already set. */

@@ -148,7 +148,7 @@ final class NemesisTest {
     Map<Integer, Integer> counts = new HashMap<>();
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < 6_000; i++) {
-      List<String> taken = all.take(random);
+      List<String> taken = all.take(NODES, random);
       counts.merge(taken.size(), 1, Integer::sum);
       taken.forEach(node -> all.giveBack(node, false));
     }

@@ -121,7 +121,21 @@ final class BroadSampleTest {
         .allSatisfy(configuration ->
             assertThat(configuration.settings().texts())
                 .doesNotContainKeys(
-                    "--nemesis", "--loss", "--duplicate", "--reorder", "--retry", "--patience"));
+                    "--nemesis",
+                    "--loss",
+                    "--duplicate",
+                    "--reorder",
+                    "--retry",
+                    "--late-retries",
+                    "--patience"));
+  }
+
+  @Test
+  void a_fixed_leader_is_exempt_from_every_kill() {
+    assertThat(drawn(ALL.underKills(Down.ALL_BUT_FIRST, Durability.CLUSTER)))
+        .filteredOn(one -> option(one, "--nemesis").contains("kill"))
+        .isNotEmpty()
+        .allSatisfy(one -> assertThat(option(one, "--never-kill")).isEqualTo("n0"));
   }
 
   @Test
@@ -134,7 +148,14 @@ final class BroadSampleTest {
   void every_tolerated_fault_is_sampled_for_some_seed() {
     List<Configuration> all = drawn(ALL).toList();
     for (String option :
-        List.of("--nemesis", "--loss", "--duplicate", "--reorder", "--retry", "--patience")) {
+        List.of(
+            "--nemesis",
+            "--loss",
+            "--duplicate",
+            "--reorder",
+            "--retry",
+            "--late-retries",
+            "--patience")) {
       assertThat(all).anySatisfy(one -> assertThat(one.settings().texts()).containsKey(option));
     }
     for (String fault : List.of("kill", "pause", "partition", "one-way")) {
