@@ -38,8 +38,9 @@ import tools.jackson.databind.JsonNode;
  * reached its timestamp. Polls return only stable messages, so no message ever appears at an offset
  * that a consumer has already passed.
  *
- * <p>Guarantees, under message loss, duplication and reordering: every request succeeds at once,
- * and no message is lost or skipped.
+ * <p>Tolerates: network faults, one-way partitions, pauses, retries at the same node.
+ *
+ * <p>Guarantees: every request succeeds at once, and no message is lost or skipped.
  *
  * <p>Breaks: polls return nothing new while any node is unreachable. A crashed node loses the
  * messages that it has not yet replicated, and may assign old offsets again.

@@ -15,13 +15,14 @@ import glomers.core.node.Promises.Durability;
 import glomers.core.node.Tunable;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
-import glomers.kafka.limits.LeaderMeter;
 import glomers.kafka.limits.LogMeter;
+import glomers.kafka.limits.OwnerMeter;
 import glomers.kafka.raft.RaftMessage;
 import glomers.kafka.raft.RaftNode;
 import glomers.kafka.topics.Topics;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Challenges 5a, 5b and 5c, from the simplest solution to one that survives every fault. */
 public final class KafkaProgram {
@@ -36,10 +37,9 @@ public final class KafkaProgram {
 
   /** Runs the step that {@code --step} names, or the last one, on STDIN and STDOUT. */
   public static void main(String[] commandLine) {
-    Promises allButKills = Promises.DEFAULTS.toleratingStandardFaultsExcept(Hardship.KILL);
-    Promises retriesAtOneNode =
-        Promises.DEFAULTS.toleratingStandardFaultsExcept(
-            Hardship.KILL, Hardship.REPETITION_ELSEWHERE);
+    Promises network = Promises.DEFAULTS.alsoTolerating(Hardship.ONE_WAY);
+    Promises retries = network.alsoTolerating(Hardship.REPETITION);
+    Promises retriesAnywhere = retries.alsoTolerating(Hardship.REPETITION_ELSEWHERE);
     Nodes.run(
         commandLine,
         new Step("list", NodeProgram.of(Request.class, PeerMessage.class, KafkaProgram::newList)),
@@ -47,22 +47,24 @@ public final class KafkaProgram {
             "lin-kv",
             NodeProgram.of(Request.class, LinKvNode::new)
                 .promising(
-                    Promises.DEFAULTS
-                        .toleratingStandardFaultsExcept(
-                            Hardship.REPETITION, Hardship.REPETITION_ELSEWHERE)
+                    network
+                        .alsoTolerating(Hardship.KILL)
                         .underKills(Down.ALL, Durability.CLUSTER))),
         new Step(
             "owner",
-            NodeProgram.of(Request.class, PeerMessage.class, KafkaProgram::newOwner)
-                .promising(retriesAtOneNode)),
+            NodeProgram.of(Request.class, OwnerNode.Forward.class, KafkaProgram::newOwner)
+                .promising(retriesAnywhere)),
         new Step(
             "clocks",
             NodeProgram.of(Request.class, ClocksNode.Update.class, KafkaProgram::newClocks)
-                .promising(retriesAtOneNode)),
+                .promising(retries)),
         new Step(
                 "leader",
                 NodeProgram.of(Request.class, LeaderNode.Protocol.class, KafkaProgram::newLeader)
-                    .promising(allButKills)
+                    .promising(
+                        retriesAnywhere
+                            .alsoTolerating(Hardship.KILL)
+                            .underKills(Down.ALL_BUT_FIRST, Durability.CLUSTER))
                     .tunedBy(LINGER, MAX_POLL))
             .formerly("linger"),
         new Step("raft", raft()).formerly("elections", "pre-vote", "recovery"));
@@ -75,9 +77,11 @@ public final class KafkaProgram {
     return new MemoryLimit<>(context, options, node, meter);
   }
 
-  private static Node<Request, PeerMessage> newOwner(Context context, Options options) {
+  private static Node<Request, OwnerNode.Forward> newOwner(Context context, Options options) {
     var node = new OwnerNode(context, Topics.maxPollRecords(options));
-    var meter = new LogMeter(node.log, node.committed, Optional.of(node.replies), false);
+    var log = new LogMeter(node.log, node.committed, Optional.empty(), false);
+    Predicate<String> isOwned = key -> node.ownerOf(key).equals(context.self());
+    var meter = new OwnerMeter(context, log, node.offsetByRequest.keySet(), isOwned);
     return new MemoryLimit<>(context, options, node, meter);
   }
 
@@ -91,9 +95,9 @@ public final class KafkaProgram {
   private static Node<Request, LeaderNode.Protocol> newLeader(Context context, Options options) {
     ignore(options, "--segment-entries", "--heartbeat-millis", "--election-timeout-millis");
     Duration linger = Duration.ofMillis(Math.max(1, options.number("--linger-millis", 6, 0)));
-    var node = new LeaderNode(context, Topics.maxPollRecords(options), linger);
-    return new MemoryLimit<>(
-        context, options, node, new LeaderMeter(context, node.log, node.accepted));
+    var leader = new LeaderNode(context, Topics.maxPollRecords(options), linger);
+    var node = new InstrumentedLeaderNode(context, leader);
+    return new MemoryLimit<>(context, options, node, node.meter());
   }
 
   /** Accepts options that only {@code raft} uses, because earlier releases accepted them. */

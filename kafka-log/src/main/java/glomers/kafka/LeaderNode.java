@@ -1,7 +1,7 @@
 package glomers.kafka;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import glomers.core.log.LogView;
+import glomers.core.log.CommittedOffsets;
 import glomers.core.log.MemoryLog;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
@@ -26,12 +26,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,15 +38,15 @@ import tools.jackson.databind.JsonNode;
  * once a quorum, a majority of the nodes, has stored it. Only then is the write acknowledged. Each
  * node serves reads from the committed part of its own copy, so a follower's replies may be stale.
  *
- * <p>Guarantees, under message loss, duplication and reordering: an acknowledged message stays at
- * its offset on every node, and is stored once.
+ * <p>Tolerates: network faults, one-way partitions, pauses, retries at any node, crashes of
+ * followers.
  *
- * <p>A crashed follower restarts with an empty log, which the leader refills with the next write.
+ * <p>Guarantees: an acknowledged message is stored once, and has the same offset on every node.
  *
  * <p>Breaks: no write succeeds while the leader or a quorum is unreachable. A crashed leader
  * restarts with an empty log. It assigns the same offsets again, or exits when it notices its loss.
  */
-public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, LogView {
+public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
 
   /** The content of a {@code send}, without its message type, so that an entry can embed it. */
   public record Published(String key, JsonNode message) {}
@@ -79,25 +77,23 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
   /** Slightly less than the 5 s that Maelstrom's clients wait. */
   private static final Duration TIMEOUT = Duration.ofMillis(4_500);
 
+  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
   private static final Duration FOREVER = Duration.ofDays(36_500);
   private static final ErrorReply NO_QUORUM =
       new ErrorReply(ErrorCode.TIMEOUT, "timed out waiting for a quorum");
 
   private final Context context;
-  private final String leader;
+  final String leader;
   private final Duration linger;
 
   /** This node's copy of the log. An entry's offset is its position. */
   final List<Entry> log = new ArrayList<>();
 
   /** The entries below this offset are committed, and have been applied to the next two fields. */
-  private int highWaterMark;
+  int highWaterMark;
 
   private final MemoryLog<Send> messages;
-  private final Map<String, Long> consumerOffsets = new HashMap<>();
-
-  /** The writes that this node has seen. The memory limit never refuses a retry of one. */
-  final Set<RequestId> accepted = new HashSet<>();
+  private final CommittedOffsets consumerOffsets = new CommittedOffsets();
 
   private final PriorityQueue<HeldReply> heldReplies =
       new PriorityQueue<>(Comparator.comparingInt(HeldReply::offset));
@@ -113,7 +109,7 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
     messages = new MemoryLog<>(Optional::of, maxPollRecords); // indexes the messages by key
     if (isLeader()) {
       context.peers().forEach(follower -> followerLogSizes.put(follower, 0));
-      context.peers().forEach(follower -> replicate(follower, 0));
+      context.peers().forEach(follower -> awaitUpdate(follower, 0, Duration.ZERO));
     }
   }
 
@@ -129,24 +125,14 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
       case CommitOffsets(Map<String, Long> offsets) -> write(request, Optional.empty(), offsets);
       case Poll(Map<String, Long> from) ->
           context.reply(request, messages.poll(from, highWaterMark));
-      case ListCommittedOffsets(List<String> keys) -> {
-        Map<String, Long> found = new HashMap<>();
-        keys.stream()
-            .filter(consumerOffsets::containsKey)
-            .forEach(key -> found.put(key, consumerOffsets.get(key)));
-        context.reply(request, new ListCommittedOffsetsOk(found));
-      }
+      case ListCommittedOffsets(List<String> keys) ->
+          context.reply(request, new ListCommittedOffsetsOk(consumerOffsets.of(keys)));
     }
   }
 
   private void write(
       Message<Request> request, Optional<Published> published, Map<String, Long> consumed) {
-    // A request without a msg_id is never a retry, so it gets a random ID.
-    RequestId id =
-        RequestId.of(request, context)
-            .orElseGet(() -> new RequestId(request.src(), -1, context.random().nextLong()));
-    accepted.add(id);
-    Entry entry = new Entry(id, published, consumed);
+    Entry entry = new Entry(RequestId.orRandom(request, context), published, consumed);
     if (isLeader()) {
       int offset = append(entry);
       replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
@@ -177,7 +163,7 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
       entry
           .published()
           .ifPresent(sent -> messages.append(highWaterMark, new Send(sent.key(), sent.message())));
-      entry.consumed().forEach((key, offset) -> consumerOffsets.merge(key, offset, Math::max));
+      consumerOffsets.merge(entry.consumed());
     }
     while (!heldReplies.isEmpty() && heldReplies.peek().offset() < highWaterMark) {
       HeldReply held = heldReplies.poll();
@@ -228,40 +214,43 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
   }
 
   /**
-   * Runs one round of an endless loop: sends a follower what it lacks, waits for its reply, and
-   * lingers. So at most one batch is in flight to each follower.
-   *
-   * @param sentMark the high-water mark that the follower has already received
+   * Waits until a follower lacks an entry or the current high-water mark, or needs a heartbeat.
+   * Without heartbeats, the leader of an idle cluster would not notice that a follower has
+   * restarted with an empty log.
    */
-  private void replicate(String follower, int sentMark) {
-    int from = followerLogSizes.get(follower);
-    int mark = highWaterMark;
-    Runnable next = () -> context.after(linger, () -> replicate(follower, mark));
-    if (from == log.size() && mark == sentMark) {
-      next.run();
-      return;
+  private void awaitUpdate(String follower, int sentMark, Duration idle) {
+    boolean isBehind = followerLogSizes.get(follower) < log.size() || sentMark < highWaterMark;
+    if (isBehind || idle.compareTo(HEARTBEAT) >= 0) {
+      replicate(follower);
+    } else {
+      context.after(linger, () -> awaitUpdate(follower, sentMark, idle.plus(linger)));
     }
-    List<Entry> batch =
+  }
+
+  /** Sends a follower what it lacks. At most one batch is in flight to each follower. */
+  private void replicate(String follower) {
+    int from = followerLogSizes.get(follower);
+    List<Entry> entries =
         WireSize.fitting(
             log.subList(from, log.size()),
             WireSize.MAX_MESSAGE_BYTES,
             entry -> context.wireBytes(new Forward(entry)));
-    Replicate replicate = new Replicate(from, batch, mark);
+    Replicate batch = new Replicate(from, entries, highWaterMark);
     context.call(
         follower,
-        replicate,
+        batch,
         ReplicateOk.class,
-        retries(replicate, FOREVER),
-        result ->
-            result.ifAnswered(ok -> {
-              // The follower has more than it was sent, so this leader has restarted. It exits.
-              if (ok.logSize() > from + batch.size()) {
-                throw new IllegalStateException(follower + " has entries that the leader has lost");
-              }
-              followerLogSizes.put(follower, ok.logSize());
-              commit();
-              next.run();
-            }));
+        retries(batch, FOREVER),
+        result -> result.ifAnswered(ok -> onReplicated(follower, batch, ok.logSize())));
+  }
+
+  private void onReplicated(String follower, Replicate batch, int followerLogSize) {
+    if (followerLogSize > log.size()) { // only a restart can shorten the leader's log
+      throw new IllegalStateException(follower + " has entries that the leader has lost");
+    }
+    followerLogSizes.put(follower, followerLogSize);
+    commit();
+    context.after(linger, () -> awaitUpdate(follower, batch.highWaterMark(), linger));
   }
 
   // ------------------------------------------------------------------------------- followers
@@ -274,15 +263,12 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
         ForwardOk.class,
         retries(forward, TIMEOUT),
         result -> {
-          switch (result) {
-            case CallResult.Answered<ForwardOk>(ForwardOk(int offset)) -> {
-              applyUpTo(offset + 1); // the leader's reply proves that the entry is committed
-              // If this copy lacks the entry, waiting for it lets the client read its own write.
-              replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
-            }
-            // The error is indefinite, because another attempt may have reached the leader's log.
-            case CallResult.Failed<ForwardOk>(ErrorReply error) ->
-                context.reply(request, new ErrorReply(ErrorCode.TIMEOUT, error.text()));
+          if (result instanceof CallResult.Answered(ForwardOk(int offset))) {
+            applyUpTo(offset + 1); // the leader's reply proves that the entry is committed
+            // If this copy lacks the entry, waiting for it lets the client read its own write.
+            replyWhenApplied(new HeldReply(offset, request, acknowledgement(entry, offset)));
+          } else {
+            context.reply(request, result.replyOrTimeout());
           }
         });
   }
@@ -298,23 +284,5 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol>, Log
       applyUpTo(batch.highWaterMark());
     }
     return new ReplicateOk(log.size());
-  }
-
-  // ------------------------------------------------------------------------------- the playground
-
-  @Override
-  public List<StoredMessage> uncommittedMessages() {
-    List<StoredMessage> uncommitted = new ArrayList<>();
-    for (int offset = highWaterMark; offset < log.size(); offset++) {
-      if (log.get(offset).published().orElse(null) instanceof Published(var key, var message)) {
-        uncommitted.add(new StoredMessage(offset, key, message));
-      }
-    }
-    return uncommitted;
-  }
-
-  @Override
-  public Map<String, String> status() {
-    return Map.of("role", isLeader() ? "leader" : "follower", "leader", leader);
   }
 }

@@ -16,6 +16,7 @@ class MessagesTest {
     CodecAgreement.check(
         ClocksNode.Update.class,
         ClocksNode.UpdateOk.class,
+        OwnerNode.Forward.class,
         LeaderNode.Protocol.class,
         LeaderNode.ForwardOk.class,
         LeaderNode.ReplicateOk.class,

@@ -15,6 +15,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import glomers.txn.registers.RegisterMap;
+import glomers.txn.registers.ReplyLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,8 @@ import tools.jackson.databind.JsonNode;
  * transaction, so concurrent transactions interleave. They take no locks. Instead, each transaction
  * records the versions that it reads, buffers its writes, and validates its reads before it
  * commits.
+ *
+ * <p>Tolerates: network faults, pauses.
  *
  * <p>Guarantees, with {@link OnConflict#RESTART}: a single node is strictly serializable. A cluster
  * is read committed and totally available, because it replicates write sets as {@link
@@ -143,7 +146,9 @@ final class OptimisticNode implements Node<Request, OptimisticNode.Committed> {
 
   /** Validates and commits without a pause, so that no other commit can come between the two. */
   private void finish(Attempt attempt) {
-    if (onConflict == OnConflict.IGNORE || isValid(attempt)) {
+    if (ReplyLimit.isExceededBy(attempt.results())) {
+      reply(attempt, ReplyLimit.refusal().toReply());
+    } else if (onConflict == OnConflict.IGNORE || isValid(attempt)) {
       commit(attempt.writeSet());
       reply(attempt, new TxnOk(attempt.results()));
     } else if (onConflict == OnConflict.RESTART) {

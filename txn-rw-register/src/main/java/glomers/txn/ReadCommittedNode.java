@@ -27,9 +27,10 @@ import tools.jackson.databind.JsonNode;
  * to each key then becomes visible atomically: locally, and in one message to each peer, which is
  * resent until it is acknowledged.
  *
+ * <p>Tolerates: network faults, pauses.
+ *
  * <p>Transactions succeed at every node, even during a partition. Reads see only committed values
- * (no G1a, G1b or G1c), and never half a transaction. The nodes converge despite partitions, pauses
- * and message loss, duplication and reordering.
+ * (no G1a, G1b or G1c), and never half a transaction. The nodes converge despite these faults.
  *
  * <p>This step is not causally consistent. Write sets are replicated independently, so a third node
  * can expose an effect before its cause. A restarted node does not recover its registers.

@@ -22,9 +22,10 @@ import java.util.List;
  * resent until the peer acknowledges it. Applying a write is idempotent, so duplicates are
  * harmless.
  *
+ * <p>Tolerates: network faults, pauses.
+ *
  * <p>Transactions succeed at every node, even during a partition. Any two transactions are ordered
- * the same way on all keys that both write (no G0). The nodes converge despite partitions, pauses
- * and message loss, duplication and reordering.
+ * the same way on all keys that both write (no G0). The nodes converge despite these faults.
  *
  * <p>This step is not read committed. Each write travels in its own message, so another node can
  * expose half a transaction, or a value that the same transaction overwrites (G1b, an intermediate

@@ -51,7 +51,7 @@ public final class TxnProgram {
         new Step(
             "whole-state",
             limited(State.class, WholeStateNode::new, node -> node.registers)
-                .promising(available("causal-cerone"))),
+                .promising(wholeStateGuarantees())),
         new Step("deltas", deltas()).formerly("causal"));
   }
 
@@ -112,6 +112,14 @@ public final class TxnProgram {
   /** Returns the guarantees of a step that tolerates partitions and pauses, but not crashes. */
   private static Promises available(String consistencyModel) {
     return Promises.DEFAULTS.totallyAvailable().consistent(List.of(consistencyModel), List.of());
+  }
+
+  /** Returns the guarantees of {@code whole-state}. A crash can undo what a client has read. */
+  private static Promises wholeStateGuarantees() {
+    return available("causal-cerone")
+        .consistent(List.of("causal-cerone"), List.of("read-committed"))
+        .alsoTolerating(Hardship.KILL)
+        .underKills(Down.ALL_BUT_ONE, Durability.SURVIVORS);
   }
 
   /**

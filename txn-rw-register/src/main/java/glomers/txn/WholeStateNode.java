@@ -25,9 +25,11 @@ import tools.jackson.databind.JsonNode;
  * ReadCommittedNode}, but single write sets are never sent. Instead, each node periodically sends
  * all its registers to a random peer, so a write always arrives together with its causes.
  *
+ * <p>Tolerates: network faults, pauses, crashes of all nodes but one.
+ *
  * <p>Transactions succeed at every node, even during a partition. Reads are causally consistent and
- * see only whole transactions. The nodes converge despite partitions, pauses, restarts and message
- * loss, duplication and reordering.
+ * see only whole transactions. The nodes converge despite these faults. A crashed node loses the
+ * writes that it has not yet sent, so only read committed holds across crashes.
  *
  * <p>Replication stops once the registers exceed 16 MiB, the longest line that a node reads. The
  * nodes also keep sending when nothing has changed.

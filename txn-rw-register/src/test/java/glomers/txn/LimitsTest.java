@@ -61,6 +61,21 @@ final class LimitsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"optimistic", "deltas"})
+  void a_transaction_whose_reply_outgrows_a_line_while_it_runs_is_aborted(String step) {
+    ScriptedCluster cluster = ScriptedCluster.of(step(step), 1, 1, "--step-millis", "1");
+    Operation[] operations = new Operation[200];
+    Arrays.fill(operations, r("large"));
+    operations[0] = w("x", "1");
+    var slow = start(cluster, "n0", operations);
+    run(cluster, "n0", w("large", "'" + "v".repeat(100_000) + "'"));
+    cluster.run(Duration.ofSeconds(1));
+
+    assertThat(slow.error().is(ErrorCode.ABORT)).isTrue();
+    assertThat(readTexts(cluster, "n0", "x")).containsExactly("null");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"read-uncommitted", "read-committed", "optimistic"})
   void a_full_backlog_refuses_writes_until_the_peer_has_acknowledged_it(String step) {
     ScriptedCluster cluster = ScriptedCluster.of(step(step), 2, 1);

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 
-/** Measures {@code list}, {@code owner} and {@code clocks} for their {@link MemoryLimit}. */
+/**
+ * Measures the log of {@code list}, {@code owner} or {@code clocks} for its {@link MemoryLimit}.
+ */
 public record LogMeter(
     MemoryLog<?> log,
     CommittedOffsets committed,

@@ -1,5 +1,6 @@
 package glomers.kafka.raft;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.PeerMessage;
 import glomers.kafka.topics.Command.FromClient;
@@ -80,7 +81,11 @@ public sealed interface RaftMessage extends PeerMessage {
 
   /** The result of {@link PreVoteRequest}; {@code term} is the voter's current term. */
   @JsonTypeName("pre_vote_result")
-  record PreVoteResult(long term, boolean voteGranted, PreVoteRequest request, String voter)
+  record PreVoteResult(
+      long term,
+      boolean voteGranted,
+      @JsonTypeInfo(use = JsonTypeInfo.Id.NONE) PreVoteRequest request,
+      String voter)
       implements RaftMessage {}
 
   /** Passes client commands from a follower to the leader: see {@link Forwarding}. */

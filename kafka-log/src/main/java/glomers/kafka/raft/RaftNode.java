@@ -42,9 +42,11 @@ import java.util.Optional;
  *       a disk
  * </ul>
  *
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
+ * crashes of a minority. With a disk, all nodes may crash.
+ *
  * <p>Safety: an acknowledged message stays at its offset on every node, and a retry of a recent
- * request is not stored again. This holds under message loss, duplication, reordering, partitions
- * and pauses, and under crashes of a minority; with a disk, all nodes may crash.
+ * request is not stored again.
  *
  * <p>Liveness: writes succeed whenever a majority is connected. Without disks, this must be a
  * majority of admitted voters, and founding the log requires all nodes.

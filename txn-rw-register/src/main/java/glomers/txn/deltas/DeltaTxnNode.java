@@ -15,6 +15,7 @@ import glomers.core.node.ReplyCache;
 import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.DeltaMessage.Pull;
 import glomers.txn.registers.RegisterMeter;
+import glomers.txn.registers.ReplyLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,10 +30,13 @@ import tools.jackson.databind.JsonNode;
  * versions that the vector does not cover. Merging that delta atomically has the same effect as
  * merging the peer's whole state, so a write always becomes visible together with its causes.
  *
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at the same node,
+ * crashes of all nodes but one.
+ *
  * <p>Transactions succeed at every node, even during a partition. Reads are causally consistent and
- * see only whole transactions. The nodes converge and then stop sending, despite partitions,
- * pauses, restarts and message loss, duplication and reordering. Without a disk, a crashed node
- * loses the writes that no peer has pulled yet.
+ * see only whole transactions. The nodes converge and then stop sending, despite these faults.
+ * Without a disk, a crashed node loses the writes that no peer has pulled yet, so only read
+ * committed holds across crashes.
  */
 public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
@@ -105,6 +109,10 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       }
       JsonNode value = writes.getOrDefault(key, registers.read(key));
       executed.add(new Operation(operation.f(), key, value));
+    }
+    if (!operationDelay.isZero() && ReplyLimit.isExceededBy(executed)) {
+      replies.reply(request, ReplyLimit.refusal().toReply());
+      return;
     }
     if (!writes.isEmpty()) {
       List<Version> versions =

@@ -1,14 +1,12 @@
 package glomers.txn.registers;
 
-import glomers.core.message.ErrorCode;
 import glomers.core.message.TxnVerbs.Function;
 import glomers.core.message.TxnVerbs.Operation;
 import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
-import glomers.core.message.WireSize;
 import glomers.core.node.MemoryLimit;
 import glomers.core.node.ReplyCache;
-import glomers.core.node.RequestFailed;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,9 +20,6 @@ import tools.jackson.databind.JsonNode;
  * heap, and its reply into one line.
  */
 public final class RegisterMeter implements MemoryLimit.Meter<Request> {
-
-  /** Leaves room in the line for the other fields of the reply. */
-  private static final long MAX_REPLY_BYTES = WireSize.MAX_LINE_BYTES - 1_000;
 
   private final RegisterMap<?> registers;
   private final Collection<Request> running;
@@ -71,17 +66,16 @@ public final class RegisterMeter implements MemoryLimit.Meter<Request> {
   @Override
   public void checkOtherLimits(Request request) {
     Map<JsonNode, JsonNode> writes = new HashMap<>();
-    long replyBytes = 0;
+    List<Operation> results = new ArrayList<>();
     for (Operation operation : operationsOf(request)) {
       JsonNode key = operation.key();
       if (operation.f() == Function.WRITE) {
         writes.put(key, operation.value());
       }
-      replyBytes += WireSize.of(key) + WireSize.of(writes.getOrDefault(key, registers.read(key)));
-      if (replyBytes > MAX_REPLY_BYTES) {
-        throw new RequestFailed(
-            ErrorCode.ABORT, "the reply would exceed 16 MiB; read fewer or smaller values");
-      }
+      results.add(new Operation(operation.f(), key, writes.getOrDefault(key, registers.read(key))));
+    }
+    if (ReplyLimit.isExceededBy(results)) {
+      throw ReplyLimit.refusal();
     }
   }
 
