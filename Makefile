@@ -93,6 +93,7 @@ arguments = $(strip $(call flags,$(1)) --bin $($(1).module)/target/$($(1).module
 # Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
 describe-step = sh maelstrom-core/src/main/packaging/describe-step.sh $($(1).module) $(call quoted,$(STEP)) \
 	'$(if $(call has-disk,$(1)),,$($(1).simpler))'
+describe-program = $(if $(filter --bin --bin=%,$(ARGS)),echo the program that --bin names in ARGS,$(describe-step))
 
 # Runs a command only if the scenario saved a run. A simulation with --runs may save none, and store/latest then still
 # points to an earlier run.
@@ -100,12 +101,37 @@ if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" ||
 
 .PHONY: $(SCENARIOS)
 $(foreach s,$(SCENARIOS),$(eval $(s): target/built-$($(s).module)))
+
+# FILE names the reader's own node, which replaces our solution. The bench compiles and simulates it, so a check needs
+# no build and takes seconds. One check covers all scenarios of a challenge.
+FILE :=
+ifneq ($(FILE),)
+ifneq ($(STEP)$(DISK),)
+$(error STEP and DISK apply to our solutions, and cannot be combined with FILE)
+endif
+CHECKS := $(sort $(foreach s,$(SCENARIOS),check-$($(s).challenge)))
+.PHONY: $(CHECKS)
+$(foreach s,$(SCENARIOS),$(eval $(s): check-$($(s).challenge)))
+$(CHECKS): check-%:
+	@echo "$* on the test bench: your file "$(call quoted,$(FILE))
+	$(strip $(BENCH) $* $(call word-of-shell,$(FILE)) $(if $(TIME_LIMIT),--time-limit $(TIME_LIMIT)) $(ARGS))
+else
 $(SCENARIOS):
 	@$(find-harness)
-	@echo "$($@.challenge) ($@) on $(HARNESS_NAME): $$($(call describe-step,$@))"
+	@echo "$($@.challenge) ($@) on $(HARNESS_NAME): $$($(call describe-program,$@))"
 	@readlink store/latest > target/latest || true
 	$(call word-of-shell,$(HARNESS)) test $(call arguments,$@)
 	$(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(call limits,$@)))
+endif
+
+# Copies each challenge's starter to ./practice, which Git ignores. An existing file is the reader's work, and is kept.
+.PHONY: practice
+practice:
+	@mkdir -p practice
+	@for starter in $(foreach s,$(SCENARIOS),$($(s).challenge):$(wildcard $($(s).module)/starter/*.java)); do \
+	copy="practice/$${starter##*/}"; [ "$$copy" != "$$previous" ] || continue; previous=$$copy; \
+	if [ -e "$$copy" ] || [ -L "$$copy" ]; then action=Kept; else action=Created; cp "$${starter#*:}" "$$copy" || exit; fi; \
+	printf '%-7s %-29s Check it with: make %s FILE=%s\n' "$$action" "$$copy" "$${starter%%:*}" "$$copy"; done
 
 # Aliases: a challenge number runs that challenge, and a module name runs all of the module's scenarios.
 .PHONY: $(sort $(foreach s,$(SCENARIOS),$($(s).challenge) $($(s).module)))
@@ -117,6 +143,7 @@ entry = $(1) | $(call arguments,$(1))$(if $(call limits,$(1)), | $(call limits,$
 
 .PHONY: list all simulate
 list: build
+	$(if $(FILE),$(error FILE solves one challenge. Name that challenge, as in: make 3b FILE=$(FILE)))
 	@{ echo '# name | options of test | options of limits'; \
 	$(foreach s,$(SCENARIOS),printf '%s\n' $(call quoted,$(call entry,$(s)));) } > $(LIST)
 
@@ -163,7 +190,8 @@ help: ## Show this help
 	@echo "  make perf       Measure the echo node's startup time, memory and throughput"
 	@echo "  make maelstrom  Download Maelstrom $(RELEASE) into ./maelstrom"
 	@echo
-	@echo "Check your own solutions:"
+	@echo "Write and check your own solutions:"
+	@echo "  make practice   Copy a Java starter for each challenge to ./practice; then run make 3b FILE=practice/MyBroadcast.java"
 	@echo "  make install    Put maelstrom-bench on your PATH; then run maelstrom-bench 3c in your repository"
 	@echo "  make uninstall  Remove it again"
 	@echo
@@ -183,6 +211,7 @@ help: ## Show this help
 	@echo
 	@echo "Variables:"
 	@echo "  STEP=<solution>       Run or play an earlier solution, such as STEP=flood"
+	@echo "  FILE=<file>           Check your own node instead of our solution, on the test bench"
 	@echo "  DISK=1                Enable persistence and crash nodes (challenges 3 to 6)"
 	@echo "  MAELSTROM=<program>   Run scenarios on this copy of Maelstrom"
 	@echo "  TIME_LIMIT=<seconds>  Change how long a scenario runs"
@@ -227,7 +256,7 @@ uninstall:
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 test: need-jdk
 	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=thorough -Dsimulated.maxSeeds=1 \
-		-Dtest=$(call classes-of,$(MODULE)) -Dsurefire.failIfNoSpecifiedTests=false,spotless:check)
+		-Dtest=$(call classes-of,$(MODULE)),spotless:check)
 
 javadoc: need-jdk
 	$(MVN) --quiet javadoc:aggregate

@@ -1,0 +1,77 @@
+// Challenge 4: grow-only counter. Fill in the TODOs, and check this file with:
+//
+//   make 4 FILE=practice/MyCounter.java
+//
+// The context offers:
+//
+//   context.self(), context.peers()           this node's name, and the other nodes' names
+//   context.reply(request, reply)             replies to a client or to a peer
+//   context.send(peer, message)               sends a message once; the network may drop it
+//   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
+//   context.call(peer, message, StateOk.class, RETRY, result -> ...)
+//                                             resends a message until the peer replies
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.message.CounterVerbs.*;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import glomers.core.node.*;
+import glomers.core.runtime.Nodes;
+import java.time.Duration;
+import java.util.*;
+
+/** The messages between nodes. Change their fields, or add records, as your protocol requires. */
+sealed interface Protocol extends PeerMessage {}
+
+/** Sends counts to another node. */
+@JsonTypeName("state")
+record State(Map<String, Long> counts) implements Protocol {}
+
+@JsonTypeName("state_ok")
+record StateOk() implements Reply {}
+
+static final RetryPolicy RETRY = RetryPolicy.forever(Duration.ofMillis(300), Duration.ofSeconds(1));
+
+class MyNode implements Node<Request, Protocol> {
+
+  final Context context;
+
+  // TODO: add the node's state. One thread runs all handlers, so it needs no locks.
+
+  MyNode(Context context) {
+    this.context = context;
+  }
+
+  // To keep the sum in Maelstrom's store instead of sending messages between nodes, use
+  // new KeyValueStore<>(context, KeyValueStore.SEQUENTIAL, Long.class).
+
+  @Override
+  public void onRequest(Message<Request> request) {
+    switch (request.body()) {
+      // TODO: count the delta, and reply with new AddOk(). Every node must count it eventually.
+      case Add(long delta) -> throw todo("add to the counter");
+
+      // TODO: reply with new ReadOk(sum).
+      case Read() -> throw todo("read the counter");
+    }
+  }
+
+  @Override
+  public void onPeerMessage(Message<Protocol> message) {
+    switch (message.body()) {
+      // TODO: merge the peer's counts. The message may be late, or a duplicate.
+      case State(Map<String, Long> counts) -> throw todo("merge a peer's state");
+    }
+  }
+}
+
+/** Returns an exception that makes the node reply with error 10. Delete this method at the end. */
+static RequestFailed todo(String what) {
+  return new RequestFailed(ErrorCode.NOT_SUPPORTED, "TODO: " + what);
+}
+
+void main(String[] options) {
+  Nodes.run(options, NodeProgram.of(Request.class, Protocol.class, MyNode::new));
+}

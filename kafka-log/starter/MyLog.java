@@ -1,0 +1,87 @@
+// Challenge 5: Kafka-style log. Fill in the TODOs, and check this file with each of 5a to 5c:
+//
+//   make 5a FILE=practice/MyLog.java
+//
+// The context offers:
+//
+//   context.self(), context.peers()           this node's name, and the other nodes' names
+//   context.reply(request, reply)             replies to a client or to a peer
+//   context.send(peer, message)               sends a message once; the network may drop it
+//   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
+//   context.call(peer, message, ReplicateOk.class, RETRY, result -> ...)
+//                                             resends a message until the peer replies
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.KafkaVerbs.*;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import glomers.core.node.*;
+import glomers.core.runtime.Nodes;
+import java.time.Duration;
+import java.util.*;
+import tools.jackson.databind.JsonNode;
+
+/** The messages between nodes. Change their fields, or add records, as your protocol requires. */
+sealed interface Protocol extends PeerMessage {}
+
+/** Copies a stored message to another node. */
+@JsonTypeName("replicate")
+record Replicate(String key, long offset, JsonNode msg) implements Protocol {}
+
+@JsonTypeName("replicate_ok")
+record ReplicateOk() implements Reply {}
+
+static final RetryPolicy RETRY = RetryPolicy.forever(Duration.ofMillis(300), Duration.ofSeconds(1));
+
+class MyNode implements Node<Request, Protocol> {
+
+  final Context context;
+
+  // TODO: add the node's state. One thread runs all handlers, so it needs no locks.
+
+  MyNode(Context context) {
+    this.context = context;
+  }
+
+  // To keep the logs in Maelstrom's store instead of sending messages between nodes, use
+  // new KeyValueStore<>(context, KeyValueStore.LINEARIZABLE, JsonNode.class).
+
+  @Override
+  public void onRequest(Message<Request> request) {
+    switch (request.body()) {
+      // TODO (5a): append the message to the key's log, and reply with new SendOk(offset).
+      // TODO (5b): make sure that two nodes never assign the same offset of a key.
+      // TODO (5c): send fewer messages.
+      case Send(String key, JsonNode msg) -> throw todo("append a message");
+
+      // TODO (5a): reply with new PollOk(found). The map has a list of new OffsetMessage(offset,
+      // msg) for each key, from the requested offset on.
+      case Poll(Map<String, Long> from) -> throw todo("return messages");
+
+      // TODO (5a): remember each key's offset, and reply with new CommitOffsetsOk().
+      case CommitOffsets(Map<String, Long> offsets) -> throw todo("commit offsets");
+
+      // TODO (5a): reply with new ListCommittedOffsetsOk(offsets). Omit keys without an offset.
+      case ListCommittedOffsets(List<String> keys) -> throw todo("list committed offsets");
+    }
+  }
+
+  @Override
+  public void onPeerMessage(Message<Protocol> message) {
+    switch (message.body()) {
+      // TODO (5b): handle your protocol's messages, unless you use Maelstrom's store.
+      case Replicate(String key, long offset, JsonNode msg) -> throw todo("store a peer's message");
+    }
+  }
+}
+
+/** Returns an exception that makes the node reply with error 10. Delete this method at the end. */
+static RequestFailed todo(String what) {
+  return new RequestFailed(ErrorCode.NOT_SUPPORTED, "TODO: " + what);
+}
+
+void main(String[] options) {
+  Nodes.run(options, NodeProgram.of(Request.class, Protocol.class, MyNode::new));
+}

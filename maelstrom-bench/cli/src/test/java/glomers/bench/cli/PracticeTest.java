@@ -1,0 +1,113 @@
+package glomers.bench.cli;
+
+import static glomers.bench.project.Repository.assumeInstalled;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the starters, and the make targets that copy and check them. */
+@Tag("thorough")
+final class PracticeTest {
+
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, echo/starter/MyEcho.java",
+    "2, unique-ids/starter/MyUniqueIds.java",
+    "3a, broadcast/starter/MyBroadcast.java",
+    "4, g-counter/starter/MyCounter.java",
+    "5a, kafka-log/starter/MyLog.java",
+    "6a, txn-rw-register/starter/MyTransactions.java"
+  })
+  void a_starter_compiles_and_fails_its_challenge_at_a_todo(String challenge, String starter) {
+    BenchCli bench = check(challenge, ROOT.resolve(starter));
+
+    assertThat(bench.out()).contains("INVALID  " + challenge, "not-supported: TODO: ");
+    assertThat(bench.status()).isEqualTo(1);
+  }
+
+  @Test
+  void the_broadcast_starter_passes_3b_with_send_and_3c_only_with_call() throws IOException {
+    String sending =
+        Files.readString(ROOT.resolve("broadcast/starter/MyBroadcast.java"))
+            .replace(
+                "final Context context;",
+                "final Context context; Set<JsonNode> all = new HashSet<>();")
+            .replace(
+                "throw todo(\"store a value\");",
+                """
+                { all.add(value);
+                  context.peers().forEach(peer -> context.send(peer, new Gossip(value)));
+                  context.reply(request, new BroadcastOk()); }
+                """)
+            .replace("throw todo(\"return all values\")", "context.reply(request, new ReadOk(all))")
+            .replace(
+                "throw todo(\"receive a value from a peer\");",
+                "{ all.add(value); context.reply(message, new GossipOk()); }");
+    String calling =
+        sending.replace(
+            "send(peer, new Gossip(value))",
+            "call(peer, new Gossip(value), GossipOk.class, RETRY, _ -> {})");
+    Path first = Files.writeString(folder.resolve("Sending.java"), sending);
+    Path second = Files.writeString(folder.resolve("Calling.java"), calling);
+
+    assertThat(check("3b", first).status()).isZero();
+    assertThat(check("3c", first).out()).contains("INVALID  3c", "a partition dropped it");
+    assertThat(check("3c", second).status()).isZero();
+  }
+
+  @Test
+  void make_practice_copies_the_missing_starters_and_keeps_the_readers_work() throws Exception {
+    try (Stream<Path> entries = Files.list(ROOT)) {
+      for (Path module : entries.filter(it -> Files.exists(it.resolve("pom.xml"))).toList()) {
+        Files.createSymbolicLink(folder.resolve(module.getFileName()), module);
+      }
+    }
+    Path practice = Files.createDirectory(folder.resolve("practice"));
+    Files.writeString(practice.resolve("MyLog.java"), "mine");
+
+    assertThat(make(folder, "practice")).contains("Kept    practice/MyLog.java");
+
+    assertThat(practice.resolve("MyLog.java")).hasContent("mine");
+    assertThat(practice.toFile().list()).hasSize(6);
+  }
+
+  @Test
+  void make_names_the_readers_file_instead_of_a_step() throws Exception {
+    assertThat(make(ROOT, "--dry-run", "6b", "FILE=my folder/Node.java"))
+        .containsOnlyOnce("maelstrom-bench.jar 6b 'my folder/Node.java'")
+        .contains("your file")
+        .doesNotContain("describe-step");
+    assertThat(make(ROOT, "--dry-run", "3c", "ARGS=--bin Flood.java"))
+        .doesNotContain("describe-step");
+  }
+
+  private BenchCli check(String challenge, Path file) {
+    return BenchCli.run(challenge, file.toString(), "--store", folder.resolve("store").toString());
+  }
+
+  private static String make(Path directory, String... arguments) throws Exception {
+    assumeInstalled("make");
+    List<String> make = List.of("make", "--file", ROOT.resolve("Makefile").toString());
+    Process process =
+        new ProcessBuilder(Stream.concat(make.stream(), Stream.of(arguments)).toList())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = process.inputReader().readAllAsString();
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+}

@@ -1,0 +1,86 @@
+// Challenge 6: transactions. Fill in the TODOs, and check this file with each of 6a to 6c:
+//
+//   make 6a FILE=practice/MyTransactions.java
+//
+// The context offers:
+//
+//   context.self(), context.peers()           this node's name, and the other nodes' names
+//   context.reply(request, reply)             replies to a client or to a peer
+//   context.send(peer, message)               sends a message once; the network may drop it
+//   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
+//   context.call(peer, message, ReplicateOk.class, RETRY, result -> ...)
+//                                             resends a message until the peer replies
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import glomers.core.message.TxnVerbs.*;
+import glomers.core.message.TxnVerbs.Function;
+import glomers.core.node.*;
+import glomers.core.runtime.Nodes;
+import java.time.Duration;
+import java.util.*;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+
+/** The messages between nodes. Change their fields, or add records, as your protocol requires. */
+sealed interface Protocol extends PeerMessage {}
+
+/** Copies a transaction's writes to another node. */
+@JsonTypeName("replicate")
+record Replicate(List<Operation> writes) implements Protocol {}
+
+@JsonTypeName("replicate_ok")
+record ReplicateOk() implements Reply {}
+
+static final RetryPolicy RETRY = RetryPolicy.forever(Duration.ofMillis(300), Duration.ofSeconds(1));
+
+class MyNode implements Node<Request, Protocol> {
+
+  final Context context;
+
+  // TODO: add the node's state. One thread runs all handlers, so it needs no locks.
+
+  MyNode(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public void onRequest(Message<Request> request) {
+    switch (request.body()) {
+      // TODO (6b): replicate the writes, so that all nodes agree on the last write to each key.
+      // TODO (6c): never expose a value that its own transaction overwrites.
+      case Txn(List<Operation> operations) ->
+          context.reply(request, new TxnOk(operations.stream().map(this::execute).toList()));
+    }
+  }
+
+  Operation execute(Operation operation) {
+    if (operation.f() == Function.WRITE) {
+      // TODO (6a): store operation.value() under operation.key(), and return the operation.
+      throw todo("write a register");
+    }
+    // TODO (6a): return new Operation(operation.f(), operation.key(), value). A register that has
+    // never been written has the value NullNode.getInstance().
+    throw todo("read a register");
+  }
+
+  @Override
+  public void onPeerMessage(Message<Protocol> message) {
+    switch (message.body()) {
+      // TODO (6b): apply the writes. If the sender uses context.call, reply with new ReplicateOk().
+      case Replicate(List<Operation> writes) -> throw todo("apply a peer's writes");
+    }
+  }
+}
+
+/** Returns an exception that makes the node reply with error 10. Delete this method at the end. */
+static RequestFailed todo(String what) {
+  return new RequestFailed(ErrorCode.NOT_SUPPORTED, "TODO: " + what);
+}
+
+void main(String[] options) {
+  Nodes.run(options, NodeProgram.of(Request.class, Protocol.class, MyNode::new));
+}
