@@ -29,7 +29,10 @@ public final class BroadcastProgram {
         commandLine,
         new Step("list", limited(PeerMessage.class, ListNode::new, node -> node.values)),
         new Step("flood", limited(FloodNode.Forward.class, FloodNode::new, node -> node.values)),
-        new Step("retry", limited(RetryNode.Forward.class, RetryNode::new, node -> node.values)),
+        new Step(
+            "retry",
+            limited(RetryNode.Forward.class, RetryNode::new, node -> node.values)
+                .promising(Promises.DEFAULTS.toleratingStandardFaultsExcept(Hardship.KILL))),
         new Step(
             "gossip",
             limited(Gossip.class, GossipNode::new, node -> node.values)

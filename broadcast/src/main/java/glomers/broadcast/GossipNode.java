@@ -28,9 +28,12 @@ import tools.jackson.databind.JsonNode;
  * that may be missing values. The two exchange version vectors, and each sends what the other is
  * missing.
  *
- * <p>Despite message loss, duplication, reordering, partitions and restarts, a value reaches every
- * node once the network has healed, unless its node crashed before replicating it. A value needs
- * several intervals to spread through random peers, which is too slow for 3d.
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
+ * crashes of all nodes but one.
+ *
+ * <p>Despite these faults, a value reaches every node once the network has healed, unless its node
+ * crashed before replicating it. A value needs several intervals to spread through random peers,
+ * which is too slow for 3d.
  */
 public final class GossipNode implements Node<Request, Gossip> {
 

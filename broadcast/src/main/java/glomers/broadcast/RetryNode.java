@@ -25,10 +25,11 @@ import tools.jackson.databind.JsonNode;
  * Challenge 3c: flooding as in {@link FloodNode}, with at-least-once delivery. Each message is
  * resent until the neighbor acknowledges it.
  *
- * <p>A value reaches every node despite message loss, duplication, reordering and partitions. A
- * restarted node never recovers the values that it acknowledged before the crash. The cost is high:
- * each value needs a message and an acknowledgement on every link, and is retried separately during
- * a partition.
+ * <p>Tolerates: network faults, pauses, retries at any node.
+ *
+ * <p>A value reaches every node despite these faults. A restarted node never recovers the values
+ * that it acknowledged before the crash. The cost is high: each value needs a message and an
+ * acknowledgement on every link, and is retried separately during a partition.
  */
 public final class RetryNode implements Node<Request, RetryNode.Forward> {
 

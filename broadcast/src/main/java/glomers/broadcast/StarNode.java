@@ -28,6 +28,9 @@ import tools.jackson.databind.JsonNode;
  * new values to every leaf once per round. These messages are not acknowledged; anti-entropy with a
  * random peer repairs any loss.
  *
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
+ * crashes of all nodes but one.
+ *
  * <p>The guarantees are those of {@link GossipNode}. While the hub is unreachable, values spread
  * only through anti-entropy, which is slow.
  */

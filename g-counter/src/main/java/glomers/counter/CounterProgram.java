@@ -1,7 +1,11 @@
 package glomers.counter;
 
 import glomers.core.message.CounterVerbs.Request;
+import glomers.core.node.Hardship;
 import glomers.core.node.NodeProgram;
+import glomers.core.node.Promises;
+import glomers.core.node.Promises.Down;
+import glomers.core.node.Promises.Durability;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Step;
 import glomers.counter.quiescent.QuiescentProgram;
@@ -15,7 +19,13 @@ public final class CounterProgram {
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        new Step("seq-kv", NodeProgram.of(Request.class, SeqKvNode::new)),
+        new Step(
+            "seq-kv",
+            NodeProgram.of(Request.class, SeqKvNode::new)
+                .promising(
+                    Promises.DEFAULTS
+                        .alsoTolerating(Hardship.KILL)
+                        .underKills(Down.ALL, Durability.CLUSTER))),
         new Step("sum", NodeProgram.of(Request.class, SumNode.Sum.class, SumNode::new)),
         new Step(
             "g-counter",

@@ -18,8 +18,10 @@ import java.time.Duration;
  * A state-based G-Counter. Each node increments only its own slot, and periodically sends all slots
  * to all other nodes.
  *
- * <p>Despite message loss, duplication and reordering, an acknowledged add counts at every node one
- * round after the network has healed.
+ * <p>Tolerates: network faults, pauses.
+ *
+ * <p>Despite these faults, an acknowledged add counts at every node one round after the network has
+ * healed.
  *
  * <p>A restarted node increments its slot from 0 again, so the larger value that its peers hold
  * hides its new adds. A retried request counts twice. The nodes send n · (n - 1) messages per round

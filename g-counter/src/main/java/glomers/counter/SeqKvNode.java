@@ -23,6 +23,8 @@ import java.util.function.LongFunction;
  * Keeps the sum in {@code seq-kv}, a store that all nodes share. An add reads the sum and replaces
  * it by compare-and-set, and retries if another node changed the sum in between.
  *
+ * <p>Tolerates: network faults, pauses, crashes of all nodes.
+ *
  * <p>An acknowledged add counts once and is visible at every node immediately, even if nodes crash.
  * An add that ended in an error counts at most once.
  *
@@ -31,8 +33,8 @@ import java.util.function.LongFunction;
  * latest one. A unique stamp makes every write a change.
  *
  * <p>This step is unavailable while the store is unreachable, and slow under contention. An add
- * counts twice if the client retries it. It can also count twice if the network duplicates a
- * compare-and-set, because the duplicate's failure may arrive before the original's success.
+ * counts twice if the client retries it. The link to the store must not duplicate messages, because
+ * the failure of a duplicated compare-and-set could arrive before the original's success.
  */
 public final class SeqKvNode implements Node<Request, PeerMessage> {
 

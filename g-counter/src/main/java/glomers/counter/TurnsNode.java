@@ -18,11 +18,14 @@ import java.util.List;
  * {@link GCounterNode} with three changes. A node gossips with one peer per round, in round-robin
  * order. Each incarnation of a node has its own slot. Retried requests are deduplicated.
  *
- * <p>Despite message loss, duplication and reordering, an acknowledged add counts exactly once at
- * every node soon after the network has healed.
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at the same node,
+ * crashes of all nodes but one.
  *
- * <p>A crashed node loses the adds that it has not yet replicated. The nodes send n messages per
- * round even when nothing has changed.
+ * <p>Despite these faults, an acknowledged add counts exactly once at every node soon after the
+ * network has healed.
+ *
+ * <p>A crashed node loses the adds that it has not yet replicated, and counts a retry of an earlier
+ * add again. The nodes send n messages per round even when nothing has changed.
  */
 public final class TurnsNode implements Node<Request, State> {
 

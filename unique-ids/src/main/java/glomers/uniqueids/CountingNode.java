@@ -11,6 +11,8 @@ import glomers.core.node.Node;
 /**
  * Generates IDs from the node's name and a local counter, for example {@code n1-42}.
  *
+ * <p>Tolerates: network faults, pauses.
+ *
  * <p>IDs are unique across the cluster as long as no node restarts. The counter is held only in
  * memory, so a restarted node counts from 0 again and generates duplicates.
  */

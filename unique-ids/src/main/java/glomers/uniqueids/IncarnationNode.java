@@ -12,6 +12,8 @@ import glomers.uniqueids.ids.IdGenerator;
 /**
  * Generates IDs from a timestamp, the node's incarnation ID and a local counter.
  *
+ * <p>Tolerates: network faults, pauses, clock faults, retries at any node, crashes of all nodes.
+ *
  * <p>IDs are unique across the cluster, even if nodes restart or their clocks are wrong. {@link
  * IdGenerator} explains why.
  */

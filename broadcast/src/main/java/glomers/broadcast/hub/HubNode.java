@@ -22,9 +22,12 @@ import tools.jackson.databind.JsonNode;
  * <p>The algorithm is in {@link Hub} and {@link Leaf}. {@link Peer} tracks acknowledgements and
  * splits large updates into chunks, and {@link Replica} stores the values.
  *
- * <p>Despite message loss, duplication, reordering, partitions and restarts, a value reaches every
- * node once the network has healed, unless its node had no disk and crashed before replicating it.
- * During a partition, a value reaches every node on its side.
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
+ * crashes of all nodes but one.
+ *
+ * <p>Despite these faults, a value reaches every node once the network has healed, unless its node
+ * had no disk and crashed before replicating it. During a partition, a value reaches every node on
+ * its side.
  */
 public final class HubNode implements Node<Request, Gossip> {
 

@@ -26,9 +26,13 @@ import java.util.TreeSet;
  * message also lists the nodes that have reached the sender's state, and a node gossips only with
  * nodes that are not on its list.
  *
- * <p>Despite message loss, duplication and reordering, an acknowledged add counts exactly once at
- * every node soon after the network has healed. During a partition, a node soon has all adds from
- * its own side. Without a disk, a crashed node loses the adds that it has not yet replicated.
+ * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at the same node,
+ * crashes of all nodes but one.
+ *
+ * <p>Despite these faults, an acknowledged add counts exactly once at every node soon after the
+ * network has healed. During a partition, a node soon has all adds from its own side. Without a
+ * disk, a crashed node loses the adds that it has not yet replicated, and counts a retry of an
+ * earlier add again.
  */
 public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> {
 
