@@ -150,7 +150,9 @@ final class BroadFaults {
       sampleSchedule(seconds);
     }
     if (sample.settings.hasFault(NemesisKind::takesNodesDown)) {
-      sample.set(MAX_DOWN, Count.of(sample.count("nodes down", 1, Math.max(1, mostDown))));
+      int most = Math.max(1, mostDown);
+      int least = scenario == Scenario.INTERRUPTED_CATCH_UP ? most : 1;
+      sample.set(MAX_DOWN, Count.of(sample.count("nodes down", least, most)));
     }
     sample.settings = SearchSpace.withNeverKilled(sample.settings, promises);
     if (sample.settings.hasFault(NemesisKind::takesMemory)
