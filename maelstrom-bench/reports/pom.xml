@@ -54,27 +54,41 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- The playground describes each step with text from its lesson. -->
-      <resource>
-        <directory>${project.basedir}/../..</directory>
-        <targetPath>glomers/bench/lessons</targetPath>
-        <includes>
-          <include>echo/README.md</include>
-          <include>unique-ids/README.md</include>
-          <include>broadcast/README.md</include>
-          <include>g-counter/README.md</include>
-          <include>kafka-log/README.md</include>
-          <include>kafka-log/raft.md</include>
-          <include>txn-rw-register/README.md</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
-      <!-- Other modules' tests use the browser driver. -->
+      <!--
+        The playground describes each step with text from its lesson. The root folder is not declared as an
+        ordinary resource folder, because Eclipse and VS Code then fail to import the project.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lessons</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/glomers/bench/lessons</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../..</directory>
+                  <includes>
+                    <include>echo/README.md</include>
+                    <include>unique-ids/README.md</include>
+                    <include>broadcast/README.md</include>
+                    <include>g-counter/README.md</include>
+                    <include>kafka-log/README.md</include>
+                    <include>kafka-log/raft.md</include>
+                    <include>txn-rw-register/README.md</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -71,7 +71,7 @@ final class PreVote {
             && request.term() > raft.currentTerm()
             && raft.isUpToDate(request.lastLogIndex(), request.lastLogTerm())
             && !takesPrecedenceOver(request);
-    return new PreVoteResult(raft.currentTerm(), wouldVote, request, raft.serverId());
+    return new PreVoteResult(raft.currentTerm(), wouldVote, request.campaign(), raft.serverId());
   }
 
   /** Breaks the tie between two campaigning nodes with equal logs: the lower ID goes ahead. */
@@ -84,7 +84,8 @@ final class PreVote {
 
   void onResult(String peer, PreVoteResult result) {
     raft.observeTerm(result.term());
-    if (result.voteGranted() && openRequest().equals(Optional.of(result.request()))) {
+    if (result.voteGranted()
+        && openRequest().map(PreVoteRequest::campaign).equals(Optional.of(result.request()))) {
       count(peer, result.voter());
     }
   }

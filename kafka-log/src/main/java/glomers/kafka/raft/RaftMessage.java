@@ -1,6 +1,5 @@
 package glomers.kafka.raft;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.PeerMessage;
 import glomers.kafka.topics.Command.FromClient;
@@ -77,15 +76,19 @@ public sealed interface RaftMessage extends PeerMessage {
   /** Asks whether the receiver would grant a vote for the given term: see {@link PreVote}. */
   @JsonTypeName("pre_vote")
   record PreVoteRequest(long term, String candidateId, long lastLogIndex, long lastLogTerm)
-      implements RaftMessage {}
+      implements RaftMessage {
+
+    Campaign campaign() {
+      return new Campaign(term, candidateId, lastLogIndex, lastLogTerm);
+    }
+  }
+
+  /** The content of a {@link PreVoteRequest}, without a message type, for its result to embed. */
+  record Campaign(long term, String candidateId, long lastLogIndex, long lastLogTerm) {}
 
   /** The result of {@link PreVoteRequest}; {@code term} is the voter's current term. */
   @JsonTypeName("pre_vote_result")
-  record PreVoteResult(
-      long term,
-      boolean voteGranted,
-      @JsonTypeInfo(use = JsonTypeInfo.Id.NONE) PreVoteRequest request,
-      String voter)
+  record PreVoteResult(long term, boolean voteGranted, Campaign request, String voter)
       implements RaftMessage {}
 
   /** Passes client commands from a follower to the leader: see {@link Forwarding}. */

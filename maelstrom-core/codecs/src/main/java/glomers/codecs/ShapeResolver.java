@@ -173,9 +173,6 @@ final class ShapeResolver {
       supported.add("JsonInclude.value");
       presence = Presence.OMITTED_IF_FALSE;
     }
-    if (annotations.hasValue("JsonTypeInfo.use", "NONE")) { // codecs write no type for a component
-      supported.add("JsonTypeInfo.use");
-    }
     annotations.requireOnly(supported.toArray(String[]::new));
     return new Property(name, type, annotations.valueOf("JsonProperty.value", name), presence);
   }
