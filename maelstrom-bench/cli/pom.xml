@@ -189,6 +189,18 @@
   </build>
 
   <profiles>
+    <!-- Eclipse and VS Code cannot import a module whose build folder is outside the module. -->
+    <profile>
+      <id>m2e</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <build>
+        <directory>${project.basedir}/target</directory>
+      </build>
+    </profile>
     <!--
       What the tests run: the real programs, and those that are broken on purpose. The real ones train the bench, too. Who
       builds without tests does without: the first verdict comes sooner, and later ones take a third of a second longer.

@@ -89,6 +89,7 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Other modules' tests use the browser driver. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
