@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Writes the output of {@code --help}. A node reads its options when it is created, so this class
@@ -29,14 +28,18 @@ final class Help {
     return Arrays.stream(commandLine).anyMatch(NAMES::contains);
   }
 
+  /** Returns a command line without its request for help. */
+  static String[] otherArguments(String[] commandLine) {
+    return Arrays.stream(commandLine).filter(it -> !NAMES.contains(it)).toArray(String[]::new);
+  }
+
   /**
    * Lists the program's steps, and the options of the step that the command line selects.
    *
    * @throws IllegalArgumentException if the other arguments are invalid
    */
-  static String text(Function<String[], NodeProgram<?, ?>> programFor, String[] commandLine) {
-    List<String> arguments = Arrays.stream(commandLine).filter(it -> !NAMES.contains(it)).toList();
-    NodeProgram<?, ?> program = programFor.apply(arguments.toArray(String[]::new));
+  static String text(NodeProgram<?, ?> program, String[] commandLine) {
+    List<String> arguments = List.of(otherArguments(commandLine));
     Options options = optionsOf(program, arguments);
     List<String> rows =
         options.defaults().entrySet().stream()

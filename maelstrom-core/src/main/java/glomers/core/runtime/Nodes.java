@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The entry point for a node's {@code main}. It runs a program on STDIN and STDOUT until the input
@@ -50,7 +51,7 @@ public final class Nodes {
 
   /** Runs a program, and exits with a status that {@link StdioRuntime#main} describes. */
   public static void run(String[] commandLine, NodeProgram<?, ?> program) {
-    start(commandLine, _ -> program);
+    start(commandLine, () -> program);
   }
 
   /**
@@ -60,15 +61,14 @@ public final class Nodes {
    *     the error and exits
    */
   public static void run(String[] commandLine, Step... steps) {
-    start(commandLine, arguments -> Step.choose(arguments, steps));
+    start(commandLine, () -> Step.choose(Help.otherArguments(commandLine), steps));
   }
 
-  private static void start(
-      String[] commandLine, Function<String[], NodeProgram<?, ?>> programFor) {
+  private static void start(String[] commandLine, Supplier<NodeProgram<?, ?>> program) {
     if (TAKER.get() != null) {
-      TAKER.get().accept(programFor.apply(commandLine));
+      TAKER.get().accept(program.get());
     } else {
-      StdioRuntime.main(programFor, commandLine);
+      StdioRuntime.main(program, commandLine);
     }
   }
 

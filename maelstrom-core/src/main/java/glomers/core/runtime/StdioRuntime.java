@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -123,18 +123,18 @@ public final class StdioRuntime {
    * success, 1 if the input, the output or the journal fails, 2 if the options are invalid, and 3
    * if the node fails. With {@code --help}, it only prints the program's steps and options.
    */
-  static void main(Function<String[], NodeProgram<?, ?>> programFor, String[] arguments) {
+  static void main(Supplier<NodeProgram<?, ?>> program, String[] arguments) {
     OutputStream stdout = new FileOutputStream(FileDescriptor.out);
     PrintStream console = System.out;
     System.setOut(System.err); // a library's output must not corrupt the message stream
     try {
       if (Help.isRequested(arguments)) {
-        console.print(Help.text(programFor, arguments));
+        console.print(Help.text(program.get(), arguments));
         return;
       }
       var runtime =
           new StdioRuntime(
-              programFor.apply(arguments),
+              program.get(),
               List.of(arguments),
               new FileInputStream(FileDescriptor.in),
               stdout,

@@ -27,9 +27,8 @@ final class HelpTest {
 
   private static String help(String... commandLine) {
     assertThat(Help.isRequested(commandLine)).isTrue();
-    return Help.text(
-        arguments -> Step.choose(arguments, step("first", "--size"), step("last", "--delay")),
-        commandLine);
+    Step[] steps = {step("first", "--size"), step("last", "--delay")};
+    return Help.text(Step.choose(Help.otherArguments(commandLine), steps), commandLine);
   }
 
   @Test
