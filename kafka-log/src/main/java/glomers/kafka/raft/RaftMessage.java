@@ -76,11 +76,19 @@ public sealed interface RaftMessage extends PeerMessage {
   /** Asks whether the receiver would grant a vote for the given term: see {@link PreVote}. */
   @JsonTypeName("pre_vote")
   record PreVoteRequest(long term, String candidateId, long lastLogIndex, long lastLogTerm)
-      implements RaftMessage {}
+      implements RaftMessage {
+
+    Campaign campaign() {
+      return new Campaign(term, candidateId, lastLogIndex, lastLogTerm);
+    }
+  }
+
+  /** The content of a {@link PreVoteRequest}, without a message type, for its result to embed. */
+  record Campaign(long term, String candidateId, long lastLogIndex, long lastLogTerm) {}
 
   /** The result of {@link PreVoteRequest}; {@code term} is the voter's current term. */
   @JsonTypeName("pre_vote_result")
-  record PreVoteResult(long term, boolean voteGranted, PreVoteRequest request, String voter)
+  record PreVoteResult(long term, boolean voteGranted, Campaign request, String voter)
       implements RaftMessage {}
 
   /** Passes client commands from a follower to the leader: see {@link Forwarding}. */

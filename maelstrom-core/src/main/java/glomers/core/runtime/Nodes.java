@@ -61,7 +61,7 @@ public final class Nodes {
    *     the error and exits
    */
   public static void run(String[] commandLine, Step... steps) {
-    start(commandLine, () -> Step.choose(commandLine, steps));
+    start(commandLine, () -> Step.choose(Help.otherArguments(commandLine), steps));
   }
 
   private static void start(String[] commandLine, Supplier<NodeProgram<?, ?>> program) {
