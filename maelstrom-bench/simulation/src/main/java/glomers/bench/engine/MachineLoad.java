@@ -4,7 +4,6 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Measures the utilization of this machine's processors. The JDK reports the utilization since the
@@ -54,10 +53,16 @@ public final class MachineLoad {
 
   /** Returns whether other programs use the processors. Call it while no nodes are running. */
   public static boolean hasOtherLoad() {
-    LockSupport.parkNanos(MIN_SAMPLE_NANOS); // ends the sample that includes the nodes
-    Reading earlier = read();
-    LockSupport.parkNanos(2 * MIN_SAMPLE_NANOS);
-    return read().partSince(earlier).orElse(0) >= OTHER_LOAD;
+    // Parking would end early, because the threads of ended nodes still unpark the loop's thread.
+    try {
+      TimeUnit.NANOSECONDS.sleep(MIN_SAMPLE_NANOS); // ends the sample that includes the nodes
+      Reading earlier = read();
+      TimeUnit.NANOSECONDS.sleep(2 * MIN_SAMPLE_NANOS);
+      return read().partSince(earlier).orElse(0) >= OTHER_LOAD;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /** Returns whether the processors were saturated during the latest sample. */
