@@ -276,7 +276,7 @@ final class CourseCommandTest {
           });
         }
         """);
-    assertThat(run("1 --no-quick --time-limit 2").out())
+    assertThat(run("1 --no-quick --no-shrink --time-limit 2").out())
         .containsSubsequence(
             "  Message storm", "as processes, which can change your files;", "as processes in");
     assertThat(run("1 --rules all --no-quick --no-shrink").out()).contains("\nINVALID  1 fails");
@@ -285,7 +285,9 @@ final class CourseCommandTest {
   @Test
   @Tag("thorough")
   void several_clusters_of_processes_can_pass_in_parallel() throws IOException {
-    Path node = ShellNode.write(repository, ShellNode.echo());
+    // The node exits if another cluster has used its working directory.
+    String script = ShellNode.echo().replace("count=0", "count=0; mkdir lock || exit 1");
+    Path node = ShellNode.write(repository, script);
     BenchCli bench = run("1 " + node + " --processes --runs 3 --time-limit 1");
     assertThat(bench.out())
         .contains(

@@ -1,16 +1,23 @@
 package glomers.bench.node;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
- * Starts and kills the processes of nodes, and ensures that none outlives the bench. When the JVM
- * shuts down, for example after Ctrl-C, other threads may still be about to start clusters.
+ * Starts and kills the processes of nodes, and ensures that neither they nor their temporary
+ * working directories outlive the bench. When the JVM shuts down, for example after Ctrl-C, other
+ * threads may still be about to start clusters.
  */
 final class NodeProcesses {
 
   private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+  private static final Set<Path> DIRECTORIES = ConcurrentHashMap.newKeySet();
 
   private static boolean isShuttingDown;
 
@@ -42,8 +49,35 @@ final class NodeProcesses {
     RUNNING.remove(process);
   }
 
+  /** Creates a temporary working directory for one cluster. */
+  static synchronized Path createDirectory(Path parent) {
+    try {
+      Path directory = Files.createTempDirectory(parent, "maelstrom-cluster-");
+      DIRECTORIES.add(directory);
+      if (isShuttingDown) {
+        deleteDirectory(directory); // no node will start in it
+      }
+      return directory;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot create a working directory in " + parent, e);
+    }
+  }
+
+  /** Deletes a directory from {@link #createDirectory}, without following symbolic links. */
+  static void deleteDirectory(Path directory) {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // A temporary file that is left behind does not affect the verdict.
+    }
+    DIRECTORIES.remove(directory);
+  }
+
   private static synchronized void shutDown() {
     isShuttingDown = true;
     RUNNING.forEach(NodeProcesses::kill);
+    DIRECTORIES.forEach(NodeProcesses::deleteDirectory);
   }
 }

@@ -1,11 +1,11 @@
 package glomers.bench.node;
 
 import glomers.bench.network.Packet;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +26,7 @@ final class ProcessGuest implements Guest {
   private static final byte[] END = {};
 
   private final List<String> command;
+  private final Path directory;
   private final NodeOutput output;
 
   /**
@@ -49,8 +50,9 @@ final class ProcessGuest implements Guest {
 
   private boolean isOver;
 
-  private ProcessGuest(List<String> command, NodeOutput output, Executor control) {
+  private ProcessGuest(List<String> command, Path directory, NodeOutput output, Executor control) {
     this.command = command;
+    this.directory = directory;
     this.output = output;
     this.control = control;
     this.messages =
@@ -59,7 +61,7 @@ final class ProcessGuest implements Guest {
   }
 
   /** Returns a factory for one node's processes. The command must start with an absolute path. */
-  static Function<World, Guest> starter(List<String> command) {
+  static Function<World, Guest> starter(List<String> command, Path directory) {
     // The thread ends when it is idle, because a search starts thousands of nodes.
     Executor control =
         new ThreadPoolExecutor(
@@ -69,7 +71,7 @@ final class ProcessGuest implements Guest {
             TimeUnit.MILLISECONDS,
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("control").factory());
-    return world -> new ProcessGuest(command, world.output(), control);
+    return world -> new ProcessGuest(command, directory, world.output(), control);
   }
 
   @Override
@@ -79,7 +81,7 @@ final class ProcessGuest implements Guest {
 
   private void launch() {
     try {
-      process = NodeProcesses.start(new ProcessBuilder(command).directory(workingDirectory()));
+      process = NodeProcesses.start(new ProcessBuilder(command).directory(directory.toFile()));
     } catch (IOException e) {
       post(() -> output.crashed(output.name() + " could not be started: " + e.getMessage()));
       return;
@@ -110,12 +112,9 @@ final class ProcessGuest implements Guest {
   public String lastOutput() {
     return OutputLines.lastOutput(errors, messages)
         + "\n  Its working directory was "
-        + workingDirectory()
-        + ", as on Maelstrom.";
-  }
-
-  private static File workingDirectory() {
-    return new File(System.getProperty("java.io.tmpdir"));
+        + (directory.equals(ProcessProgram.sharedDirectory())
+            ? directory + ", as on Maelstrom."
+            : "a new temporary directory.");
   }
 
   @Override

@@ -2,26 +2,17 @@ package glomers.bench.node;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
-import glomers.bench.engine.MachineLoad;
-import glomers.bench.engine.RealTimeEventLoop;
 import glomers.bench.engine.VirtualEventLoop;
-import glomers.core.node.Journal;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Tunable;
 import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.NodeHost;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** A program under test, from which nodes are created. Thread-safe. */
 public interface ProgramSource {
@@ -41,6 +32,14 @@ public interface ProgramSource {
   /** Returns whether other programs compete with the nodes. Call it while no nodes are running. */
   default boolean hasCompetingLoad() {
     return false;
+  }
+
+  /**
+   * Performs one run with a copy of this source whose nodes share no working directory with the
+   * nodes of other runs. Simulated nodes never share one.
+   */
+  default <T> T isolated(Function<ProgramSource, T> run) {
+    return run.apply(this);
   }
 
   /** Creates the event loop for a run. */
@@ -139,48 +138,6 @@ public interface ProgramSource {
    * @param program the command, which must start with an absolute path
    */
   static ProgramSource ofProcesses(List<String> program) {
-    return new ProgramSource() {
-      @Override
-      public Clock clock() {
-        return Clock.REAL;
-      }
-
-      @Override
-      public boolean hasCompetingLoad() {
-        return MachineLoad.hasOtherLoad();
-      }
-
-      @Override
-      public EventLoop newLoop() {
-        return new RealTimeEventLoop();
-      }
-
-      @Override
-      public Function<Guest.World, Guest> starter(List<String> arguments) {
-        return ProcessGuest.starter(
-            Stream.concat(program.stream(), withCleanFolder(arguments).stream()).toList());
-      }
-    };
-  }
-
-  /**
-   * Changes the journal folder in the arguments to FOLDER-2, FOLDER-3 and so on if an earlier run
-   * left journals in it, because each run must start with a new cluster.
-   */
-  private static List<String> withCleanFolder(List<String> arguments) {
-    int place = arguments.indexOf(Journal.OPTION) + 1;
-    List<String> clean = new ArrayList<>(arguments);
-    for (int number = 2; place > 0 && place < clean.size(); number++) {
-      Path folder = Path.of(System.getProperty("java.io.tmpdir")).resolve(clean.get(place));
-      try (DirectoryStream<Path> journals = Files.newDirectoryStream(folder, "*.journal")) {
-        if (!journals.iterator().hasNext()) {
-          break;
-        }
-        clean.set(place, arguments.get(place) + "-" + number);
-      } catch (IOException e) {
-        break; // the folder does not exist, or the nodes will report the error
-      }
-    }
-    return clean;
+    return new ProcessProgram(program, ProcessProgram.sharedDirectory());
   }
 }

@@ -31,19 +31,30 @@ public record Trial(Series series, int index, SeedTest test) {
   }
 
   /**
-   * Performs the run on real time. Unless all its details are wanted, the run ends as soon as wrong
-   * replies have decided its verdict.
+   * Performs the run on real time. Unless all its details are wanted, the run is isolated from
+   * other runs, and ends as soon as wrong replies have decided its verdict.
    */
   Finished performAsProcesses(Detail detail, Supplier<RunObserver> observer) {
-    if (detail != Detail.FULL && test.plan().isEmpty()) {
+    if (detail == Detail.FULL) {
+      return perform(Repetition.NEVER, detail, observer.get());
+    }
+    if (test.plan().isEmpty()) {
       EarlyStop stop = EarlyStop.atWrongReply(test.options());
-      Finished run = perform(Repetition.NEVER, detail, observer.get().and(stop));
+      Finished run = performIsolated(detail, observer.get().and(stop));
       // A truncated run must never pass, even if the complete checks excuse its anomaly.
       if (!stop.hasStopped() || run.outcome().validity().isFailure()) {
         return run;
       }
     }
-    return perform(Repetition.NEVER, detail, observer.get());
+    return performIsolated(detail, observer.get());
+  }
+
+  private Finished performIsolated(Detail detail, RunObserver observer) {
+    Finished run =
+        test.program()
+            .isolated(
+                own -> with(test.withProgram(own)).perform(Repetition.NEVER, detail, observer));
+    return new Finished(this, run.outcome(), run.run(), run.seconds());
   }
 
   /** Performs the run as one of many. If the bench itself fails, only this run has no verdict. */

@@ -241,7 +241,8 @@ final class ProcessAttempts extends Attempts {
                   ? RunObserver.NONE
                   : EarlyStop.atSymptom(options, symptom, candidate.operations());
           return System.nanoTime() - endNanos < 0
-              ? run(test, true, observer.and(stop), endNanos)
+              ? program.isolated(
+                  own -> run(test.withProgram(own), true, observer.and(stop), endNanos))
               : Optional.empty();
         });
   }
