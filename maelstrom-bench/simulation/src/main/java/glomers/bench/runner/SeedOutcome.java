@@ -116,6 +116,10 @@ public record SeedOutcome(
           .forEach(findings::add);
     } else if (verdict.has(Diagnostic.Kind.CHECKER_CRASHED)) {
       findings.add(BENCH_FAILED);
+    } else if (verdict.validity() == Validity.UNKNOWN
+        && verdict.has(Diagnostic.Kind.SMALL_MACHINE)
+        && !verdict.anomalies().isEmpty()) {
+      findings.add(BUSY_MACHINE); // unlike a run with too little to check, it may show a bug
     }
     Optional<String> divergence =
         verdict.anomalies().stream()

@@ -166,6 +166,17 @@ final class ProcessRunsTest {
   }
 
   @Test
+  void a_quick_run_that_fails_on_an_overloaded_machine_prevents_a_pass() {
+    SeedTest slow = test(slowEcho(() -> 1_000, ""), BUSY, ECHO);
+    List<Series> stages =
+        List.of(
+            new Series("quick runs", 1, _ -> slow, Limits.NONE, true),
+            Series.of(test(slowEcho(() -> 0, ""), IDLE, ECHO)));
+    assertThat(Runner.run(stages, Policy.CHECK, Runner.Listener.NONE).validity())
+        .isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
   void a_busy_machine_excuses_neither_a_wrong_reply_nor_a_loss_among_prompt_nodes() {
     assertThat(check(test(slowEcho(() -> 1_000, "!"), BUSY, ECHO)).validity())
         .isEqualTo(Validity.INVALID);
