@@ -182,7 +182,8 @@ final class CommandLineTest {
     Path target = Files.writeString(directory.resolve("target"), "#!/bin/sh\necho $0 $1 >&2\n");
     assertThat(target.toFile().setExecutable(true)).isTrue();
     Path link = Files.createSymbolicLink(directory.resolve("link"), target);
-    String words = "test -w echo --node-count 1 --no-store --bin " + link + " -- @" + target;
+    String words =
+        "test -w echo --node-count 1 --no-store --no-shrink --bin " + link + " -- @" + target;
     assertThat(BenchCli.run(words).out()).contains(target.toRealPath() + " @" + target);
   }
 

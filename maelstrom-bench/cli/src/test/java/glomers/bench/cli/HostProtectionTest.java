@@ -188,7 +188,7 @@ final class HostProtectionTest {
   @Test
   void where_processes_are_the_only_way_the_bench_warns_before_it_starts_them() throws IOException {
     repository.writeExecutable("node.awk", "#!/usr/bin/env awk\n");
-    assertThat(bench(WITHOUT_LANDLOCK_OR_TRACING, "1 ./node.awk --no-store"))
+    assertThat(bench(WITHOUT_LANDLOCK_OR_TRACING, "1 ./node.awk --no-store --no-shrink"))
         .containsSubsequence("as processes, which can change your files", "as processes in");
   }
 

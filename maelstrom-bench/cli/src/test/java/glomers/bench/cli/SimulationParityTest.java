@@ -79,8 +79,11 @@ final class SimulationParityTest {
   void processes_and_simulation_give_the_same_verdict(String name) {
     Path program = PROGRAMS.resolve(name);
     String command =
-        "test --no-store --log-stderr --bin " + program + " " + word(program, "bench").get();
-    BenchCli simulated = BenchCli.run(command + " --simulate --seed 1 --no-shrink");
+        "test --no-store --no-shrink --log-stderr --bin "
+            + program
+            + " "
+            + word(program, "bench").get();
+    BenchCli simulated = BenchCli.run(command + " --simulate --seed 1");
     assumeFalse(simulated.err().contains("is not installed"), simulated.err());
     Optional<String> failure = word(program, "fails");
     Optional<String> refusal = word(program, "refused");

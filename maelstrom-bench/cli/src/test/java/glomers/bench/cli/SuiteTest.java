@@ -102,14 +102,14 @@ final class SuiteTest {
 
   @Test
   void real_time_scenarios_run_sequentially_in_separate_processes() throws IOException {
-    String options =
-        "--node-count 1 --time-limit 1 --rate 20 --no-shrink --store " + directory.resolve("st");
+    String options = "--node-count 1 --time-limit 1 --rate 20 --store " + directory.resolve("st");
     Path list =
         list(
             "wrong | -w echo --bin " + program("a", ShellNode.wrongEcho()) + " " + options,
             "dies | -w echo --bin " + program("b", ShellNode.EXITS_AT_ONCE) + " " + options,
             "good | -w echo --bin " + program("c", ShellNode.echo()) + " " + options);
-    BenchCli bench = BenchCli.runProcesses("suite " + list);
+    BenchCli bench = BenchCli.runProcesses("suite --no-shrink " + list);
+    assertThat(bench.out()).doesNotContain("failing run");
 
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())

@@ -212,6 +212,9 @@ public final class SuiteCommand extends Subcommand {
   private Validity test(List<String> program, Scenario scenario) throws InterruptedException {
     List<String> command = new ArrayList<>(program);
     command.add("test");
+    if (noShrink && harness == null) {
+      command.add("--no-shrink");
+    }
     command.addAll(scenario.arguments());
     try {
       int status = terminal.run(new ProcessBuilder(command));
