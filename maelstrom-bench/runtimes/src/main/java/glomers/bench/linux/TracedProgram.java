@@ -29,8 +29,9 @@ public final class TracedProgram implements ProgramSource {
 
   /** Advice to show on systems where tracing does not work. */
   static final String ALTERNATIVES =
-      "Without tracing, you can simulate a Go program from its source code (give its directory as"
-          + " --bin), or run any program as processes (leave out --simulate).";
+      "Without tracing, you can simulate a Go package, or a Cargo project without threads as"
+          + " WebAssembly (give its directory as --bin), or run the program as processes (leave out"
+          + " --simulate).";
 
   private static final String SHELL = "/bin/sh";
 
@@ -103,7 +104,9 @@ public final class TracedProgram implements ProgramSource {
       String linux =
           system.startsWith("Windows")
               ? "Run the bench in WSL2. "
-              : "The bench's dev container provides Linux; see docs/native.md. ";
+              : system.startsWith("Mac")
+                  ? "The bench's dev container provides Linux; see docs/native.md. "
+                  : "";
       throw new Guest.Unsupported(
           "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s"
               .formatted(system, processor),

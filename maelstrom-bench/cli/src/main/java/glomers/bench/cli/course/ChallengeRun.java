@@ -5,6 +5,7 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.LogPrinter;
+import glomers.bench.cli.output.RunWatch;
 import glomers.bench.run.RunMetrics;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunVerdict;
@@ -146,8 +147,7 @@ final class ChallengeRun implements Runner.Listener {
 
   /** Returns a line that qualifies a pass of processes. */
   Optional<String> weakEvidence() {
-    return Optional.of(
-            "  evidence      weaker than a simulation: with processes, the bench cannot control timers or thread order, so races can go unnoticed")
+    return Optional.of(RunWatch.WEAK_EVIDENCE)
         .filter(_ -> !isSimulated() && result.validity() == Validity.VALID);
   }
 

@@ -229,6 +229,8 @@ public final class TestCommand extends Subcommand {
     if (isSimulated) {
       print("  reproduce     " + command);
       print("  history hash  " + historyHash);
+    } else if (verdict.validity() == Validity.VALID) {
+      print(RunWatch.WEAK_EVIDENCE);
     }
     if (failure.isEmpty()) {
       recommendSearch(options);
