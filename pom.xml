@@ -65,7 +65,7 @@
       are Linux's alone. What is exported are the virtual threads' insides: each simulated WebAssembly node is one.
     -->
     <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</tests.jvmOptions>
-    <!-- With -Dtest=SomeTest, most modules have no matching class. -->
+    <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- How many classes of tests run side by side, for each core. -->
     <tests.perCore>1.5</tests.perCore>
@@ -606,6 +606,31 @@
         <excludedGroups/>
         <simulated.maxSeeds/>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>check-test-names</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${project.basedir}/maelstrom-core/src/main/packaging/check-test-names.sh</argument>
+                    <argument>${test}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!--
       `make artifacts`: the libraries as others can have them, each with its sources and its Javadoc. Their POMs stand alone,
