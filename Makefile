@@ -11,8 +11,9 @@
 
 # Quotes any string as a single shell word.
 quoted = '$(subst ','\'',$(1))'
-# Quotes a string only if it contains a space or a single quote, so that printed commands stay readable.
-word-of-shell = $(if $(findstring ',$(1))$(word 2,$(1)),$(quoted),$(1))
+# Quotes a string only if it contains a space or shell syntax, so that printed commands stay readable.
+shell-syntax := ' " ` ( ) & ; | < > \ $$
+word-of-shell = $(if $(strip $(foreach c,$(shell-syntax),$(findstring $(c),$(1))))$(word 2,$(1)),$(quoted),$(1))
 
 # Finds a program on the PATH. The semicolon makes GNU make 4.2 start a shell, which `command` needs.
 on-path = $(shell command -v $(1);)
@@ -102,19 +103,22 @@ if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" ||
 .PHONY: $(SCENARIOS)
 $(foreach s,$(SCENARIOS),$(eval $(s): target/built-$($(s).module)))
 
-# FILE names the reader's own node, which replaces our solution. The bench compiles and simulates it, so a check needs
-# no build and takes seconds. One check covers all scenarios of a challenge.
+# FILE names the reader's own node, which replaces our solution. The bench compiles and simulates it, so an edit needs
+# no Maven build, and a check takes seconds. One check covers all scenarios of a challenge.
 FILE :=
 ifneq ($(FILE),)
 ifneq ($(STEP)$(DISK),)
 $(error STEP and DISK apply to our solutions, and cannot be combined with FILE)
+endif
+ifneq ($(filter list all simulate swarm play perf,$(MAKECMDGOALS)),)
+$(error make $(MAKECMDGOALS) runs our solutions. To check your file, name its challenge, as in: make 3b FILE=$(call word-of-shell,$(FILE)))
 endif
 CHECKS := $(sort $(foreach s,$(SCENARIOS),check-$($(s).challenge)))
 .PHONY: $(CHECKS)
 $(foreach s,$(SCENARIOS),$(eval $(s): check-$($(s).challenge)))
 $(CHECKS): check-%:
 	@echo "$* on the test bench: your file "$(call quoted,$(FILE))
-	$(strip $(BENCH) $* $(call word-of-shell,$(FILE)) $(if $(TIME_LIMIT),--time-limit $(TIME_LIMIT)) $(ARGS))
+	$(BENCH) $* $(call word-of-shell,$(FILE)) $(strip $(if $(TIME_LIMIT),--time-limit $(TIME_LIMIT)) $(ARGS))
 else
 $(SCENARIOS):
 	@$(find-harness)
@@ -143,7 +147,6 @@ entry = $(1) | $(call arguments,$(1))$(if $(call limits,$(1)), | $(call limits,$
 
 .PHONY: list all simulate
 list: build
-	$(if $(FILE),$(error FILE solves one challenge. Name that challenge, as in: make 3b FILE=$(FILE)))
 	@{ echo '# name | options of test | options of limits'; \
 	$(foreach s,$(SCENARIOS),printf '%s\n' $(call quoted,$(call entry,$(s)));) } > $(LIST)
 

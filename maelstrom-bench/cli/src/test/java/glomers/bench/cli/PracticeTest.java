@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the starters, and the make targets that copy and check them. */
 @Tag("thorough")
@@ -94,11 +95,28 @@ final class PracticeTest {
         .doesNotContain("describe-step");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"old(2)/Node.java", "R&D/Node.java", "two  spaces/Node.java"})
+  void make_passes_an_unusual_path_as_one_argument(String path) throws Exception {
+    assertThat(make(ROOT, "--dry-run", "1", "FILE=" + path))
+        .contains("maelstrom-bench.jar 1 '" + path + "'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"all", "swarm", "play"})
+  void a_target_that_runs_our_solutions_rejects_the_readers_file(String target) throws Exception {
+    assertThat(make(2, ROOT, "--dry-run", target, "FILE=Node.java")).contains("name its challenge");
+  }
+
   private BenchCli check(String challenge, Path file) {
     return BenchCli.run(challenge, file.toString(), "--store", folder.resolve("store").toString());
   }
 
   private static String make(Path directory, String... arguments) throws Exception {
+    return make(0, directory, arguments);
+  }
+
+  private static String make(int status, Path directory, String... arguments) throws Exception {
     assumeInstalled("make");
     List<String> make = List.of("make", "--file", ROOT.resolve("Makefile").toString());
     Process process =
@@ -107,7 +125,7 @@ final class PracticeTest {
             .redirectErrorStream(true)
             .start();
     String output = process.inputReader().readAllAsString();
-    assertThat(process.waitFor()).as(output).isZero();
+    assertThat(process.waitFor()).as(output).isEqualTo(status);
     return output;
   }
 }
