@@ -3,6 +3,7 @@ package glomers.core.runtime;
 import glomers.core.node.Journal;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -49,14 +50,13 @@ final class Help {
             .map(option -> row(option.getKey(), option.getValue()))
             .toList();
 
-    StringBuilder text =
-        new StringBuilder(INTRODUCTION.formatted(System.getProperty("glomers.program", "NODE")));
+    StringBuilder text = new StringBuilder(INTRODUCTION.formatted(command()));
     String subject = "This program";
     List<String> steps = program.steps();
     if (!steps.isEmpty()) {
       text.append("\nSelect a step with --step NAME. The last is the default:\n  ")
           .append(String.join(", ", steps))
-          .append('\n');
+          .append("\nFor the options of another step, use --step NAME --help.\n");
       subject = "The step " + options.text(Step.OPTION, steps.getLast());
     }
     return text.append('\n')
@@ -64,6 +64,13 @@ final class Help {
         .append(rows.isEmpty() ? " has no options.\n" : " has these options:\n")
         .append(String.join("", rows))
         .toString();
+  }
+
+  /** Returns the command that started this program, as far as the JVM knows it. */
+  private static String command() {
+    String classPath = System.getProperty("java.class.path", "");
+    boolean isOneJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
+    return System.getProperty("glomers.program", isOneJar ? "java -jar " + classPath : "PROGRAM");
   }
 
   private static String row(String name, String defaultValue) {
