@@ -62,6 +62,7 @@ class MyNode implements Node<Request, Protocol> {
   public void onPeerMessage(Message<Protocol> message) {
     switch (message.body()) {
       // TODO: merge the peer's counts. The message may be late, or a duplicate.
+      // If the sender uses context.call, reply with new StateOk().
       case State(Map<String, Long> counts) -> throw todo("merge a peer's state");
     }
   }

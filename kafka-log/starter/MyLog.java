@@ -72,6 +72,7 @@ class MyNode implements Node<Request, Protocol> {
   public void onPeerMessage(Message<Protocol> message) {
     switch (message.body()) {
       // TODO (5b): handle your protocol's messages, unless you use Maelstrom's store.
+      // If the sender uses context.call, reply with new ReplicateOk().
       case Replicate(String key, long offset, JsonNode msg) -> throw todo("store a peer's message");
     }
   }

@@ -105,7 +105,8 @@ public final class OwnerNode implements Node<Request, OwnerNode.Forward> {
   }
 
   // The other requests have several keys. This node handles its own keys, and sends each other
-  // owner a smaller request. Those requests are idempotent, so they need no ID.
+  // owner a smaller request, which arrives at that owner's onRequest like a client's. Those
+  // requests are idempotent, so they need no ID.
 
   private void poll(Message<Request> request, Map<String, Long> from) {
     Map<String, List<OffsetMessage>> found = new HashMap<>(log.poll(from, nextOffset).msgs());

@@ -27,11 +27,13 @@ final class PendingReply {
     replyIfComplete();
   }
 
+  /** Counts one call, and replies if it was the last. */
   void callSucceeded() {
     remainingCalls--;
     replyIfComplete();
   }
 
+  /** Counts a successful call. A failed call is never counted, so only its error is sent. */
   void callEnded(CallResult<?> result) {
     if (result instanceof CallResult.Answered<?>) {
       callSucceeded();
