@@ -19,7 +19,7 @@ public record GoSimulation(GoSource source, NodeOptions node) {
   public ProgramSource inLockstep(Builder builder) {
     try {
       return new LockstepGoProgram(
-          source.buildForLockstep(builder),
+          source.buildForLockstep(builder, TemporaryFolder.create()),
           TemporaryFolder.create(),
           node.keepFiles,
           node.preemption);

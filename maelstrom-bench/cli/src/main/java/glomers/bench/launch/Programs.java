@@ -123,6 +123,9 @@ public final class Programs {
       return load(bin, arguments, node);
     }
     requireExists(bin);
+    System.err.printf(
+        "This plan was not recorded in lockstep, so the bench compiles %s to WebAssembly. If it was recorded with tracing, add --trace.%n",
+        bin);
     try {
       return webAssembly(bin, node);
     } catch (ProjectException e) {

@@ -52,10 +52,11 @@ final class GoLockstepBuild {
    * Builds the program, and describes how to start its supervisor.
    *
    * @param name the program's name in messages
+   * @param scratch receives a copy of the executable, which later builds do not replace
    * @throws ProjectException if the program does not compile
    * @throws GoSource.NoLockstep if only the ordinary build can succeed
    */
-  Launch build(Path name) throws GoSource.NoLockstep {
+  Launch build(Path name, Path scratch) throws GoSource.NoLockstep {
     var overlay = new GoOverlay(supportedMinor());
     Path folder = builder.directoryFor(installedRoot + version + overlay.definition());
     Path executable = Path.of(builder.output(program.path()) + "-lockstep");
@@ -66,7 +67,8 @@ final class GoLockstepBuild {
           List.of("-tags", tags(), "-overlay", writeOverlay(overlay, root, folder).toString());
       program.runGo(
           builder, goBuild(root, executable, options, program.targets()), variables(root));
-      List<String> command = List.of(supervisor(root).toString(), executable.toString());
+      Path copy = Files.copy(executable, scratch.resolve(executable.getFileName()));
+      List<String> command = List.of(supervisor(root).toString(), copy.toString());
       return new Launch(name, command, Optional.empty(), Map.of());
     } catch (IOException | ProjectException e) {
       requireCompiles(name);

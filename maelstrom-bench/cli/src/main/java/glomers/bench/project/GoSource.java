@@ -37,10 +37,11 @@ public record GoSource(Path path) {
   /**
    * Builds the program for simulation in lockstep, and describes how to start its supervisor.
    *
+   * @param scratch an empty folder for the executable
    * @throws ProjectException if it does not compile
    */
-  public Launch buildForLockstep(Builder builder) throws NoLockstep {
-    return new GoLockstepBuild(program(builder), builder).build(path);
+  public Launch buildForLockstep(Builder builder, Path scratch) throws NoLockstep {
+    return new GoLockstepBuild(program(builder), builder).build(path, scratch);
   }
 
   private GoProgram program(Builder builder) {

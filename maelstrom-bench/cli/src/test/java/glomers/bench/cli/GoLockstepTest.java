@@ -76,13 +76,12 @@ final class GoLockstepTest {
   }
 
   @Test
-  void a_seed_determines_all_randomness_whenever_garbage_is_collected() throws Exception {
+  void a_seed_determines_all_randomness_whatever_the_environment() throws Exception {
     String command = IDS + "--node-count 3 --rate 200 --seed 1 --bin " + EXPERIMENTS + " -- random";
     String first = BenchCli.run(command).out();
     assertThat(first).contains("VALID  unique-ids").doesNotContain("INVALID");
-    // Go copies the environment to the heap, so a large one moves every collection.
     Map<String, String> padding = new HashMap<>(ON_A_MAC);
-    IntStream.range(0, 6).forEach(index -> padding.put("PADDING" + index, "x".repeat(100_000)));
+    IntStream.range(0, 60).forEach(index -> padding.put("PADDING" + index, "x".repeat(10_000)));
     String second = BenchCli.inOwnJvm(folder, padding, command).out();
     assertThat(find("history hash +(\\w+)", second)).isEqualTo(find("history hash +(\\w+)", first));
   }
@@ -92,11 +91,35 @@ final class GoLockstepTest {
     "clock, --node-count 1 --concurrency 10 --rate 2000",
     "polls, --node-count 2 --rate 50",
     "signals, '--node-count 3 --rate 50 --nemesis kill,pause --nemesis-interval 0.2'",
+    "redirects, --node-count 1 --rate 500 --concurrency 10 --preempt always",
     "allocates, --node-count 1 --rate 500"
   })
   void a_correct_node_is_valid(String name, String options) {
     BenchCli bench = experiment(name, options + " --runs 2 --seed 1");
     assertThat(bench.out()).as(bench.toString()).contains("VALID  2 of 2 seeds valid");
+  }
+
+  @Test
+  void data_survives_a_kill_after_a_synchronous_write() {
+    BenchCli bench =
+        experiment(
+            "persists",
+            "--node-count 2 --rate 100 --nemesis kill --nemesis-interval 0.1 --max-down 1 --keep-files --runs 3 --seed 1");
+    assertThat(bench.out()).as(bench.toString()).contains("VALID  3 of 3 seeds valid");
+  }
+
+  @Test
+  void the_overlay_differs_between_installations_so_that_go_does_not_reuse_its_paths()
+      throws Exception {
+    Path root = goRoot();
+    Path link = Files.createSymbolicLink(folder.resolve("go"), root);
+    var overlay = new GoOverlay(minor);
+    String file = "runtime/lockstep_stacks.go";
+    assertThat(overlay.apply(link).get(file)).isNotEqualTo(overlay.apply(root).get(file));
+  }
+
+  private static Path goRoot() throws Exception {
+    return Path.of(output(new ProcessBuilder("go", "env", "GOROOT")).strip());
   }
 
   @Test
@@ -221,7 +244,8 @@ final class GoLockstepTest {
         Files.writeString(
             folder.resolve("node.go"), "package main\n\nimport \"C\"\n\nfunc main() {}\n");
     assertThatThrownBy(() ->
-            new GoSource(source).buildForLockstep(new Builder(folder.resolve("cache"), _ -> {})))
+            new GoSource(source)
+                .buildForLockstep(new Builder(folder.resolve("cache"), _ -> {}), folder))
         .isInstanceOf(GoSource.NoLockstep.class)
         .hasMessageContaining("uses cgo");
   }
@@ -244,7 +268,7 @@ final class GoLockstepTest {
 
   @Test
   void the_overlay_compiles_for_apple_silicon() throws Exception {
-    Path root = Path.of(output(new ProcessBuilder("go", "env", "GOROOT")).strip());
+    Path root = goRoot();
     Map<String, String> replacements = new HashMap<>();
     for (Map.Entry<String, String> file : new GoOverlay(minor).apply(root).entrySet()) {
       Path copy = Files.writeString(folder.resolve(replacements.size() + ".go"), file.getValue());

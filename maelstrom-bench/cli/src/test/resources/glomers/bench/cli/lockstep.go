@@ -36,11 +36,11 @@ var (
 	outputLock, stuck sync.Mutex
 	issued            []int
 	garbage           []byte
+	name              string
 )
 
 // Each experiment runs for each request after init, and returns the ID for the reply.
 var experiments = map[string]func() any{
-	"echo":      func() any { return nil },
 	"random":    random,
 	"clock":     func() any { return time.Now().UnixNano() },
 	"append":    func() any { issued = append(issued, 1); return len(issued) },
@@ -49,6 +49,8 @@ var experiments = map[string]func() any{
 	"polls":     polls,
 	"allocates": allocates,
 	"files":     files,
+	"redirects": redirects,
+	"persists":  persists,
 	"signals":   signals,
 	"socket":    func() any { _, err := net.Listen("tcp", "127.0.0.1:0"); return err }, // SOCKET
 	"child":     func() any { return exec.Command("/bin/sh", "-c", ":").Run() },        // CHILD
@@ -59,12 +61,12 @@ var experiments = map[string]func() any{
 // random uses every source of randomness, with enough garbage between them for several collections.
 func random() any {
 	garbage = make([]byte, 1<<19)
-	set := map[int]bool{}
+	byAddress := map[*[4]string]int{}
 	for number := 0; number < 20; number++ {
-		set[number] = true
+		byAddress[new([4]string)] = number
 	}
 	var order []int
-	for number := range set {
+	for _, number := range byAddress {
 		order = append(order, number)
 	}
 	closed := make(chan bool)
@@ -139,6 +141,27 @@ func files() any {
 	return nil
 }
 
+// redirects prints a line that is not a message to a copy of STDERR.
+func redirects() any {
+	descriptor, _ := syscall.Open("/dev/stdout", syscall.O_WRONLY, 0)
+	os.NewFile(uintptr(descriptor), "stdout").Close()
+	descriptor, _ = syscall.Dup(2)
+	syscall.Write(descriptor, []byte("not a message\n"))
+	syscall.Close(descriptor)
+	return rand.Int63()
+}
+
+// persists returns the size of a file that grows with each request, and the node's name.
+func persists() any {
+	stuck.Lock()
+	defer stuck.Unlock()
+	file, _ := os.OpenFile("counter", os.O_CREATE|os.O_WRONLY|os.O_APPEND|syscall.O_DSYNC, 0o644)
+	defer file.Close()
+	file.WriteString(".")
+	status, _ := file.Stat()
+	return fmt.Sprint(name, "-", status.Size())
+}
+
 func signals() any {
 	interrupts := make(chan os.Signal, 1)
 	signal.Notify(interrupts, os.Interrupt)
@@ -167,6 +190,8 @@ func handle(request message) {
 	kind := request.Body["type"].(string)
 	reply := map[string]any{"type": kind + "_ok", "in_reply_to": request.Body["msg_id"]}
 	switch kind {
+	case "init":
+		name = request.Dest
 	case "echo":
 		reply["echo"] = request.Body["echo"]
 	case "generate":

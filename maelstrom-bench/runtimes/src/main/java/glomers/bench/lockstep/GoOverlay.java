@@ -37,6 +37,7 @@ public final class GoOverlay {
           "os/signal/lockstep.go",
           "runtime/lockstep_clock.go",
           "runtime/lockstep_connection.go",
+          "runtime/lockstep_environment.go",
           "runtime/lockstep_random.go",
           "runtime/lockstep_refusals.go",
           "runtime/lockstep_scheduler.go",
@@ -111,7 +112,10 @@ public final class GoOverlay {
         overlay.putAll(changed);
       }
     }
-    ADDED_FILES.forEach(name -> overlay.put(name, addedFile(name)));
+    // Go's build cache would otherwise reuse the packages of another installation of this release,
+    // with that installation's paths in their stack traces.
+    String installation = "// Built for " + goRoot + "\n";
+    ADDED_FILES.forEach(name -> overlay.put(name, addedFile(name) + installation));
     return overlay;
   }
 
@@ -139,6 +143,18 @@ public final class GoOverlay {
             Edit.atStartOf("sync", "RWMutex.RLock", yield),
             Edit.atStartOf("sync", "RWMutex.RUnlock", "defer " + yield),
             Edit.atStartOf("sync", "Map.(Load|Store)", yield),
+            // These system calls exist only on some platforms, or have different signatures there.
+            new Edit(
+                "syscall",
+                "^func Dup[23]\\((\\w+) int, (\\w+) int.*\\{$",
+                "$0 lockstepCopyTarget($1, $2);"),
+            Edit.atStartOf("syscall", "Fdatasync", "return Fsync(fd)"),
+            Edit.atStartOf(
+                "syscall", "Sync", "if lockstepKeepsFiles { lockstepRefuse(\"syncs all files\") }"),
+            Edit.atStartOf(
+                "syscall", "(Mkfifo|Mknod)", "lockstepRefuse(\"creates a special file\")"),
+            Edit.atStartOf(
+                "syscall", "(Access|Readlink|Statfs)", "path = lockstepPathToRead(path)"),
             Edit.atStartOf("os", "File.Sync", "return lockstepSync(f)"));
     // The yield point of a map follows the statement that marks the map as being written to.
     Stream<Edit> byRelease =

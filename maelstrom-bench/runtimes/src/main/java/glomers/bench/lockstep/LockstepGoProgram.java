@@ -135,8 +135,8 @@ public final class LockstepGoProgram implements ProgramSource {
   @Override
   public Optional<String> uncontrolledInputs() {
     return Optional.of(
-        "The program uses something that the bench does not control, such as file timestamps or"
-            + " its own memory statistics. "
+        "The program uses something that the bench does not control, such as file timestamps,"
+            + " memory addresses or its own memory statistics. "
             + LockstepGuest.ALTERNATIVES);
   }
 }

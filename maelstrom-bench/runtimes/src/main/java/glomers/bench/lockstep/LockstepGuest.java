@@ -33,7 +33,7 @@ final class LockstepGuest extends StreamGuest {
 
   /** Advice to show if a Go program cannot be simulated in lockstep. */
   static final String ALTERNATIVES =
-      "On Linux, try --trace. To run the nodes as processes, build the program and leave out --simulate.";
+      "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
 
   private static final String KINDS = "oepiwcsxbtlr";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;

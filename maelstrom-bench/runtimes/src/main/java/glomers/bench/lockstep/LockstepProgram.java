@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -165,15 +166,15 @@ public final class LockstepProgram implements ProgramSource {
 
   /** Returns the environment variables that make an interpreter load the prelude first. */
   private Map<String, String> variables(int salt, Path own) {
-    Map<String, String> variables = new HashMap<>(System.getenv());
-    variables.merge(
-        "PYTHONPATH", folder.resolve("python").toString(), (old, added) -> added + ":" + old);
-    variables.put("LOCKSTEP_USERBASE", variables.getOrDefault("PYTHONUSERBASE", ""));
+    Map<String, String> variables = new HashMap<>();
+    variables.put(
+        "PYTHONPATH",
+        folder.resolve("python") + inherited("PYTHONPATH").map(":"::concat).orElse(""));
+    variables.put("LOCKSTEP_USERBASE", inherited("PYTHONUSERBASE").orElse(""));
     variables.put("PYTHONUSERBASE", folder.resolve("python").toString());
-    variables.merge(
-        "NODE_OPTIONS",
-        "--require=\"" + folder.resolve("javascript/lockstep.js") + "\"",
-        (old, added) -> old + " " + added);
+    String prelude = "--require=\"" + folder.resolve("javascript/lockstep.js") + "\"";
+    variables.put(
+        "NODE_OPTIONS", inherited("NODE_OPTIONS").map(old -> old + " " + prelude).orElse(prelude));
     variables.put("PYTHONHASHSEED", "" + salt);
     variables.put("UV_THREADPOOL_SIZE", "1");
     variables.put("PYTHONDONTWRITEBYTECODE", "1");
@@ -182,6 +183,10 @@ public final class LockstepProgram implements ProgramSource {
       variables.put("TMPDIR", own.toString());
     }
     return variables;
+  }
+
+  private static Optional<String> inherited(String variable) {
+    return Optional.ofNullable(System.getenv(variable));
   }
 
   /** Starts the nodes of one run, with consecutive process IDs as on a single machine. */

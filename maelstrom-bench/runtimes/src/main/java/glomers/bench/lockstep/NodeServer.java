@@ -58,7 +58,7 @@ final class NodeServer implements AutoCloseable {
   private final UnixDomainSocketAddress address;
 
   /** The control connection. The process exits when it is closed. */
-  private final SocketChannel bond;
+  private final SocketChannel control;
 
   /**
    * Starts the process.
@@ -82,8 +82,8 @@ final class NodeServer implements AutoCloseable {
     this.folder = folder;
     address = UnixDomainSocketAddress.of(folder.resolve("socket"));
     Process process = start(launch, arguments, variables, writable);
-    bond = bond(process, isKnownToStart);
-    if (bond == null) {
+    control = openControlConnection(process, isKnownToStart);
+    if (control == null) {
       String words = Files.readString(folder.resolve("output")).strip();
       if (process.exitValue() == UNTESTED_VERSION) {
         throw new NeedsTracing("runs on " + words + ", with which the prelude has not been tested");
@@ -115,7 +115,8 @@ final class NodeServer implements AutoCloseable {
   }
 
   /** Opens the control connection. Returns null if the process exits first. */
-  private SocketChannel bond(Process process, boolean isKnownToStart) throws IOException {
+  private SocketChannel openControlConnection(Process process, boolean isKnownToStart)
+      throws IOException {
     long begin = System.nanoTime();
     long awake = begin;
     long usedMillis = -ASLEEP_MILLIS; // so that the first check passes
@@ -168,7 +169,7 @@ final class NodeServer implements AutoCloseable {
   @Override
   public void close() {
     try {
-      bond.close();
+      control.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -13,9 +13,6 @@ import (
 const pipeBytes = 1 << 16
 
 func main() {
-	// In a process group of their own, the nodes do not receive the terminal's Ctrl-C, which would
-	// look like a crash. They end when the bench closes the control connection.
-	check(syscall.Setpgid(0, 0))
 	listener, err := syscall.Socket(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)
 	check(err)
 	syscall.CloseOnExec(listener)
@@ -23,6 +20,9 @@ func main() {
 	check(syscall.Listen(listener, syscall.SOMAXCONN))
 
 	control := accept(listener)
+	// In a process group of their own, the nodes do not receive the terminal's Ctrl-C, which would
+	// look like a crash. They end when the bench closes the control connection.
+	check(syscall.Setpgid(0, 0))
 	go func() {
 		control.Read(make([]byte, 1))
 		syscall.Kill(-os.Getpid(), syscall.SIGKILL)

@@ -47,15 +47,15 @@ func lockstepFlush() {
 	lockstepMonitor.isWaiting.Store(true)
 	for outbox.start < outbox.end {
 		next := unsafe.Pointer(&outbox.data[outbox.start])
-		outbox.start += lockstepCheck(write1(lockstepSocket, next, int32(outbox.end-outbox.start)))
+		outbox.start += lockstepTransferred(write1(lockstepSocket, next, int32(outbox.end-outbox.start)))
 	}
 	lockstepMonitor.isWaiting.Store(wasWaiting)
 	outbox.start, outbox.end = 0, 0
 }
 
-// lockstepCheck returns how many bytes a read or a write has transferred. It ends the process if
+// lockstepTransferred returns how many bytes a read or a write has transferred. It ends the process if
 // the bench has closed the connection, which is how the bench kills a node.
-func lockstepCheck(result int32) int {
+func lockstepTransferred(result int32) int {
 	if result <= 0 && result != -_EINTR {
 		exit(0)
 	}
@@ -71,7 +71,7 @@ func lockstepReceive(target []byte) {
 			lockstepMonitor.isWaiting.Store(true)
 			result := read(lockstepSocket, unsafe.Pointer(&inbox.data), int32(len(inbox.data)))
 			lockstepMonitor.isWaiting.Store(false)
-			inbox.start, inbox.end = 0, lockstepCheck(result)
+			inbox.start, inbox.end = 0, lockstepTransferred(result)
 		}
 		copied := copy(target, inbox.data[inbox.start:inbox.end])
 		inbox.start += copied
@@ -100,7 +100,11 @@ func lockstepRequest(kind byte, payload string) int64 {
 
 // lockstepOutput sends what the program writes to STDOUT (1) or STDERR (2).
 func lockstepOutput(descriptor int, data []byte) {
-	lockstepBeginFrame("oe"[descriptor-1], len(data))
+	kind := byte('o')
+	if descriptor == 2 {
+		kind = 'e'
+	}
+	lockstepBeginFrame(kind, len(data))
 	lockstepSend(slicebytetostringtmp(unsafe.SliceData(data), len(data)))
 }
 

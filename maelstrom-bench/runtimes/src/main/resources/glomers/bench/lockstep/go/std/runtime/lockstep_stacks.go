@@ -39,8 +39,18 @@ func lockstepIsOwn(function, file string) bool {
 	thisFile, _ := funcline1(findfunc(address), address, false)
 	standardLibrary := thisFile[:len(thisFile)-len("runtime/lockstep_stacks.go")]
 	return lockstepHasPrefix(file, "/") && !lockstepHasPrefix(file, standardLibrary) &&
-		!lockstepContains(file, "@v") && !lockstepContains(file, "/vendor/") &&
+		!lockstepIsInModuleCache(file) && !lockstepContains(file, "/vendor/") &&
 		!lockstepHasPrefix(function, "github.com/jepsen-io/maelstrom/")
+}
+
+// lockstepIsInModuleCache returns whether a path has a module's version, as in "uuid@v1.6.0/".
+func lockstepIsInModuleCache(file string) bool {
+	for start := range len(file) - len("@v1") {
+		if lockstepHasPrefix(file[start:], "@v") && '0' <= file[start+2] && file[start+2] <= '9' {
+			return true
+		}
+	}
+	return false
 }
 
 func lockstepIsInRuntime(function funcInfo) bool {

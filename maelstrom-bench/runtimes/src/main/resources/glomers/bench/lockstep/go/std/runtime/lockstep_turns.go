@@ -18,6 +18,7 @@ const (
 )
 
 var lockstepPacer struct {
+	goroutine      guintptr
 	parked         guintptr // nil while the pacer is running
 	nextTimerNanos int64    // 0 if no timer is set
 }
@@ -40,10 +41,14 @@ var (
 	lockstepFolder string
 )
 
+// The first input is not on the heap, where its varying length would shift all other objects.
+var lockstepFirstInput [4096]byte
+
 // init begins the first turn, before any other package is initialized.
 func init() {
+	lockstepStdin.data = lockstepFirstInput[:0]
 	lockstepBeginTurn()
-	rest := string(lockstepStdin.data)
+	rest := slicebytetostringtmp(&lockstepStdin.data[0], len(lockstepStdin.data))
 	lockstepStdin.data = nil
 	field := func() string {
 		end := 0
@@ -103,6 +108,7 @@ func lockstepBeginTurn() {
 }
 
 func lockstepPace() {
+	lockstepPacer.goroutine.set(getg())
 	for {
 		lockstepAwaitIdle()
 		wakeUpNanos := int64(lockstepNever)
@@ -148,7 +154,7 @@ func lockstepUnobserved(action func()) {
 }
 
 // lockstepCollectGarbage does the work of the automatic collector, which GOGC=off disables. When a
-// collection is due depends even on the size of the environment, so the program must not notice it.
+// collection is due depends even on the length of temporary paths, so the program must not notice it.
 func lockstepCollectGarbage() {
 	poolcleanup = nil // refilling a sync.Pool could consume random numbers
 	GC()

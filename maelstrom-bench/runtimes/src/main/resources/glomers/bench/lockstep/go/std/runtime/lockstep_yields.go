@@ -58,7 +58,7 @@ func lockstepStartYielding() {
 func lockstepCanYield() bool {
 	current := getg()
 	thread := current.m
-	return lockstepYields.isEnabled && current == thread.curg &&
+	return lockstepYields.isEnabled && current == thread.curg && current != lockstepPacer.goroutine.ptr() &&
 		thread.locks == 0 && thread.mallocing == 0 && thread.preemptoff == ""
 }
 

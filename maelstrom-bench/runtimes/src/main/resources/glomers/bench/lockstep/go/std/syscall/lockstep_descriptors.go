@@ -32,7 +32,7 @@ const (
 	lockstepStderr
 	lockstepRandomDevice
 	lockstepOwnFile
-	lockstepSynchronousFile // an own file that was opened with O_SYNC
+	lockstepSynchronousFile // an own file that was opened with O_SYNC or O_DSYNC
 )
 
 var lockstepTargets = map[int]lockstepTarget{0: lockstepStdin, 1: lockstepStdout, 2: lockstepStderr}
@@ -44,6 +44,13 @@ var lockstepDevices = map[string]lockstepTarget{
 	"/dev/random":  lockstepRandomDevice,
 	"/dev/urandom": lockstepRandomDevice,
 }
+
+// lockstepSetTarget must not be inlined, or its map write could become a preemption point.
+//
+//go:noinline
+func lockstepSetTarget(descriptor int, target lockstepTarget) { lockstepTargets[descriptor] = target }
+
+func lockstepCopyTarget(from, to int) { lockstepSetTarget(to, lockstepTargets[from]) }
 
 //lockstep:replace
 func Open(path string, flags int, permissions uint32) (descriptor int, err error) {
@@ -59,12 +66,12 @@ func Open(path string, flags int, permissions uint32) (descriptor int, err error
 		// A log that earlier runs left on the host can be large, and the node does not read it.
 		isLog := flags&(O_WRONLY|O_APPEND) == O_WRONLY|O_APPEND
 		path, target = lockstepOwnCopy(path, flags&O_TRUNC == 0 && !isLog), lockstepOwnFile
-		if flags&O_SYNC != 0 {
-			flags, target = flags&^O_SYNC, lockstepSynchronousFile
+		if flags&(O_SYNC|O_DSYNC) != 0 {
+			flags, target = flags&^(O_SYNC|O_DSYNC), lockstepSynchronousFile
 		}
 	}
 	if descriptor, err = original_Open(path, flags, permissions); err == nil {
-		lockstepTargets[descriptor] = target
+		lockstepSetTarget(descriptor, target)
 	}
 	return descriptor, err
 }
@@ -72,14 +79,14 @@ func Open(path string, flags int, permissions uint32) (descriptor int, err error
 //lockstep:replace
 func Dup(descriptor int) (duplicate int, err error) {
 	if duplicate, err = original_Dup(descriptor); err == nil {
-		lockstepTargets[duplicate] = lockstepTargets[descriptor]
+		lockstepCopyTarget(descriptor, duplicate)
 	}
 	return duplicate, err
 }
 
 //lockstep:replace
 func Close(descriptor int) error {
-	delete(lockstepTargets, descriptor)
+	lockstepSetTarget(descriptor, lockstepOther)
 	return original_Close(descriptor)
 }
 
@@ -105,11 +112,15 @@ func Read(descriptor int, data []byte) (int, error) {
 
 //lockstep:replace
 func Write(descriptor int, data []byte) (int, error) {
-	if target := lockstepTargets[descriptor]; target == lockstepStdout || target == lockstepStderr {
-		lockstepWriteStream(1+int(target-lockstepStdout), data)
-		return len(data), nil
+	switch lockstepTargets[descriptor] {
+	case lockstepStdout:
+		lockstepWriteStream(1, data)
+	case lockstepStderr:
+		lockstepWriteStream(2, data)
+	default:
+		return lockstepWriteFile(descriptor, func() (int, error) { return write(descriptor, data) })
 	}
-	return lockstepWriteFile(descriptor, func() (int, error) { return write(descriptor, data) })
+	return len(data), nil
 }
 
 //lockstep:replace
@@ -119,7 +130,7 @@ func Pwrite(descriptor int, data []byte, offset int64) (int, error) {
 
 func lockstepWriteFile(descriptor int, write func() (int, error)) (int, error) {
 	target := lockstepTargets[descriptor]
-	if target >= lockstepOwnFile {
+	if target == lockstepOwnFile || target == lockstepSynchronousFile {
 		if err := lockstepDiskError(); err != nil {
 			return -1, err
 		}

@@ -12,8 +12,8 @@ var lockstepFolder string
 const lockstepStartDirectory = "/tmp/maelstrom-node"
 
 var (
-	lockstepDirectory = lockstepStartDirectory
-	lockstepHasFolder bool
+	lockstepDirectory     = lockstepStartDirectory
+	lockstepHasMadeFolder bool
 
 	// The paths that the node has changed. If the node has deleted one, the host's file stays hidden.
 	lockstepChanged = map[string]bool{}
@@ -52,8 +52,8 @@ func lockstepParent(absolute string) string {
 
 // lockstepOwnPath returns where the node's own version of a file is, whether or not it exists.
 func lockstepOwnPath(path string) string {
-	if !lockstepHasFolder {
-		lockstepHasFolder = true
+	if !lockstepHasMadeFolder {
+		lockstepHasMadeFolder = true
 		lockstepMakeDirectories(lockstepFolder + lockstepStartDirectory)
 	}
 	if len(path) >= len(lockstepFolder) && path[:len(lockstepFolder)] == lockstepFolder {
@@ -97,6 +97,7 @@ func lockstepPathToRead(path string) string {
 // lockstepTreeToRemove hides the host's files below a path, and returns the node's own version.
 //
 //go:linkname lockstepTreeToRemove
+//go:noinline
 func lockstepTreeToRemove(path string) string {
 	own := lockstepOwnCopy(path, false)
 	lockstepRemovedTrees[own] = true
@@ -108,6 +109,9 @@ func lockstepTreeToRemove(path string) string {
 //go:linkname lockstepPathToChange
 func lockstepPathToChange(path string) string { return lockstepOwnCopy(path, true) }
 
+// lockstepOwnCopy must not be inlined, or its map write could become a preemption point.
+//
+//go:noinline
 func lockstepOwnCopy(path string, needsContent bool) string {
 	if path == "" {
 		return path

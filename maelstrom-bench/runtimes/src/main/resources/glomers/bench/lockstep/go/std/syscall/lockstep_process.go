@@ -13,6 +13,18 @@ func lockstepRefuse(reason string)
 //lockstep:replace
 func Getpid() int { return lockstepProcess }
 
+// Getenv searches the environment, because an index of it would be on the heap.
+//
+//lockstep:replace
+func Getenv(name string) (string, bool) {
+	for _, variable := range envs {
+		if end := len(name); end > 0 && len(variable) > end && variable[end] == '=' && variable[:end] == name {
+			return variable[end+1:], true
+		}
+	}
+	return "", false
+}
+
 //lockstep:replace
 func Getppid() int { return 1 }
 
