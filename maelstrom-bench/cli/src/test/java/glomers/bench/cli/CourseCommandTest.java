@@ -8,11 +8,11 @@ import glomers.bench.linux.TracedProgram;
 import glomers.bench.suite.Challenge;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -313,14 +313,16 @@ final class CourseCommandTest {
   void watch_checks_again_after_a_save() throws IOException, InterruptedException {
     Files.writeString(
         repository.resolve("Echo.java"), "import glomers.core.*; void main( { // echo_ok");
-    var output = new PipedInputStream();
-    var terminal = new Terminal(new PrintStream(new PipedOutputStream(output), true), false, false);
+    // A PipedInputStream would fail whenever the thread that wrote to it last has ended.
+    Pipe output = Pipe.open();
+    var stream = new PrintStream(Channels.newOutputStream(output.sink()), true);
+    var terminal = new Terminal(stream, false, false);
     List<String> words = List.of("1", "--watch", "--simulate", "-C", repository.toString());
     Thread watching =
         Thread.ofPlatform()
             .start(() -> Main.run(words, terminal, new PrintWriter(Writer.nullWriter())));
     try {
-      Iterator<String> lines = new Scanner(output).useDelimiter("\n");
+      Iterator<String> lines = new Scanner(output.source()).useDelimiter("\n");
       assertThat(round(lines)).contains("does not compile");
       solve("1", "Echo.java");
       assertThat(round(lines)).containsSubsequence("Checking again", "VALID  1 passes");
