@@ -36,8 +36,12 @@ var lockstepYields struct {
 	points    map[string]*lockstepPoint // by the payload of their l frame
 }
 
+// A cache in front of the map of calls, which every yield point searches for each of its callers.
+var lockstepRecentCalls [4096]*lockstepCall
+
 // A lockstepCall is a return address on a goroutine's stack.
 type lockstepCall struct {
+	offset      uintptr
 	isInRuntime bool
 	line        string // empty outside the program's own source
 	points      [2]*lockstepPoint
@@ -127,15 +131,20 @@ func lockstepCurrentPoint(kind int) *lockstepPoint {
 
 func lockstepCallAt(address uintptr) *lockstepCall {
 	offset := address - firstmoduledata.text
+	recent := &lockstepRecentCalls[offset%uintptr(len(lockstepRecentCalls))]
+	if *recent != nil && (*recent).offset == offset {
+		return *recent
+	}
 	call := lockstepYields.calls[offset]
 	if call == nil {
-		call = new(lockstepCall)
+		call = &lockstepCall{offset: offset}
 		if function := findfunc(address); function.valid() {
 			call.isInRuntime = lockstepIsInRuntime(function)
 			call.line = lockstepOwnLine(function, address-1).String()
 		}
 		lockstepYields.calls[offset] = call
 	}
+	*recent = call
 	return call
 }
 
