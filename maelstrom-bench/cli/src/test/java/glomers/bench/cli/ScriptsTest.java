@@ -59,6 +59,56 @@ final class ScriptsTest {
     assertThat(outputOf(name, line)).contains("it is longer than").doesNotContain("hung");
   }
 
+  /** A node with a thread for each request. The placeholder is the statement that sends a line. */
+  private static final String PRINTING_THREADS =
+      """
+      import json, sys, threading
+      def reply(m):
+          body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
+          line = json.dumps({"src": m["dest"], "dest": m["src"], "body": body})
+          %s
+      for line in sys.stdin:
+          message = json.loads(line)
+          for _ in range(1 if message["body"]["type"] == "init" else 8):
+              threading.Thread(target=reply, args=(message,)).start()
+      """;
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "print(line, flush=True)                                        | false",
+        "print(line + ' ' * 9000, flush=True)                           | true",
+        "sys.stdout.reconfigure(write_through=True); print(line, flush=True) | true",
+        "sys.stdout.write(line); print(flush=True)                      | true"
+      })
+  void threads_tear_a_line_only_where_python_can(String statement, boolean isTorn)
+      throws IOException {
+    String out = outputOf("node.py", PRINTING_THREADS.formatted(statement));
+    assertThat(out.contains("text after a message on the same line") || !out.contains("\nVALID"))
+        .as(out)
+        .isEqualTo(isTorn);
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_busy_wait_for_another_thread_is_no_hang() throws IOException {
+    String node =
+        """
+        import sys, threading
+        lines = []
+        def work():
+            while not lines: pass
+        threading.Thread(target=work).start()
+        lines.append(sys.stdin.readline())
+        """;
+    BenchCli bench =
+        simulate(Files.writeString(folder.resolve("node.py"), node), "-w echo --node-count 1");
+    assertThat(bench.err()).contains("node.py:4", "busy wait", "--processes");
+    assertThat(bench.out()).doesNotContain("ABORTED");
+  }
+
   @Tag("thorough")
   @Test
   void a_thread_may_sleep_between_a_message_and_its_newline() throws IOException {

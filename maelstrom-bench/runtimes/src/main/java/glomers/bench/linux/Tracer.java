@@ -278,6 +278,6 @@ final class Tracer {
             .formatted(node.name(), where, MAX_COMPUTE_MILLIS / 1_000),
         "Either the loop never ends, or it waits for another thread while it changes its own variables,"
             + " which the bench cannot interrupt repeatably."
-            + " Make the loop block or sleep, or leave out --simulate.");
+            + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");
   }
 }

@@ -39,6 +39,10 @@ final class LockstepGuest extends StreamGuest {
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
   private static final Pattern PLACE = Pattern.compile("File \"(.*)\", line (\\d+)");
 
+  /** Matches the stack of a Python thread that is waiting for its turn. */
+  private static final Pattern WAITING_THREAD =
+      Pattern.compile("first\\):\n.*lockstep/threads\\.py\", line \\d+ in (until|run)\n");
+
   private static final Pattern LIBRARIES =
       Pattern.compile("/(node_modules|site-packages|lockstep)/");
 
@@ -223,9 +227,17 @@ final class LockstepGuest extends StreamGuest {
 
   /** Describes a crash or a hang from the stack trace that the interpreter printed. */
   private String death(String trace) {
-    return trace.startsWith("Fatal")
-        ? "crashed" + place(trace) + ": " + trace.lines().findFirst().get()
-        : "hung" + place(trace) + " and was stopped";
+    if (trace.startsWith("Fatal")) {
+      return "crashed" + place(trace) + ": " + trace.lines().findFirst().get();
+    }
+    if (WAITING_THREAD.matcher(trace).find()) {
+      throw new Unsupported(
+          "A thread of %s ran%s for 5 s without blocking, in a busy wait or an endless loop"
+              .formatted(world.output().name(), place(trace)),
+          "The bench cannot interrupt it repeatably."
+              + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");
+    }
+    return "hung" + place(trace) + " and was stopped";
   }
 
   /** Returns the innermost source line in the program's own code, or else in any code. */

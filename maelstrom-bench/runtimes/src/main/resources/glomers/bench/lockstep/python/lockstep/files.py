@@ -197,11 +197,23 @@ class File(io.FileIO):
 
 
 class Text(io.TextIOWrapper):
-    """Others may write between two writes, as on a machine: print() writes the end of the line by itself."""
+    """Other threads may write between two writes, unless print() makes both and the first stays in the buffer."""
+
+    has_flushed = False
 
     def write(self, text):
-        may_switch()
+        if sys._getframe(1).f_code is printing.__code__ and not self.has_flushed:
+            threads.postpone_switch()
+        else:
+            may_switch()
+        self.has_flushed = self.write_through or len(text) >= self._CHUNK_SIZE
         return super().write(text)
+
+
+def printing(real, *words, **named):
+    """CPython keeps the interpreter lock during print(), except while it writes to the descriptor."""
+    real(*words, **named)
+    threads.resume_switch()
 
 
 def forget(*descriptors):
@@ -354,6 +366,7 @@ for number, name in enumerate(("stdin", "stdout", "stderr")):
 
 instead(os, "stat lstat statvfs access readlink getxattr listxattr", mapped(seen))
 instead(os, "mkdir remove unlink link chmod chown lchown fchmod fchown utime truncate mkfifo mknod setxattr removexattr", mapped(changed))
+instead(builtins, "print", printing)
 instead(os, "symlink", symlink)
 instead(os, "rmdir rename replace", mapped(whole))
 instead(os, "listdir scandir", listed)

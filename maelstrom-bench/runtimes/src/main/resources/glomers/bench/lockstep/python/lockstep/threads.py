@@ -26,7 +26,7 @@ _alarm = NEVER, 0  # when it rings, and after how many seconds again
 class Task:
     """A thread, and what it waits for."""
 
-    is_over, is_daemon, number = False, True, 0
+    is_over, is_daemon, number, owes_switch = False, True, 0, False
 
     def __init__(self, ident=None):
         self.ident, self.check, self.due, self.for_input = ident, None, 0, False
@@ -93,6 +93,17 @@ def is_alone() -> bool:
 
 def may_switch():
     if len(_tasks) > 1 and _chance.random() < SWITCHES:
+        until(due=0)
+
+
+def postpone_switch() -> None:
+    """Decides on a switch where the interpreter cannot make one. resume_switch() makes it."""
+    _current.owes_switch |= len(_tasks) > 1 and _chance.random() < SWITCHES
+
+
+def resume_switch() -> None:
+    if _current.owes_switch:
+        _current.owes_switch = False
         until(due=0)
 
 
