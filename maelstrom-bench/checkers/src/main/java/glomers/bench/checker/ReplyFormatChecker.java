@@ -20,11 +20,9 @@ public final class ReplyFormatChecker implements Checker {
     for (Operation operation : history) {
       if (operation.errorKind() == ErrorKind.MALFORMED_REPLY) {
         String text = "%s's reply to %s is malformed: %s";
-        // A client assigns keys to itself, and sends the node only this request to do so.
-        String request =
-            operation.function().equals("assign") ? "list_committed_offsets" : operation.function();
+
         anomalies
-            .add(MALFORMED_REPLY, text, operation.node(), request, operation.failure())
+            .add(MALFORMED_REPLY, text, operation.node(), operation.name(), operation.failure())
             .shownBy(operation);
       }
     }

@@ -6,7 +6,7 @@ public enum Rule {
   MAELSTROM(""),
   /**
    * Only the bench reports the finding. Maelstrom's checker throws an exception on such a history,
-   * so its verdict is unknown regardless of other anomalies.
+   * so the verdict by its rules is unknown, unless the history also breaks one of those rules.
    */
   BREAKS_MAELSTROM("Maelstrom's checker crashes on it"),
   /** Only the bench reports the finding. Maelstrom accepts the history. */

@@ -149,7 +149,7 @@ public record StallChecker(
     return new Anomaly(
         STALLED,
         words.formatted(
-            stall.function(),
+            unanswered.stream().findFirst().map(Operation::name).orElse(stall.function()),
             time,
             PlainText.list(List.copyOf(stall.period().nodes()), MAX_NODES_NAMED)),
         unanswered);

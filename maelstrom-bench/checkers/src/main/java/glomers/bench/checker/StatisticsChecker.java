@@ -38,7 +38,7 @@ public record StatisticsChecker(Set<String> mayAlwaysFail, Predicate<Operation> 
             AnomalyType type = maelstroms.isEmpty() ? OURS_NEVER_OK : NEVER_OK;
             String text = "no %2$s operation succeeded (%1$d attempted); first failure: %3$s";
             anomalies
-                .add(type, text, checked.size(), function, all.getFirst().failure())
+                .add(type, text, checked.size(), all.getFirst().name(), all.getFirst().failure())
                 .shownBy(all.getFirst());
           }
         });

@@ -83,11 +83,10 @@ public record Verdict(
     return switch (rules) {
       case ALL -> outcome(!anomalies.isEmpty(), undecided.isPresent());
       case MAELSTROM ->
-          breaks(Rule.BREAKS_MAELSTROM)
-              ? Outcome.UNKNOWN
-              : outcome(
-                  breaks(Rule.MAELSTROM),
-                  undecided.filter(one -> one.rule() == Rule.MAELSTROM).isPresent());
+          outcome(
+              breaks(Rule.MAELSTROM),
+              breaks(Rule.BREAKS_MAELSTROM)
+                  || undecided.filter(one -> one.rule() == Rule.MAELSTROM).isPresent());
     };
   }
 

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  * @param errorKind why it did not succeed; {@link ErrorKind#NONE} if it did
  * @param error a description of the error; empty if it succeeded
  * @param finalRound its round in the final phase, counted from 1; 0 if it was invoked before that
- *     phase, which begins after all faults have ended
+ *     phase, which begins after all faults have ended. See also {@link #RECOVERY_ROUND}
  */
 public record Operation(
     int index,
@@ -40,6 +40,12 @@ public record Operation(
     ErrorKind errorKind,
     String error,
     int finalRound) {
+
+  /**
+   * The round of the operations that only test whether a cluster has recovered: a final read that
+   * was repeated later, and the probes that follow the final reads.
+   */
+  public static final int RECOVERY_ROUND = 3;
 
   /**
    * Creates an operation with default details: a failure has the error kind {@link
@@ -158,8 +164,21 @@ public record Operation(
    * n1, 0.5 s}.
    */
   public String legend() {
-    String asked = function.equals("txn") ? "T" + index : function;
-    return (isFinal() ? "final " : "") + asked + " at " + node + ", " + began();
+    String asked = function.equals("txn") ? "T" + index : name();
+    String phase = isRecovery() ? "recovery " : isFinal() ? "final " : "";
+    return phase + asked + " at " + node + ", " + began();
+  }
+
+  /**
+   * Returns the operation's name for a reader. That is its function, unless the node knows the
+   * operation by another name. A Kafka client assigns keys to itself, for example, and the node
+   * receives only {@code list_committed_offsets}.
+   */
+  public String name() {
+    if (!function.equals("assign") || !input.has("keys")) {
+      return function;
+    }
+    return input.path("seekToBeginning").asBoolean(false) ? "seek" : "list_committed_offsets";
   }
 
   /** Formats the error, followed by the {@link #legend}. */
@@ -173,6 +192,11 @@ public record Operation(
    */
   public boolean isFinal() {
     return finalRound > 0;
+  }
+
+  /** Returns whether the operation belongs to the {@link #RECOVERY_ROUND}. */
+  public boolean isRecovery() {
+    return finalRound == RECOVERY_ROUND;
   }
 
   public boolean isOk() {

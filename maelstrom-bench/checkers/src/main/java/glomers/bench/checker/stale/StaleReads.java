@@ -69,7 +69,7 @@ public final class StaleReads {
         side.nodes().size() == 1
             ? side.names() + " had been up"
             : PlainText.list(List.copyOf(side.nodes()), MAX_NODES_NAMED) + " had been connected";
-    String name = read.function().equals("txn") ? "transaction T" + read.index() : read.function();
+    String name = read.function().equals("txn") ? "transaction T" + read.index() : read.name();
     String words =
         "%s's %s at %s %s; %s since %s"
             .formatted(

@@ -132,7 +132,7 @@ final class StaleLogCheckerTest {
     assertThat(found(committed + "4001-4002 p2@n1 rewind k -> k@0")).isEmpty();
     assertThat(found(committed + "4001-4002 p2@n1 assign k -> k@4"))
         .containsExactly(
-            "n1's assign at 4.001 s returned committed offset 4 for key k, although n0 had acknowledged a commit of offset 5 at 1.001 s; n0, n1 and n2 had been connected since 0 s");
+            "n1's list_committed_offsets at 4.001 s returned committed offset 4 for key k, although n0 had acknowledged a commit of offset 5 at 1.001 s; n0, n1 and n2 had been connected since 0 s");
   }
 
   @Test
