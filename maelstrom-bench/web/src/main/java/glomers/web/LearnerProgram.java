@@ -160,7 +160,7 @@ final class LearnerProgram {
         Json.object().put("cause", cause(run)).put("report", report.replaceAll("(?m)^  ", ""));
     shrunk.ifPresent(small -> json.put("size", small.headline()));
     Plan plan = run.record().plan().orElseThrow();
-    if (plan.options().nodes().size() <= PlayApp.MAX_NODES && !run.record().isAbortedStorm()) {
+    if (plan.options().nodes().size() <= PlayApp.MAX_NODES && !run.record().isRunaway()) {
       json.putObject("replay")
           .put("nodeCount", plan.options().nodes().size())
           .put(

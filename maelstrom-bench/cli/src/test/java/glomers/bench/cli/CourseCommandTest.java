@@ -162,6 +162,17 @@ final class CourseCommandTest {
   }
 
   @Test
+  void a_quick_run_that_fails_says_that_the_course_passes_also_in_a_table() throws IOException {
+    writeCounter(0, 5);
+    String options = " --simulate --node-count 1 --time-limit 1 --rate 3 --no-shrink";
+
+    assertThat(List.of(run("4" + options).out(), run("all" + options).out()))
+        .allSatisfy(out ->
+            assertThat(out)
+                .containsSubsequence("4 fails in a quick run", "may show this bug only rarely"));
+  }
+
+  @Test
   @Tag("thorough")
   void a_failure_is_explained_even_if_the_simulator_refuses_another_seed() throws IOException {
     assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
@@ -259,8 +270,7 @@ final class CourseCommandTest {
 
   @Test
   @Tag("thorough")
-  void after_a_message_storm_in_simulation_the_verdict_comes_from_real_processes()
-      throws IOException {
+  void a_message_storm_has_no_verdict_and_names_the_command_that_goes_on() throws IOException {
     Files.writeString(
         repository.resolve("Echo.java"),
         """
@@ -276,10 +286,13 @@ final class CourseCommandTest {
           });
         }
         """);
-    assertThat(run("1 --no-quick --no-shrink --time-limit 2").out())
+    BenchCli bench = run("1 --simulate");
+
+    assertThat(bench.out())
         .containsSubsequence(
-            "  Message storm", "as processes, which can change your files;", "as processes in");
-    assertThat(run("1 --rules all --no-quick --no-shrink").out()).contains("\nINVALID  1 fails");
+            "\nUNKNOWN  1 has no verdict", "1 node, 1 operation", "Message storm", "budget of work")
+        .containsPattern("Processes have no budget: .* 1 -C \\S+ --store \\S+ --processes\n");
+    assertThat(bench.status()).isEqualTo(2);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package glomers.bench.page;
 
 import static glomers.bench.text.PlainText.label;
+import static java.util.function.Predicate.not;
 
 import glomers.bench.checker.SetChecker;
 import glomers.bench.checker.SetChecker.StableValue;
@@ -90,7 +91,8 @@ final class PageData {
                 "index", Operation::index,
                 "process", Operation::process,
                 "node", Operation::node,
-                "function", Operation::function,
+                "function",
+                    operation -> (operation.isRecovery() ? "recovery " : "") + operation.name(),
                 "input", operation -> brief(operation.input()),
                 "invokedNanos", Operation::invokedNanos,
                 "outcome", operation -> label(operation.outcome()),
@@ -102,7 +104,7 @@ final class PageData {
     data.put(
         "stable",
         columns(
-            valuesEverywhere(run.history()),
+            valuesEverywhere(run.history().stream().filter(not(Operation::isRecovery)).toList()),
             Map.of(
                 "value", stable -> brief(stable.value()),
                 "knownNanos", StableValue::knownNanos,

@@ -178,7 +178,7 @@ public record RunFolder(Path path) {
   String write(RunRecord run) throws IOException {
     String[] hash = new String[1];
     write(HISTORY, out -> hash[0] = HistoryWriter.write(run.history(), out));
-    write("history.edn", out -> EventWriter.write(run.history(), out));
+    write("history.edn", out -> EventWriter.write(run.checkedHistory(), out));
     write(FAULTS, out -> HistoryWriter.writeFaults(run.faults(), out));
     write(MESSAGES, out -> HistoryWriter.writeMessages(run.messages(), out));
     write(TIMED_LOGS, out -> HistoryWriter.writeLogs(run.logs().lines(), out));

@@ -6,6 +6,7 @@ import static glomers.bench.options.Setting.DUPLICATE;
 import static glomers.bench.options.Setting.KEY_COUNT;
 import static glomers.bench.options.Setting.LATENCY;
 import static glomers.bench.options.Setting.LOSS;
+import static glomers.bench.options.Setting.MAX_WRITES_PER_KEY;
 import static glomers.bench.options.Setting.MODELS;
 import static glomers.bench.options.Setting.NEMESIS;
 import static glomers.bench.options.Setting.NEMESIS_INTERVAL;
@@ -61,6 +62,17 @@ public record Challenge(
   private static final int PARTITION_SEEDS = 2;
 
   /**
+   * Fills a dozen keys with a dozen values each, which exposes storage keys that join two numbers
+   * without a separator, and numbers that are sorted as strings.
+   */
+  private static final Settings MANY_KEYS =
+      PROTOCOL
+          .with(RATE, 400)
+          .with(KEY_COUNT, 1)
+          .with(MAX_WRITES_PER_KEY, 12)
+          .with(NEMESIS, Set.of());
+
+  /**
    * Keeps one partition in place until after the last of a few writes, which exposes a node that
    * resends only when it has further updates.
    */
@@ -113,6 +125,9 @@ public record Challenge(
     }
     if (toleratesPartitions()) {
       changes.addAll(Collections.nCopies(PARTITION_SEEDS, PARTITIONS));
+    }
+    if (kind.hasKeyPool()) {
+      changes.add(MANY_KEYS);
     }
     return changes.stream().map(change -> shortened(given, change)).toList();
   }

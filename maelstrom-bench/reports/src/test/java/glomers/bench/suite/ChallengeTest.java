@@ -4,10 +4,19 @@ import static glomers.bench.options.Setting.NEMESIS;
 import static glomers.bench.options.Setting.NODE_COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.history.Operation;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests which runs check a challenge. */
 final class ChallengeTest {
@@ -29,9 +38,32 @@ final class ChallengeTest {
       List<Settings> runs = challenge.quickRuns(Settings.NONE);
       assertThat(runs)
           .allMatch(run -> run.number(NODE_COUNT) == challenge.hardest().number(NODE_COUNT));
-      assertThat(runs.getLast().has(NEMESIS))
+      assertThat(runs.stream().anyMatch(run -> !run.get(NEMESIS).orElse(Set.of()).isEmpty()))
           .isEqualTo(challenge.hardest().has(NEMESIS) || challenge.id().matches("3[de]"));
     }
+  }
+
+  @Test
+  void a_quick_run_of_a_log_has_keys_and_offsets_with_two_digits() {
+    ProgramSource log =
+        SmallNode.program(node -> {
+          Map<JsonNode, Integer> lengths = new HashMap<>();
+          node.on(
+              "send",
+              send -> send.reply("offset", lengths.merge(send.get("key"), 1, Integer::sum) - 1));
+          node.on("poll", poll -> poll.reply("msgs", Map.of()));
+          node.on("list_committed_offsets", list -> list.reply("offsets", Map.of()));
+        });
+    TestOptions options = challenge("5a").quickRuns(Settings.NONE).getLast().toOptions();
+
+    List<Operation> history = new SeedTest(options, log, List.of()).run(RunObserver.NONE).history();
+
+    assertThat(
+            history.stream()
+                .filter(one -> one.function().equals("send"))
+                .map(
+                    send -> send.input().get("key").asString() + "/" + send.output().get("offset")))
+        .contains("1/11", "11/1", "2/11", "12/1");
   }
 
   @Test

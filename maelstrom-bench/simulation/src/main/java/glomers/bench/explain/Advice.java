@@ -104,10 +104,18 @@ public record Advice(String sentence, Section section) {
               "Go's bufio.Scanner reads lines of at most 65,536 bytes by default, but a message may be longer.",
               Section.PROTOCOL);
       case NO_REPLY -> advice("Every request needs a reply or an error.", Section.ERRORS);
+      case REFUSED_COMMIT ->
+          advice(
+              "A client commits after each poll, and discards the messages if that commit fails.",
+              Section.LOGS);
       case STORM ->
           advice(
               "Messages multiply if nodes forward what they have already seen, reply to replies, or retry without a pause.",
               Section.FLOODING);
+      case GROWTH ->
+          advice(
+              "Messages grow if nodes keep duplicates, or resend everything that they have ever sent.",
+              Section.RETRIES);
       case NO_REPLICATION ->
           advice(
               "Nodes share no memory, so an update reaches another node only in a message.",
@@ -131,6 +139,10 @@ public record Advice(String sentence, Section section) {
               });
       case STALE_READ ->
           advice("Of the key-value services, only lin-kv rules out stale reads.", Section.SEQ_KV);
+      case SHARED_KEY ->
+          advice(
+              "Each entry of each log needs its own key in the store. Numbers that are joined without a separator can collide.",
+              Section.LIN_KV);
       case DELAY ->
           advice(
               "A message may arrive after a timeout, and after messages that were sent later.",

@@ -314,10 +314,10 @@ final class Causes {
         operations.size() > 2
             ? format("The %d operations", operations.size())
             : first.node().equals(last.node()) && first.function().equals(last.function())
-                ? format("Two %s operations at %s", first.function(), first.node())
+                ? format("Two %s operations at %s", first.name(), first.node())
                 : format(
                     "The %s at %s and the %s at %s",
-                    first.function(), first.node(), last.function(), last.node());
+                    first.name(), first.node(), last.name(), last.node());
     boolean overlap =
         operations.stream()
             .filter(one -> one != last)
@@ -338,7 +338,10 @@ final class Causes {
   private Optional<Explanation> earlyStart() {
     long gapNanos = GAPS_NANOS.getLast();
     Optional<Operation> first = run.operations().filter(one -> !one.isFinal()).findFirst();
-    if (first.isEmpty() || first.get().invokedNanos() >= gapNanos || !plan.faults().isEmpty()) {
+    if (first.isEmpty()
+        || first.get().invokedNanos() >= gapNanos
+        || !plan.faults().isEmpty()
+        || run.record().isRunaway()) {
       return Optional.empty();
     }
     Explanation fact =

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Explains a verdict. An explanation either names a cause that an experiment has confirmed, or
- * states what the run recorded. Nodes may encode their data in any way, so no explanation
- * interprets the contents of messages between nodes.
+ * states what the run recorded. Nodes may encode their data in any way, so no sentence depends on
+ * the meaning of a message between nodes.
  */
 public final class Explainer {
 
@@ -69,6 +69,19 @@ public final class Explainer {
     return explained(verdict, failed, cause, fact, isMinimal ? all : List.of());
   }
 
+  /** Describes the loop or the growth of messages that aborted a run, if there is one. */
+  public static Optional<String> runaway(RunRecord record) {
+    RecordedRun run = new RecordedRun(record);
+    Optional<Explanation> found =
+        record.isRunaway()
+            ? Storm.find(run)
+            : record
+                .failure()
+                .flatMap(failure -> ProtocolErrors.longMessage(run, failure))
+                .flatMap(message -> Growth.upTo(message, run));
+    return found.map(Explanation::sentence);
+  }
+
   /** Returns the first anomaly that replies had proved before a run was aborted. */
   public static Optional<Anomaly> anomalyBeforeAbort(RunVerdict verdict, RunRecord record) {
     return new FailedRun(new RecordedRun(record), verdict.anomalies()).anomalyBeforeAbort();
@@ -78,14 +91,18 @@ public final class Explainer {
       RunVerdict verdict,
       FailedRun failed,
       Optional<Explanation> cause,
-      Optional<Explanation> fact,
+      Optional<Explanation> found,
       List<Disturbance> needed) {
-    List<Explanation> explanations = Stream.concat(cause.stream(), fact.stream()).toList();
+    // An earlier wrong reply says more than any other fact, except the one that aborted the run.
+    Optional<Explanation> wrongReply = Facts.wrongReplyBeforeAbort(failed);
+    Optional<Explanation> fact = wrongReply.isPresent() ? Facts.ofAbort(failed.recorded()) : found;
+    List<Explanation> explanations =
+        Stream.of(cause, wrongReply, fact).flatMap(Optional::stream).toList();
     List<List<String>> sections =
         List.of(
             LogExcerpt.exception(failed, explanations),
             cause.isPresent() ? List.of() : MessageTable.lines(failed.recorded()),
-            LogExcerpt.of(failed, fact));
+            LogExcerpt.of(failed, wrongReply.or(() -> fact)));
     Evidence evidence =
         new Evidence(
             explanations,

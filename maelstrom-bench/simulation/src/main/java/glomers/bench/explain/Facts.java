@@ -6,7 +6,9 @@ import glomers.bench.history.Operation;
 import glomers.bench.run.Event;
 import glomers.bench.run.Explanation;
 import glomers.bench.run.Explanation.Topic;
+import glomers.bench.run.WrongReplies;
 import glomers.bench.text.Seconds;
+import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,12 +40,11 @@ final class Facts {
   static Optional<Explanation> find(FailedRun failed) {
     Facts facts = new Facts(failed);
     RecordedRun run = failed.recorded();
-    return facts
-        .wrongReplyBeforeAbort()
-        .or(() -> ProtocolErrors.ofAbortedRun(run))
+    return ofAbort(run)
         .or(() -> Optional.of(run).filter(_ -> failed.isAboutAvailability()).flatMap(Storm::find))
         .or(facts::stuckCas)
         .or(() -> Onset.of(failed))
+        .or(facts::refusedCommits)
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
         .or(facts::overwrite)
@@ -59,14 +60,19 @@ final class Facts {
     return find(failed).or(facts::staleRead).or(facts::lastMessageDropped);
   }
 
-  private Optional<Explanation> wrongReplyBeforeAbort() {
+  /** Returns the event that aborted a run, if the reason for the abort does not show it. */
+  static Optional<Explanation> ofAbort(RecordedRun run) {
+    return run.record().isRunaway() ? Storm.find(run) : ProtocolErrors.ofAbortedRun(run);
+  }
+
+  static Optional<Explanation> wrongReplyBeforeAbort(FailedRun failed) {
     return failed
         .anomalyBeforeAbort()
         .map(anomaly ->
             new Explanation(
                 Topic.OTHER,
                 anomaly.reason(),
-                FailedRun.operations(anomaly).reversed().stream()
+                WrongReplies.evidence(anomaly).reversed().stream()
                     .limit(Tracer.MAX_REQUIRED_OPERATIONS)
                     .<Event>map(Event.Invoked::new)
                     .toList()));
@@ -107,6 +113,25 @@ final class Facts {
         one -> one.node().equals(message.src()) && RecordedRun.isDuring(one, message.sentNanos()));
   }
 
+  /** Reports that no commit succeeded, which the history shows only as polls that failed. */
+  private Optional<Explanation> refusedCommits() {
+    List<Message> commits =
+        run.messages()
+            .filter(one -> one.isFromClient() && one.type().equals("commit_offsets"))
+            .toList();
+    if (commits.isEmpty()
+        || !run.isComplete()
+        || !commits.stream().allMatch(one -> one.reply().filter(Message::isError).isPresent())) {
+      return Optional.empty();
+    }
+    Message first = commits.getFirst();
+    String sentence =
+        format(
+            "%s, which replied %s. All %,d commit_offsets requests got an error.",
+            first.asSent(), first.reply().orElseThrow().text(), commits.size());
+    return Optional.of(new Explanation(Topic.REFUSED_COMMIT, sentence, List.of(first.event())));
+  }
+
   /** Reports a cluster in which an anomaly spans nodes that never communicated. */
   private Optional<Explanation> noMessages() {
     boolean isSilent =
@@ -133,13 +158,20 @@ final class Facts {
         > 1;
   }
 
+  /** Finds a write to a service that destroyed data on which the wrong reply depends. */
   private Optional<Explanation> overwrite() {
+    if (failed.anomaly().isEmpty() || failed.isAboutAvailability() || run.kvAccesses().isEmpty()) {
+      return Optional.empty();
+    }
+    Provenance provenance = Provenance.of(run, failed.anomaly().get(), failed.endNanos());
+    // A register's value is meant to be replaced, but a message in a log is not.
+    boolean isLog = WorkloadKind.of(run.record().options()) == WorkloadKind.KAFKA;
     return run.kvAccesses().stream()
-        .filter(one -> one.request().sentNanos() <= failed.endNanos() && one.isOverwrite())
+        .filter(one -> one.isOverwrite() && provenance.dependsOn(one.request()))
         .filter(one -> isWhileClientWaits(one.request(), run.operations()))
         .findFirst()
-        .filter(_ -> !failed.isAboutAvailability())
-        .map(KvAccess::explainOverwrite);
+        .map(KvAccess::explainOverwrite)
+        .or(() -> provenance.replacement().filter(_ -> isLog));
   }
 
   /** Finds a stale result of a node's last read of a key during the operation that went wrong. */

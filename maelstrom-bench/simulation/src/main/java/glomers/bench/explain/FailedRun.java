@@ -4,10 +4,8 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.WrongReplies;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -32,17 +30,7 @@ record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
 
   /** Returns the operations that show the decisive anomaly. */
   List<Operation> operations() {
-    return anomaly().map(FailedRun::operations).orElse(List.of());
-  }
-
-  /**
-   * Returns the operations that show an anomaly. In a history that is not linearizable, that is the
-   * operation that cannot be ordered.
-   */
-  static List<Operation> operations(Anomaly anomaly) {
-    return anomaly.operations().stream()
-        .filter(one -> anomaly.noOrder().stream().allMatch(gap -> gap.unplaced() == one.index()))
-        .toList();
+    return anomaly().map(WrongReplies::evidence).orElse(List.of());
   }
 
   /** Returns when the last operation that shows the decisive anomaly completed. */
@@ -71,38 +59,19 @@ record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
   }
 
   /**
-   * Returns the time by which incorrect replies had proved an anomaly. Returns empty if the anomaly
-   * concerns availability, or became evident only at the end of the run.
-   */
-  static OptionalLong establishedNanos(Anomaly anomaly) {
-    if (!WrongReplies.prove(anomaly)) {
-      return OptionalLong.empty();
-    }
-    return operations(anomaly).stream()
-        .filter(WrongReplies::isEvidence)
-        .mapToLong(Operation::completedNanos)
-        .max();
-  }
-
-  /**
-   * Returns the first anomaly that replies had proved before the run was aborted. The history of
-   * such a run lacks the operations that were still in progress, and their effects would look like
-   * anomalies. An anomaly therefore counts only if it precedes all of those operations.
+   * Returns the first anomaly that counts, and that replies had proved before the run was aborted.
+   * Earlier releases did not record the operations that were still in progress, whose effects look
+   * like anomalies. An anomaly therefore has to precede every request without an operation.
    */
   Optional<Anomaly> anomalyBeforeAbort() {
-    if (!isAborted() || anomalies.isEmpty() || !recorded.isComplete()) {
-      return Optional.empty();
-    }
-    long openNanos =
-        recorded
-            .messages()
-            .filter(one -> one.isFromClient() && !one.isSetup())
-            .filter(one -> recorded.operationOf(one).isEmpty())
-            .mapToLong(Message::sentNanos)
-            .findFirst()
-            .orElse(Long.MAX_VALUE);
-    return anomalies.stream()
-        .filter(one -> establishedNanos(one).orElse(Long.MAX_VALUE) < openNanos)
-        .min(Comparator.comparingLong(one -> establishedNanos(one).orElseThrow()));
+    RunRecord record = recorded.record();
+    return WrongReplies.beforeAbort(record, anomalies, record.options().demands().rules())
+        .filter(anomaly ->
+            recorded
+                .messages()
+                .filter(one -> one.isFromClient() && !one.isSetup())
+                .takeWhile(
+                    one -> one.sentNanos() <= WrongReplies.provenNanos(anomaly).orElseThrow())
+                .allMatch(one -> recorded.operationOf(one).isPresent()));
   }
 }

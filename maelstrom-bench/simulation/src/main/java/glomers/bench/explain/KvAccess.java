@@ -83,16 +83,21 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
   }
 
   /** Returns the value in the reply to a read; empty if the key did not exist. */
-  private static Optional<JsonNode> returned(Message read) {
+  static Optional<JsonNode> returned(Message read) {
     return read.reply().filter(_ -> hasReply(read, "read_ok")).map(one -> one.body().path("value"));
   }
 
-  private Optional<JsonNode> latest() {
+  Optional<JsonNode> latest() {
     return lastWrite.flatMap(KvAccess::written);
   }
 
   boolean isRead() {
     return isRead(request);
+  }
+
+  /** Returns the sender's read of the key that preceded this request. */
+  Optional<Message> ownRead() {
+    return lastOwnAccess.filter(KvAccess::isRead);
   }
 
   boolean isFailedCas() {
@@ -155,6 +160,35 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
             read.when(),
             text(returned(read))),
         List.of(request.event(), other.event(), read.event()));
+  }
+
+  /**
+   * Describes this write as the replacement of the previous one.
+   *
+   * @param prompt the request that the writer was handling
+   * @param otherPrompt the request that the previous writer was handling
+   */
+  Explanation explainReplacement(Optional<Message> prompt, Optional<Message> otherPrompt) {
+    Message other = lastWrite.orElseThrow();
+    List<Message> prompts = Stream.concat(prompt.stream(), otherPrompt.stream()).toList();
+    long logs =
+        prompts.stream()
+            .map(one -> one.body().path("key"))
+            .filter(JsonNode::isString)
+            .distinct()
+            .count();
+    return new Explanation(
+        logs > 1 ? Topic.SHARED_KEY : Topic.RACE,
+        format(
+            "%s wrote %s to %s%s, which replaced the %s that %s had written there%s.",
+            request.src(),
+            text(written(request)),
+            location(),
+            request.when(),
+            text(latest()),
+            other.src(),
+            whenEarlier(other)),
+        Stream.concat(Stream.of(request, other), prompts.stream()).map(Message::event).toList());
   }
 
   /** Returns when a write was sent that took effect before this request. */

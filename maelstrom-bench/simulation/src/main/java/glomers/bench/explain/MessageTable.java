@@ -124,6 +124,7 @@ final class MessageTable {
     private final FieldSummary fields = new FieldSummary();
     private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
     private long count;
+    private long recoveryCount;
     private long undeliveredReplies;
 
     Row(Message first, String destRole) {
@@ -133,6 +134,7 @@ final class MessageTable {
 
     void add(Message message) {
       count++;
+      recoveryCount += run.isRecovery(message) ? 1 : 0;
       senders.add(message.src());
       receivers.add(message.dest());
       if (!message.isFromClient()) { // the fields of the bench's own requests are of no interest
@@ -207,7 +209,11 @@ final class MessageTable {
     String outcomes() {
       List<Outcome> sorted =
           outcomes.values().stream().sorted(Comparator.comparing(one -> -one.count)).toList();
-      return format("%,d sent%s: ", count, fields.toString().isEmpty() ? "" : " (" + fields + ")")
+      String details =
+          recoveryCount > 0
+              ? format("%,d of them to probe recovery", recoveryCount)
+              : fields.toString();
+      return format("%,d sent%s: ", count, details.isEmpty() ? "" : " (" + details + ")")
           + sorted.stream()
               .limit(MAX_OUTCOMES)
               .map(one -> one.describe(receivers))

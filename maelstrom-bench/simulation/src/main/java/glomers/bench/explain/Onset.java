@@ -4,6 +4,7 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.run.Explanation;
 import glomers.bench.run.Explanation.Topic;
+import glomers.bench.run.WrongReplies;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
     long establishedNanos =
         failed
             .anomaly()
-            .map(anomaly -> FailedRun.establishedNanos(anomaly).orElse(Long.MAX_VALUE))
+            .map(anomaly -> WrongReplies.provenNanos(anomaly).orElse(Long.MAX_VALUE))
             .orElse(Long.MAX_VALUE);
     return Stream.concat(missingReply.stream(), rejectedType(run).stream())
         .filter(onset -> onset.timeNanos <= establishedNanos && !onset.distractsFromCrash(run))

@@ -40,7 +40,7 @@ final class OperationText {
             .filter(one -> one.function().equals("send") && one.isOk())
             .map(one -> one.output().path("offset").asLong(0))
             .toList();
-    this.subjects = Subjects.of(anomaly.subject());
+    this.subjects = Subjects.of(anomaly);
     this.keys = subjects.keys();
   }
 
@@ -106,14 +106,18 @@ final class OperationText {
 
   /** Returns the result of a successful operation, or the reason why it failed. */
   private static String end(Operation operation, String answer) {
-    return operation.isOk()
-        ? answer
-        : switch (operation.errorKind()) {
-          case NONE, OTHER ->
-              operation.outcome() == Outcome.FAIL ? ", failed" : ", outcome unknown";
-          case REFUSED, CRASHED -> ", " + JsonSummary.cut(operation.error(), MAX_ERROR_CHARS);
-          default -> ", " + PlainText.label(operation.errorKind()).replace('-', ' ');
-        };
+    if (operation.isOk()) {
+      return answer;
+    }
+    String error = ", " + JsonSummary.cut(operation.error(), MAX_ERROR_CHARS);
+    if (operation.error().matches("(?s)its \\w+ request failed: .*")) {
+      return error; // it names the request that failed, which is not the operation's first
+    }
+    return switch (operation.errorKind()) {
+      case NONE, OTHER -> operation.outcome() == Outcome.FAIL ? ", failed" : ", outcome unknown";
+      case REFUSED, CRASHED -> error;
+      default -> ", " + PlainText.label(operation.errorKind()).replace('-', ' ');
+    };
   }
 
   private String answer(Operation operation, JsonNode asked, JsonNode answered) {

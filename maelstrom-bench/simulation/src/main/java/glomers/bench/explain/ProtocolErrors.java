@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Finds messages that violate Maelstrom's protocol, or that a common library cannot read. */
@@ -29,7 +30,10 @@ final class ProtocolErrors {
     return run.record()
         .failure()
         .flatMap(failure ->
-            misdirectedInit(run).or(() -> noOutput(run, failure)).or(() -> longLine(run, failure)));
+            misdirectedInit(run)
+                .or(() -> noOutput(run, failure))
+                .or(() ->
+                    longMessage(run, failure).map(one -> longLine(one, Growth.upTo(one, run)))));
   }
 
   private static Explanation about(Message message, String sentence) {
@@ -64,17 +68,23 @@ final class ProtocolErrors {
   }
 
   /** Finds a very long message that a node received after its last reply, before it exited. */
-  private static Optional<Explanation> longLine(RecordedRun run, Failure failure) {
+  static Optional<Message> longMessage(RecordedRun run, Failure failure) {
     return run.unansweredTail(failure.ended()).stream()
         .filter(one -> one.traced().json().length() > SCANNER_LIMIT)
-        .findFirst()
-        .map(one ->
-            new Explanation(
-                Topic.LONG_LINE,
-                format(
-                    "After its last reply, %s received %s, a message of %,d characters.",
-                    one.dest(), one.asReceived(), one.traced().json().length()),
-                List.of(one.event())));
+        .findFirst();
+  }
+
+  private static Explanation longLine(Message message, Optional<Explanation> growth) {
+    String sentence =
+        format(
+            "After its last reply, %s received %s, a message of %,d characters.",
+            message.dest(), message.asReceived(), message.traced().json().length());
+    return new Explanation(
+        Topic.LONG_LINE,
+        Onset.text(
+            Stream.concat(Stream.of(sentence), growth.map(Explanation::sentence).stream())
+                .toList()),
+        growth.map(Explanation::events).orElse(List.of(message.event())));
   }
 
   /** Finds messages without a type, unless their receivers handle such messages successfully. */

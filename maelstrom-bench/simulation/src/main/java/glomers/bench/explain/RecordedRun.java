@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,13 +23,16 @@ final class RecordedRun {
   private static final long MIN_TIMEOUT_NANOS = 1_000_000_000;
 
   private final RunRecord result;
+  private List<Operation> operations;
   private List<Message> messages;
   private List<KvAccess> kvAccesses;
+  private Map<Message, KvAccess> accessesByRequest;
   private Map<String, List<Message>> bySender;
   private Map<String, List<Message>> byReceiver;
   private Map<String, List<Operation>> byClient;
   private Set<String> answeredRequests;
   private Set<Message> retries;
+  private Long firstRecoveryNanos;
 
   RecordedRun(RunRecord result) {
     this.result = result;
@@ -38,8 +42,12 @@ final class RecordedRun {
     return result;
   }
 
+  /** Returns the operations that the checkers saw. */
   Stream<Operation> operations() {
-    return result.history().stream();
+    if (operations == null) {
+      operations = result.checkedHistory();
+    }
+    return operations.stream();
   }
 
   /** Returns the successful operations of one function. */
@@ -76,6 +84,31 @@ final class RecordedRun {
               .collect(Collectors.groupingBy(Message::dest));
     }
     return byReceiver.getOrDefault(node, List.of());
+  }
+
+  /** Returns the messages that a node had sent by the given time, latest first. */
+  List<Message> sentUntil(String node, long nanos) {
+    return until(sentBy(node), Message::sentNanos, nanos);
+  }
+
+  /** Returns the messages that a node had received by the given time, latest first. */
+  List<Message> receivedUntil(String node, long nanos) {
+    return until(receivedBy(node), Message::arrivedNanos, nanos);
+  }
+
+  private static List<Message> until(
+      List<Message> sorted, ToLongFunction<Message> time, long nanos) {
+    int low = 0;
+    int high = sorted.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (time.applyAsLong(sorted.get(middle)) <= nanos) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return sorted.subList(0, low).reversed();
   }
 
   /** Returns the messages that a node received after it sent its last reply. */
@@ -208,6 +241,34 @@ final class RecordedRun {
     return kvAccesses;
   }
 
+  /** Returns a request's access to a key-value service; empty if the request did not reach one. */
+  Optional<KvAccess> accessOf(Message request) {
+    if (accessesByRequest == null) {
+      accessesByRequest =
+          kvAccesses().stream().collect(Collectors.toMap(KvAccess::request, one -> one));
+    }
+    return Optional.ofNullable(accessesByRequest.get(request));
+  }
+
+  /** Returns whether a client sent a request as part of a recovery operation. */
+  boolean isRecovery(Message request) {
+    return request.isFromClient()
+        && request.sentNanos() >= firstRecoveryNanos()
+        && operationOf(request).filter(Operation::isRecovery).isPresent();
+  }
+
+  private long firstRecoveryNanos() {
+    if (firstRecoveryNanos == null) {
+      firstRecoveryNanos =
+          result.history().stream()
+              .filter(Operation::isRecovery)
+              .mapToLong(Operation::invokedNanos)
+              .min()
+              .orElse(Long.MAX_VALUE);
+    }
+    return firstRecoveryNanos;
+  }
+
   /** Returns whether a message repeats a client's earlier request, possibly to another node. */
   boolean isRetry(Message message) {
     if (retries == null) {
@@ -224,7 +285,8 @@ final class RecordedRun {
   /** Returns the operation during which a client sent a message; empty if the history has none. */
   Optional<Operation> operationOf(Message request) {
     if (byClient == null) {
-      byClient = operations().collect(Collectors.groupingBy(one -> "c" + one.process()));
+      byClient =
+          result.history().stream().collect(Collectors.groupingBy(one -> "c" + one.process()));
     }
     return byClient.getOrDefault(request.src(), List.of()).stream()
         .filter(one -> isDuring(one, request.sentNanos()))

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import glomers.bench.run.Event;
 import glomers.bench.run.Explanation;
 import glomers.bench.run.Explanation.Topic;
 import glomers.bench.text.PlainText;
@@ -22,14 +23,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Describes the messages that make up a message storm. */
+/** Describes the loop or the repetition that makes up a message storm. */
 final class Storm {
 
   /** The minimum messages per operation for a storm, which is the limit of challenge 3d. */
   private static final long MIN_PER_OPERATION = 30;
 
   private static final int MIN_REPEATS = 20;
-  private static final int MIN_REPLY_CHAIN = 10;
+  private static final int MIN_CHAIN = 10;
+  private static final int MAX_SHOWN_LAP = 4;
+
+  /** A loop is searched from this many messages, which are spread over the run. */
+  private static final int SAMPLES = 8;
+
+  /** The cause of a message is among this many messages that its sender received before it. */
+  private static final int MAX_CAUSES = 64;
+
+  /** A node reacts within this time for each node that competes for the processors. */
+  private static final long REACTION_NANOS_PER_NODE = 1_000_000;
+
   private static final int MIN_LATE_RESENDS = 5;
   private static final int MAX_NAMED_NODES = 4;
 
@@ -48,39 +60,129 @@ final class Storm {
   private Storm() {}
 
   private static boolean isChatty(RecordedRun run) {
-    return run.record().isAbortedStorm()
+    return run.record().isRunaway()
         || run.serverMessageCount() >= MIN_PER_OPERATION * Math.max(1, run.operations().count());
   }
 
   static Optional<Explanation> find(RecordedRun run) {
-    return isChatty(run) ? replyLoop(run).or(() -> repeats(run)) : Optional.empty();
+    if (!isChatty(run)) {
+      return Optional.empty();
+    }
+    return Optional.of(run)
+        .filter(_ -> run.record().isRunaway())
+        .flatMap(Growth::find)
+        .or(() -> loop(run))
+        .or(() -> repeats(run));
   }
 
-  /** Finds a long chain of immediate replies to replies in which the same payload recurs. */
-  private static Optional<Explanation> replyLoop(RecordedRun run) {
-    for (Message start : run.peerMessages().filter(one -> one.request().isEmpty()).toList()) {
-      List<Message> chain = new ArrayList<>(List.of(start));
-      while (chain.getLast().reply().isPresent()) {
-        chain.add(chain.getLast().reply().get());
-      }
-      long immediate =
-          IntStream.range(1, chain.size())
-              .filter(
-                  i -> chain.get(i).sentNanos() - chain.get(i - 1).arrivedNanos() < MIN_PAUSE_NANOS)
-              .count();
-      if (chain.size() >= MIN_REPLY_CHAIN
-          && 2 * immediate >= chain.size()
-          && chain.get(chain.size() - 3).payload().equals(chain.getLast().payload())) {
-        String sentence =
-            format(
-                "Message storm: %s, which replied %s. The two nodes then replied to each other's replies, in a chain of %,d messages.",
-                start.asSent(), chain.get(1).text(), chain.size());
-        return Optional.of(
-            new Explanation(
-                Topic.STORM, sentence, chain.stream().limit(3).map(Message::event).toList()));
+  /**
+   * Finds a long chain of messages, each of which its sender sent on receiving the previous one.
+   */
+  private static Optional<Explanation> loop(RecordedRun run) {
+    List<Message> messages = run.serverMessages().toList();
+    return IntStream.range(0, messages.isEmpty() ? 0 : SAMPLES)
+        .mapToObj(
+            sample -> messages.get((int) ((messages.size() - 1L) * (SAMPLES - sample) / SAMPLES)))
+        .map(last -> chainTo(last, run))
+        .filter(chain -> chain.size() >= MIN_CHAIN)
+        .flatMap(chain -> lap(chain, run).map(lap -> describe(lap, chain, run)).stream())
+        .findFirst();
+  }
+
+  /** Returns the messages that led to a message, in order, and that message. */
+  private static List<Message> chainTo(Message last, RecordedRun run) {
+    return Stream.iterate(Optional.of(last), Optional::isPresent, one -> cause(one.get(), run))
+        .map(Optional::orElseThrow)
+        .toList()
+        .reversed();
+  }
+
+  /**
+   * Returns the message to which a message was an immediate reaction. A busy node has several
+   * candidates, and a node with a timer has only coincidences. A candidate must therefore have the
+   * same payload. In a runaway run, the same type or the latest arrival is enough.
+   */
+  private static Optional<Message> cause(Message effect, RecordedRun run) {
+    if (effect.isFromClient() || effect.request().isPresent()) {
+      return effect
+          .request()
+          .filter(one -> effect.sentNanos() - one.arrivedNanos() < MIN_PAUSE_NANOS);
+    }
+    long maxNanos = REACTION_NANOS_PER_NODE * (run.record().options().nodes().size() + 1);
+    List<Message> recent =
+        run.receivedUntil(effect.src(), effect.sentNanos()).stream()
+            .limit(MAX_CAUSES)
+            .takeWhile(one -> effect.sentNanos() - one.arrivedNanos() < maxNanos)
+            .filter(one -> one.traced().id() < effect.traced().id())
+            .toList();
+    List<Message> alike = recent.stream().filter(one -> one.type().equals(effect.type())).toList();
+    JsonNode payload = effect.payload();
+    Stream<Message> others =
+        Stream.concat(alike.stream(), recent.stream().limit(1))
+            .filter(_ -> run.record().isRunaway());
+    return Stream.concat(alike.stream().filter(one -> one.payload().equals(payload)), others)
+        .findFirst();
+  }
+
+  /**
+   * Returns the first part of a chain that ends as it began. Unless the run was aborted, the
+   * payload must keep recurring too, because a long conversation can also make progress.
+   */
+  private static Optional<List<Message>> lap(List<Message> chain, RecordedRun run) {
+    Map<String, Long> counts =
+        chain.stream().collect(groupingBy(Storm::linkAndPayload, counting()));
+    boolean recurs =
+        2 * counts.values().stream().filter(count -> count == 1).count() < chain.size() / 2;
+    if (!recurs && !run.record().isRunaway()) {
+      return Optional.empty();
+    }
+    Map<String, Integer> indexes = new HashMap<>();
+    for (int index = 0; index < chain.size(); index++) {
+      Message message = chain.get(index);
+      String kind = recurs ? linkAndPayload(message) : message.link() + message.type();
+      if (indexes.putIfAbsent(kind, index) instanceof Integer first) {
+        return Optional.of(chain.subList(first, index + 1));
       }
     }
     return Optional.empty();
+  }
+
+  private static Explanation describe(List<Message> lap, List<Message> chain, RecordedRun run) {
+    Message first = lap.getFirst();
+    StringBuilder sentence =
+        new StringBuilder(
+            format(
+                "Message storm of %s: %s",
+                count(countOfType(first.type(), run), first.type() + " message"), first.asSent()));
+    List<Message> shown = lap.subList(0, Math.min(lap.size() - 1, MAX_SHOWN_LAP));
+    for (Message next : shown.subList(1, shown.size())) {
+      sentence.append(
+          next.request().isPresent()
+              ? format(", which replied %s", next.text())
+              : format(", which then sent %s to %s", next.text(), next.dest()));
+    }
+    sentence.append(
+        format(
+            ". %s, the loop began again, in a chain of %,d messages.",
+            shown.size() == lap.size() - 1
+                ? "With that"
+                : "After " + count(lap.size() - 1 - shown.size(), "more step"),
+            chain.size()));
+    List<Event> events = new ArrayList<>();
+    List<Message> before = chain.subList(0, chain.indexOf(first));
+    Stream.concat(before.stream().limit(1), before.reversed().stream().limit(2))
+        .distinct()
+        .map(Message::event)
+        .forEach(events::add);
+    shown.stream().map(Message::event).forEach(events::add);
+    events.add(lap.getLast().event("the loop begins again"));
+    return new Explanation(Topic.STORM, sentence.toString(), events);
+  }
+
+  private static long countOfType(String type, RecordedRun run) {
+    return run.serverMessages()
+        .filter(one -> one.type().equals(type) && !one.traced().isCopy())
+        .count();
   }
 
   /**
@@ -102,7 +204,7 @@ final class Storm {
                     .thenComparing(group -> -group.size()))
             .toList();
     long rapid = groups.stream().filter(Storm::areRapid).mapToLong(List::size).sum();
-    if (groups.isEmpty() || !run.record().isAbortedStorm() && 2 * rapid < messages.size()) {
+    if (groups.isEmpty() || !run.record().isRunaway() && 2 * rapid < messages.size()) {
       return Optional.empty();
     }
 

@@ -1,26 +1,101 @@
 package glomers.bench.explain;
 
-import glomers.bench.checker.Subject;
+import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Subject.Item;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.run.WrongReplies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Recognizes an anomaly's keys and values in the clients' requests and in the replies to them. */
+/** Recognizes an anomaly's keys and values in operations and in messages. */
 record Subjects(List<Item> items) {
 
   /** The maximum number of versions of keys that one trace follows. */
   private static final int MAX_VERSIONS = 4;
 
   /** Selects a few versions of keys, or a single value if the workload has no keys. */
-  static Subjects of(Subject subject) {
-    boolean hasKeys = subject.items().stream().anyMatch(item -> item.key().isPresent());
-    return new Subjects(subject.items().stream().limit(hasKeys ? MAX_VERSIONS : 1).toList());
+  static Subjects of(Anomaly anomaly) {
+    List<Item> items =
+        Stream.concat(observedVersion(anomaly).stream(), anomaly.subject().items().stream())
+            .distinct()
+            .toList();
+    boolean hasKeys = items.stream().anyMatch(item -> item.key().isPresent());
+    return new Subjects(items.stream().limit(hasKeys ? MAX_VERSIONS : 1).toList());
+  }
+
+  /** Returns the version of a register that a nonlinearizable read or cas observed. */
+  private static Optional<Item> observedVersion(Anomaly anomaly) {
+    return WrongReplies.evidence(anomaly).stream()
+        .filter(one -> anomaly.noOrder().isPresent() && one.isOk())
+        .filter(one -> Set.of("read", "cas").contains(one.function()) && one.input().size() == 2)
+        .map(one ->
+            Item.version(
+                one.input().get(0),
+                one.function().equals("cas") ? one.input().path(1).path(0) : one.output().path(1)))
+        .filter(item -> item.value().isPresent())
+        .findFirst();
+  }
+
+  /** Returns each item that has a value, by itself. */
+  Stream<Subjects> versions() {
+    return items.stream()
+        .filter(item -> item.value().isPresent())
+        .map(item -> new Subjects(List.of(item)));
+  }
+
+  /**
+   * Returns whether a message appears to carry one of the values. Nodes choose their own encodings,
+   * so a value counts as a number, as a field's name, and as a word of a string.
+   */
+  boolean hasValueIn(Message message) {
+    return values().anyMatch(value -> mentions(message, value, Character::isLetterOrDigit));
+  }
+
+  /** Returns whether a request has stored one of the values in a key-value service. */
+  boolean isStoredBy(Message request) {
+    return KvAccess.written(request)
+        .map(JsonNode::toString)
+        .filter(
+            text -> values().anyMatch(value -> mentions(text, value, Character::isLetterOrDigit)))
+        .isPresent();
+  }
+
+  private Stream<JsonNode> values() {
+    return items.stream().flatMap(item -> item.value().stream());
+  }
+
+  /** Returns whether a message has one of the keys, also within a name such as {@code log7}. */
+  boolean hasKeyIn(Message message) {
+    return items.stream()
+        .flatMap(item -> item.key().stream())
+        .anyMatch(key -> mentions(message, key, Character::isDigit));
+  }
+
+  private static boolean mentions(Message message, JsonNode value, IntPredicate continuesWord) {
+    // Searching the raw text first spares parsing most messages.
+    return message.traced().json().contains(JsonSummary.bare(value))
+        && mentions(message.payload().toString(), value, continuesWord);
+  }
+
+  private static boolean mentions(String text, JsonNode value, IntPredicate continuesWord) {
+    String word = JsonSummary.bare(value);
+    for (int at = word.isEmpty() ? -1 : text.indexOf(word);
+        at >= 0;
+        at = text.indexOf(word, at + 1)) {
+      int end = at + word.length();
+      if ((at == 0 || !continuesWord.test(text.charAt(at - 1)))
+          && (end == text.length() || !continuesWord.test(text.charAt(end)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the keys as strings, because checkers canonicalize numbers. */
@@ -37,7 +112,7 @@ record Subjects(List<Item> items) {
   }
 
   boolean isValue(JsonNode json) {
-    return items.stream().flatMap(item -> item.value().stream()).anyMatch(one -> isSame(one, json));
+    return values().anyMatch(one -> isSame(one, json));
   }
 
   /** Compares values, and ignores the padding that {@code --value-bytes} adds. */
@@ -59,6 +134,8 @@ record Subjects(List<Item> items) {
       // A node that returns "7" for 7 has invented a value, and that write is the one to compare.
       case "broadcast", "add" -> isValue(input) || isValue(Json.text(JsonSummary.bare(input)));
       case "send" -> isVersion(input.path("key"), input.path("msg"));
+      case "write" -> versions().anyMatch(one -> one.isVersion(input.path(0), input.path(1)));
+      case "cas" -> versions().anyMatch(one -> one.isVersion(input.path(0), input.path(1).path(1)));
       case "txn" ->
           input
               .valueStream()
@@ -66,6 +143,13 @@ record Subjects(List<Item> items) {
               .anyMatch(access -> isVersion(access.path(1), access.path(2)));
       default -> false;
     };
+  }
+
+  /** Returns whether an operation adds an element other than the {@link #element}. */
+  boolean isWriteOfAnother(Operation operation) {
+    return element().isPresent()
+        && Set.of("broadcast", "add").contains(operation.function())
+        && !isWrittenBy(operation);
   }
 
   private boolean isVersion(JsonNode key, JsonNode value) {

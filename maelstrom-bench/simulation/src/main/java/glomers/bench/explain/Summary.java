@@ -46,7 +46,7 @@ public final class Summary {
     List<String> lines = new ArrayList<>();
     lines.add(verdictLine(title, verdict, color));
     lines.addAll(findings(verdict, record, MAX_FINDING_LINES));
-    if (!verdict.validity().isFailure()) {
+    if (!verdict.hasSymptom()) {
       lines.addAll(metrics(verdict.results()));
     }
     return lines;
@@ -57,7 +57,7 @@ public final class Summary {
    * result exceeds the limit only if the failure needs more events than fit.
    */
   public static List<String> findings(RunVerdict verdict, RunRecord record, int maxLines) {
-    boolean isFailure = verdict.validity().isFailure();
+    boolean isFailure = verdict.hasSymptom();
     Trace trace = isFailure ? Tracer.of(verdict, record) : new Trace("", List.of(), List.of());
     List<String> advice =
         verdict.sentences(Diagnostic.Kind.ADVICE).stream().map("  hint          "::concat).toList();
@@ -80,9 +80,9 @@ public final class Summary {
       }
     }
     unlistedAnomalies(verdict)
-        .filter(_ -> lines.size() + trace.minLength() + advice.size() < maxLines)
+        .filter(_ -> lines.size() + trace.preferredLength() + advice.size() < maxLines)
         .ifPresent(lines::add);
-    CheckedModels.of(verdict, record.history())
+    CheckedModels.of(verdict, record.checkedHistory())
         .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
         .ifPresent(models -> lines.add("  model         " + models.describe()));
     int maxReasonLines = Math.max(maxLines - advice.size() - trace.minLength(), MIN_REASON_LINES);
@@ -98,7 +98,7 @@ public final class Summary {
     int length =
         Tracer.isOutlined(record) || trace.minLength() >= MAX_FINDING_LINES
             ? MAX_LONG_TRACE_LINES
-            : Math.max(2 * room / 3, room - verdict.evidence().lines().size());
+            : traceLength(trace, verdict, room);
     lines.addAll(
         Math.min(traceIndex, lines.size()),
         table(verdict).filter(table -> table.size() <= room).orElse(trace.text(length)).stream()
@@ -112,6 +112,24 @@ public final class Summary {
         .forEach(warning -> lines.add("  - " + warning));
     lines.addAll(advice);
     return lines;
+  }
+
+  /**
+   * Divides the free lines between a trace and the evidence. The path of a wrong value says more
+   * than the evidence, which explains missing replies and crashes better.
+   */
+  private static int traceLength(Trace trace, RunVerdict verdict, int room) {
+    boolean isWrongValue =
+        verdict
+            .decisiveAnomaly()
+            .filter(one -> one.operations().stream().anyMatch(Operation::isOk))
+            .isPresent();
+    int reserved =
+        verdict.evidence().sections().stream().limit(1).anyMatch(first -> first.size() == 1)
+            ? 1
+            : 0; // an exception
+    int share = isWrongValue ? Math.min(trace.preferredLength(), room - reserved) : 0;
+    return Math.max(Math.max(share, 2 * room / 3), room - verdict.evidence().lines().size());
   }
 
   /** Formats a reason as an item of a list. Its further lines are indented below it. */

@@ -32,9 +32,9 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
   public enum Relevance {
     /** An explanation is about the event, or the failure needs it. The line is always shown. */
     REQUIRED,
-    /** An operation or a fault that may have affected the anomaly. */
+    /** An operation or a fault that may have affected the anomaly, or a decisive source. */
     RELATED,
-    /** A message that a node sent or received while it handled an operation, or just after. */
+    /** A message on the way of the anomaly's data; see {@link Provenance}. */
     REACTION,
     BACKGROUND
   }
@@ -115,6 +115,13 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
     return required + notes.size() + (required < lines.size() ? 1 : 0);
   }
 
+  /** Returns the number of lines that {@link #text} needs to show everything but the background. */
+  int preferredLength() {
+    int relevant =
+        (int) lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
+    return relevant + notes.size() + (relevant < lines.size() ? 1 : 0);
+  }
+
   /**
    * Formats the trace and its notes. If they do not fit, the least relevant lines are left out. The
    * result exceeds the limit if the required lines alone do.
@@ -135,11 +142,15 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
     return text.stream().map(PlainText::line).toList();
   }
 
-  /** Returns the most relevant lines in their order, and prefers the earlier of equal ones. */
+  /**
+   * Returns the most relevant lines in their order, and prefers anomalous and then earlier ones.
+   */
   public List<Line> mostRelevant(int count) {
     return IntStream.range(0, lines.size())
         .boxed()
-        .sorted(Comparator.comparing(index -> lines.get(index).relevance))
+        .sorted(
+            Comparator.comparing((Integer index) -> lines.get(index).relevance)
+                .thenComparing(index -> !lines.get(index).isAnomalous))
         .limit(count)
         .sorted()
         .map(lines::get)

@@ -64,7 +64,7 @@ final class TraceBuilder {
   TraceBuilder(RecordedRun run, Anomaly anomaly) {
     this.run = run;
     this.anomaly = anomaly;
-    this.subjects = Subjects.of(anomaly.subject());
+    this.subjects = Subjects.of(anomaly);
     this.operationText = new OperationText(anomaly);
   }
 
@@ -149,7 +149,7 @@ final class TraceBuilder {
             "c" + operation.process(),
             Arrow.TO,
             operation.node(),
-            operationText.of(operation),
+            (operation.isRecovery() ? "recovery: " : "") + operationText.of(operation),
             withRemarks(flaw, requestRemarks.getOrDefault(operation, Set.of())),
             !flaw.isEmpty(),
             OptionalInt.of(operation.index()),
@@ -285,7 +285,8 @@ final class TraceBuilder {
   }
 
   private String text(Message message) {
-    return MessageText.of(message.body(), subjects::isIn);
+    String phase = run.isRecovery(message) ? "recovery: " : "";
+    return phase + MessageText.of(message.body(), subjects::isIn);
   }
 
   /** Folds many equal messages, and many similar ones of the same relevance. */

@@ -14,6 +14,7 @@ import glomers.bench.run.Evidence;
 import glomers.bench.run.FaultEvent;
 import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
+import glomers.bench.run.WrongReplies;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,13 +27,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
- * Selects the events of a trace. These are the events of the explanations, the operations that show
- * the anomaly, and some context: the faults at that time, and the messages that the nodes exchanged
- * around those operations. Messages are selected by their time and route, never by their contents.
- * For a tiny run, the context is the whole run.
+ * Selects the events of a trace: the events of the explanations, the operations that show the
+ * anomaly, the {@link Provenance} of their data, and the faults at that time. A tiny run also has
+ * all its other events as background.
  */
 public final class Tracer {
 
@@ -49,7 +48,6 @@ public final class Tracer {
   private static final int MAX_MESSAGES = 4;
   private static final int MAX_FAULTS = 6;
   private static final int MAX_NEAR_GAP = 5;
-  private static final long MAX_REJECTED_AGE_NANOS = 5_000_000_000L;
 
   private final RecordedRun run;
   private final Anomaly anomaly;
@@ -62,12 +60,12 @@ public final class Tracer {
   private Tracer(Anomaly anomaly, RecordedRun run) {
     this.run = run;
     this.anomaly = anomaly;
-    this.subjects = Subjects.of(anomaly.subject());
+    this.subjects = Subjects.of(anomaly);
     this.builder = new TraceBuilder(run, anomaly);
     this.endNanos =
         run.record().failure().isPresent() || anomaly.type().equals("unseen")
             ? Long.MAX_VALUE
-            : FailedRun.operations(anomaly).stream()
+            : WrongReplies.evidence(anomaly).stream()
                 .map(Operation::completedNanos)
                 .max(Long::compare)
                 .or(() ->
@@ -125,28 +123,26 @@ public final class Tracer {
     List<Operation> operations = addOperations();
     run.record().failure().ifPresent(failure -> addLastReceived(failure.ended()));
 
+    List<Message> sources = addSources(operations);
     List<Operation> ordinary = run.operations().filter(not(Operation::isFinal)).toList();
     boolean isTiny =
         ordinary.size() <= MAX_TINY_OPERATIONS
             && run.record().messages().size() <= MAX_TINY_MESSAGES;
     if (isTiny || isOutlined) {
-      List<Operation> earlier =
-          ordinary.stream().filter(one -> one.invokedNanos() <= endNanos).toList();
-      earlier.forEach(one -> builder.add(one, Relevance.RELATED));
+      ordinary.stream()
+          .filter(one -> one.invokedNanos() <= endNanos)
+          .forEach(one -> builder.add(one, Relevance.RELATED));
       run.record().faults().stream()
           .filter(event -> event.timeNanos() <= endNanos)
           .forEach(event -> builder.add(event, Relevance.RELATED));
       if (isOutlined) {
         addOutline();
-      } else {
-        addAllMessages(earlier, operations);
+      } else if (!run.record().isRunaway()) {
+        addAllMessages();
       }
     } else {
-      List<Message> messages = selectMessages(operations).toList();
-      messages.forEach(one -> builder.add(one.traced(), Relevance.REACTION));
-      selectFaults(operations, messages).forEach(one -> builder.add(one, Relevance.RELATED));
+      selectFaults(operations, sources).forEach(one -> builder.add(one, Relevance.RELATED));
     }
-
     List<String> notes =
         evidence.notes().isEmpty()
             ? List.of()
@@ -161,7 +157,7 @@ public final class Tracer {
    */
   private List<Operation> addOperations() {
     List<Operation> own =
-        FailedRun.operations(anomaly).stream().filter(not(this::isWriteOfAnother)).toList();
+        WrongReplies.evidence(anomaly).stream().filter(not(subjects::isWriteOfAnother)).toList();
     List<Operation> required =
         own.stream().noneMatch(Operation::isOk)
             ? own.stream().limit(MAX_FAILED_OPERATIONS).toList()
@@ -182,7 +178,6 @@ public final class Tracer {
         Stream.of(
                 required.stream(),
                 anomaly.noOrder().stream().flatMap(this::nearTheGap),
-                rejectedWrites(),
                 last(writes, MAX_WRITES).stream(),
                 own.stream().filter(Operation::isOk).limit(MAX_OPERATIONS),
                 lacking.values().stream().limit(MAX_WRITES))
@@ -192,13 +187,6 @@ public final class Tracer {
             .toList();
     all.forEach(one -> builder.add(one, Relevance.RELATED));
     return all;
-  }
-
-  /** Returns whether an operation adds an element other than the one that the trace follows. */
-  private boolean isWriteOfAnother(Operation operation) {
-    return subjects.element().isPresent()
-        && Set.of("broadcast", "add").contains(operation.function())
-        && !subjects.isWrittenBy(operation);
   }
 
   /** Returns whether a read lacks the anomaly's element, or is a poll for its unseen message. */
@@ -222,35 +210,6 @@ public final class Tracer {
     return anomaly.operations().stream().filter(one -> near.contains(one.index()));
   }
 
-  /**
-   * Selects the last writes that got a definite error although the nonlinearizable operation
-   * observed their value. The anomaly does not list them, because the checker assumes that such
-   * writes did not happen.
-   */
-  private Stream<Operation> rejectedWrites() {
-    if (anomaly.noOrder().isEmpty() || FailedRun.operations(anomaly).isEmpty()) {
-      return Stream.of();
-    }
-    Operation unplaced = FailedRun.operations(anomaly).getFirst();
-    boolean isCas = unplaced.function().equals("cas");
-    JsonNode observed = isCas ? unplaced.input().path(1).path(0) : unplaced.output().path(1);
-    List<Operation> rejected =
-        run.operations()
-            .filter(one -> one.outcome() == Operation.Outcome.FAIL)
-            .filter(one -> one.errorKind() == Operation.ErrorKind.REFUSED)
-            .filter(one -> one.invokedNanos() >= endNanos - MAX_REJECTED_AGE_NANOS)
-            .filter(one -> one.invokedNanos() <= endNanos)
-            .filter(one -> one.input().path(0).equals(unplaced.input().path(0)))
-            .filter(one -> !observed.isNull() && observed.equals(valueWritten(one)))
-            .toList();
-    return last(rejected, MAX_FAILED_OPERATIONS).stream();
-  }
-
-  private static JsonNode valueWritten(Operation write) {
-    JsonNode value = write.input().path(1);
-    return write.function().equals("cas") ? value.path(1) : value;
-  }
-
   // -------------------------------------------------------------------------------------- messages
 
   private Stream<Message> serverMessages() {
@@ -265,29 +224,23 @@ public final class Tracer {
     }
   }
 
+  /** Adds the messages that the anomaly's data came from, and returns them. */
+  private List<Message> addSources(List<Operation> operations) {
+    Map<Message, Relevance> sources = Provenance.of(run, anomaly, endNanos).select();
+    commits(operations).forEach(one -> sources.put(one, Relevance.REACTION));
+    sources.forEach((message, relevance) -> {
+      builder.add(message.traced(), relevance);
+      message.request().ifPresent(request -> builder.add(request.traced(), relevance));
+    });
+    return List.copyOf(sources.keySet());
+  }
+
   /** Adds every message between servers, and the clients' retries, which are not operations. */
-  private void addAllMessages(List<Operation> ordinary, List<Operation> shown) {
+  private void addAllMessages() {
     serverMessages().forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
-    Stream.concat(
-            run.messages().filter(run::isRetry),
-            serverMessages().filter(one -> one.traced().fate().isMissed()))
+    run.messages()
+        .filter(run::isRetry)
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
-
-    // A write that no client waits for, such as that of a retried request, is easily overlooked.
-    serverMessages()
-        .filter(one -> one.isToService() && one.hasArrived() && one.sentNanos() >= 0)
-        .filter(
-            one -> run.operations().noneMatch(any -> RecordedRun.isDuring(any, one.sentNanos())))
-        .filter(one -> KvAccess.written(one).isPresent())
-        .limit(MAX_WRITES)
-        .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
-
-    Stream.of(
-            ordinary.stream().flatMap(one -> Stream.concat(during(one), firstSentAfter(one))),
-            shown.stream().flatMap(one -> last(during(one).toList(), MAX_MESSAGES).stream()),
-            commits(shown))
-        .flatMap(some -> some)
-        .forEach(one -> builder.add(one.traced(), Relevance.REACTION));
   }
 
   /** Adds the messages with which nodes take new roles, as in an election. */
@@ -299,66 +252,13 @@ public final class Tracer {
         .forEach(builder::addBurst);
   }
 
-  /** Selects a few of the messages around the operations of a large run. */
-  private Stream<Message> selectMessages(List<Operation> operations) {
-    List<Operation> own = FailedRun.operations(anomaly);
-    if (own.stream().noneMatch(Operation::isOk)) {
-      return own.stream().limit(1).flatMap(this::during).limit(MAX_MESSAGES);
-    }
-    Operation wrong = own.getLast();
-    List<String> readers = last(own, 2).stream().map(Operation::node).toList();
-    Stream<Message> handling =
-        last(own, 2).stream()
-            .flatMap(one ->
-                last(during(one).filter(not(Message::isReply)).toList(), MAX_MESSAGES).stream());
-    Stream<Message> spreading =
-        operations.stream()
-            .filter(
-                one -> subjects.isWrittenBy(one) && !readers.stream().allMatch(one.node()::equals))
-            .limit(1)
-            .flatMap(write -> spreading(write, readers));
-
-    // A counter's read reflects all earlier updates, so the latest ones are the most telling.
-    Stream<Message> latest =
-        last(
-            serverMessages()
-                .filter(one -> subjects.items().isEmpty() && one.isBetweenNodes() && !one.isReply())
-                .filter(one -> one.dest().equals(wrong.node()))
-                .toList(),
-            MAX_MESSAGES)
-            .stream();
-    return Stream.of(handling, spreading, latest, commits(operations)).flatMap(some -> some);
-  }
-
-  /** Selects the first messages after a write, from its node and to the nodes that read. */
-  private Stream<Message> spreading(Operation write, List<String> readers) {
-    Predicate<Message> isToReader =
-        one -> readers.contains(one.dest()) && !one.dest().equals(write.node());
-    return Stream.concat(
-        firstSentAfter(write)
-            .sorted(Comparator.comparing(one -> !isToReader.test(one)))
-            .limit(MAX_MESSAGES),
-        firstOnEachLink(write, isToReader)
-            .sorted(Comparator.comparing(Message::hasArrived))
-            .limit(MAX_MESSAGES));
-  }
-
-  /** Returns the messages that a node exchanged with servers while it handled an operation. */
-  private Stream<Message> during(Operation operation) {
-    return serverMessages()
-        .filter(one -> RecordedRun.isDuring(operation, one.sentNanos()))
-        .filter(one -> one.src().equals(operation.node()) || one.dest().equals(operation.node()));
-  }
-
   /** Returns the first message that an operation's node sent to each peer after the request. */
   private Stream<Message> firstSentAfter(Operation operation) {
-    return firstOnEachLink(operation, one -> one.src().equals(operation.node()));
-  }
 
-  private Stream<Message> firstOnEachLink(Operation since, Predicate<Message> filter) {
     Set<String> links = new HashSet<>();
     return serverMessages()
-        .filter(one -> one.sentNanos() >= since.invokedNanos() && filter.test(one))
+        .filter(one ->
+            one.sentNanos() >= operation.invokedNanos() && one.src().equals(operation.node()))
         .filter(one -> one.isBetweenNodes() && !one.isReply() && links.add(one.link()));
   }
 

@@ -20,13 +20,16 @@ public record Explanation(
     PROTOCOL,
     LONG_LINE,
     NO_REPLY,
+    REFUSED_COMMIT,
     STORM,
+    GROWTH,
     NO_REPLICATION,
     LOSS,
     DUPLICATION,
     RESTART,
     STALE_READ,
     RACE,
+    SHARED_KEY,
     DELAY,
     OTHER
   }

@@ -72,6 +72,9 @@ public final class HistoryWriter {
     if (operation.finalRound() > 1) {
       json.put("finalRound", operation.finalRound());
     }
+    if (operation.isRecovery()) {
+      json.put("recovery", true);
+    }
     return json;
   }
 

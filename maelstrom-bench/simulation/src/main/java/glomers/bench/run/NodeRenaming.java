@@ -41,7 +41,7 @@ final class NodeRenaming {
         plan.faults().stream().map(fault -> fault(fault, names)).toList(),
         decisions,
         plan.endNanos(),
-        plan.hasFinalPhase());
+        plan.ending());
   }
 
   private static FaultSpan fault(FaultSpan fault, Map<String, String> names) {

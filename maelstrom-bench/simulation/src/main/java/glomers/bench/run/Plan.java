@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param decisions all other non-default decisions; must not be modified afterwards
  * @param endNanos when faults end, measured from the start of the run. They last longer if
  *     operations are still in progress
- * @param hasFinalPhase whether the run ends with final reads from all nodes
+ * @param ending the last phase of the run
  */
 public record Plan(
     Clock clock,
@@ -43,7 +43,15 @@ public record Plan(
     List<FaultSpan> faults,
     SortedMap<DecisionName, Long> decisions,
     long endNanos,
-    boolean hasFinalPhase) {
+    Ending ending) {
+
+  /** The last phase of a run. */
+  public enum Ending {
+    MAIN_PHASE,
+    FINAL_READS,
+    /** The probes that follow the final reads if the run has a recovery deadline. */
+    PROBES
+  }
 
   static final DecisionName SCHEDULER =
       new DecisionName(Kind.SCHEDULER_VERSION, Decisions.ALL_NODES, 0, 0);
@@ -53,6 +61,33 @@ public record Plan(
     clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
     operations = List.copyOf(operations);
     faults = List.copyOf(faults);
+  }
+
+  /** Creates a plan that has either all phases, or only the main phase. */
+  public Plan(
+      Clock clock,
+      TestOptions options,
+      List<String> arguments,
+      Map<Integer, String> clients,
+      List<PlannedOperation> operations,
+      List<FaultSpan> faults,
+      SortedMap<DecisionName, Long> decisions,
+      long endNanos,
+      boolean hasFinalPhase) {
+    this(
+        clock,
+        options,
+        arguments,
+        clients,
+        operations,
+        faults,
+        decisions,
+        endNanos,
+        hasFinalPhase ? Ending.PROBES : Ending.MAIN_PHASE);
+  }
+
+  public boolean hasFinalPhase() {
+    return ending != Ending.MAIN_PHASE;
   }
 
   /** Returns whether the plan's lost messages were dropped by adaptive partitions. */
@@ -85,44 +120,54 @@ public record Plan(
 
   public Plan withOperations(List<PlannedOperation> others) {
     return new Plan(
-        clock, options, arguments, clients, others, faults, decisions, endNanos, hasFinalPhase);
+        clock, options, arguments, clients, others, faults, decisions, endNanos, ending);
   }
 
   public Plan withFaults(List<FaultSpan> others) {
     return new Plan(
-        clock, options, arguments, clients, operations, others, decisions, endNanos, hasFinalPhase);
+        clock, options, arguments, clients, operations, others, decisions, endNanos, ending);
   }
 
   public Plan withOptions(TestOptions others) {
     return new Plan(
-        clock, others, arguments, clients, operations, faults, decisions, endNanos, hasFinalPhase);
+        clock, others, arguments, clients, operations, faults, decisions, endNanos, ending);
   }
 
   /** Returns a copy that starts the nodes with another command line. */
   public Plan withArguments(List<String> others) {
     return new Plan(
-        clock, options, others, clients, operations, faults, decisions, endNanos, hasFinalPhase);
+        clock, options, others, clients, operations, faults, decisions, endNanos, ending);
   }
 
   public Plan withDecisions(SortedMap<DecisionName, Long> others) {
     return new Plan(
-        clock, options, arguments, clients, operations, faults, others, endNanos, hasFinalPhase);
+        clock, options, arguments, clients, operations, faults, others, endNanos, ending);
   }
 
   public Plan withEnd(long nanos) {
     return new Plan(
-        clock, options, arguments, clients, operations, faults, decisions, nanos, hasFinalPhase);
+        clock, options, arguments, clients, operations, faults, decisions, nanos, ending);
   }
 
   /** Returns a copy without the final phase. */
   public Plan withoutFinalPhase() {
-    return new Plan(
-        clock, options, arguments, clients, operations, faults, decisions, endNanos, false);
+    return endingWith(Ending.MAIN_PHASE);
   }
 
   public Plan withFinalPhase() {
+    return endingWith(Ending.PROBES);
+  }
+
+  /** Returns a copy that ends with the final reads, or earlier. */
+  public Plan withoutProbes() {
+    boolean hasProbes =
+        ending == Ending.PROBES && options.load().recoveryDeadlineSeconds().isPresent();
+    return hasProbes ? endingWith(Ending.FINAL_READS) : this;
+  }
+
+  private Plan endingWith(Ending other) {
     return new Plan(
-        clock, options, arguments, clients, operations, faults, decisions, endNanos, true);
+        clock, options, arguments, clients, operations, faults, decisions, endNanos, other);
   }
 
   /** Returns the names of the non-default decisions of the given kinds. */
@@ -157,8 +202,7 @@ public record Plan(
     Map<Integer, String> more = new LinkedHashMap<>(clients);
     more.put(client, node);
     List<PlannedOperation> all = Stream.concat(operations.stream(), its.stream()).toList();
-    return new Plan(
-        clock, options, arguments, more, all, faults, decisions, endNanos, hasFinalPhase);
+    return new Plan(clock, options, arguments, more, all, faults, decisions, endNanos, ending);
   }
 
   public Plan withClients(Predicate<Integer> isKept) {
@@ -166,8 +210,7 @@ public record Plan(
     rest.keySet().removeIf(isKept.negate());
     List<PlannedOperation> asked =
         operations.stream().filter(operation -> isKept.test(operation.client())).toList();
-    return new Plan(
-        clock, options, arguments, rest, asked, faults, decisions, endNanos, hasFinalPhase);
+    return new Plan(clock, options, arguments, rest, asked, faults, decisions, endNanos, ending);
   }
 
   /**

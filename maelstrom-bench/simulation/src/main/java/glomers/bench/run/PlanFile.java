@@ -75,6 +75,7 @@ public final class PlanFile {
       Map<Integer, String> nodesByClient,
       Seconds endSeconds,
       Boolean hasFinalPhase,
+      Optional<Boolean> hasRecoveryProbes,
       List<Invoked> operations,
       List<Fault> faults,
       Collection<Decided> decisions) {}
@@ -149,6 +150,7 @@ public final class PlanFile {
             plan.clients(),
             new Seconds(plan.endNanos()),
             plan.hasFinalPhase(),
+            Optional.of(false).filter(_ -> plan.ending() == Plan.Ending.FINAL_READS),
             plan.operations().stream().map(PlanFile::invoked).toList(),
             plan.faults().stream().map(PlanFile::fault).toList(),
             decided(plan.decisions()));
@@ -287,7 +289,14 @@ public final class PlanFile {
         faults(content.faults(), options),
         decisions,
         content.endSeconds().nanos(),
-        content.hasFinalPhase());
+        ending(content));
+  }
+
+  private static Plan.Ending ending(Content content) {
+    if (!content.hasFinalPhase()) {
+      return Plan.Ending.MAIN_PHASE;
+    }
+    return content.hasRecoveryProbes().orElse(true) ? Plan.Ending.PROBES : Plan.Ending.FINAL_READS;
   }
 
   /** Reads and validates the test options. */

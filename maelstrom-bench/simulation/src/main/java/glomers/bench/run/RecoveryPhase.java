@@ -1,5 +1,7 @@
 package glomers.bench.run;
 
+import static java.util.function.Predicate.not;
+
 import glomers.bench.client.Invocation;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
@@ -12,14 +14,17 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Ends a run that has a recovery deadline. Clients repeat the final reads until the nodes have
  * converged, and then retry each type of operation until it succeeds. The reads come first, because
  * a new write could repair a replica that would otherwise stay stale.
  *
- * <p>The history keeps only the last attempt at the final reads. A wrong read is not repeated if
- * that could hide a bug; see {@link BackgroundTraffic}.
+ * <p>The earlier attempts at the final reads and the retried operations, called <em>probes</em>,
+ * are recovery operations in the history. A wrong read is not repeated if that could hide a bug;
+ * see {@link BackgroundTraffic}.
  */
 final class RecoveryPhase {
 
@@ -31,11 +36,8 @@ final class RecoveryPhase {
   private static final Set<String> LAGGING =
       Set.of("lost", "incomplete-node", "wrong-sum", "nodes-disagree", "divergence", "lost-write");
 
-  /** The round of retried operations, which follows the two rounds of final reads. */
-  private static final int RETRY_ROUND = 3;
-
-  /** The first number beyond the keys and values that the generators use. */
-  private static final long UNUSED_VALUE = 1_000_000;
+  /** Matches the keys and values of an operation, also within strings such as {@code "key-5"}. */
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,15}");
 
   /**
    * Delays the final reads, which would otherwise begin at a round time, together with the nodes'
@@ -92,7 +94,7 @@ final class RecoveryPhase {
             // Polls stay in the history, because they commit offsets, and later polls add to them.
             read(reads);
           } else if (obstacle == Obstacle.UNANSWERED || !traffic.isOnlyReactions()) {
-            run.keepOperations(first);
+            run.markAsRecovery(first);
             read(reads);
           } else {
             repeatLater(reads, first, obstacle);
@@ -127,9 +129,10 @@ final class RecoveryPhase {
       return Obstacle.NONE;
     }
     Deaths excuses = RunChecker.excuses(run.options, run.memoryLosses());
+    List<Operation> reads = run.history().stream().filter(not(Operation::isRecovery)).toList();
     Set<String> types;
     try {
-      types = run.workload.briefChecker(excuses).check(run.history()).anomalyCounts().keySet();
+      types = run.workload.briefChecker(excuses).check(reads).anomalyCounts().keySet();
     } catch (IllegalArgumentException e) {
       return Obstacle.NONE; // the check of the whole run reports this error
     }
@@ -149,31 +152,40 @@ final class RecoveryPhase {
    * @param finalReads final reads to retry first
    */
   void probe(List<Invocation> finalReads) {
+    if (!run.hasProbes()) {
+      run.loop.stop();
+      return;
+    }
     run.network.statistics().endCounting();
-    int first = run.history().size();
+    long unused = firstUnusedNumber();
     int nodes = kind == WorkloadKind.LIN_KV ? 1 : run.options.nodes().size();
     var running = new AtomicInteger(nodes);
     for (int node = 0; node < nodes; node++) {
       Queue<Invocation> pending = new ArrayDeque<>(finalReads);
-      pending.addAll(run.workload.recoveryProbes(UNUSED_VALUE + node));
+      pending.addAll(run.workload.recoveryProbes(unused + node));
       Runnable onEnd =
           () -> {
             if (running.decrementAndGet() == 0) {
-              finish(first);
+              finish();
             }
           };
       new Prober(pending, node, onEnd).next();
     }
   }
 
-  private void finish(int firstProbe) {
-    List<Operation> history = run.history();
-    // The final reads cannot reflect later writes, so a checker would report those writes as lost.
-    if (kind.converges() || kind == WorkloadKind.CUSTOM) {
-      run.keepOperations(firstProbe);
-      unresolved = unresolved.map(operation -> operation.withIndex(run.beginOperation()));
-      unresolved.ifPresent(run::endOperation);
+  /** Continues the workload's own keys and values, for which a node may have sized its tables. */
+  private long firstUnusedNumber() {
+    long highest = -1;
+    for (Operation operation : run.history()) {
+      for (Matcher number = NUMBER.matcher(operation.input().toString()); number.find(); ) {
+        highest = Math.max(highest, Long.parseLong(number.group()));
+      }
     }
+    return highest + 1;
+  }
+
+  private void finish() {
+    List<Operation> history = run.history();
     run.unresolved =
         unresolved.map(last ->
             new RunRecord.Unresolved(
@@ -201,7 +213,7 @@ final class RecoveryPhase {
       if (pending.isEmpty()) {
         onEnd.run();
       } else {
-        workers.get(node).invoke(pending.peek(), RETRY_ROUND, this::completed);
+        workers.get(node).invoke(pending.peek(), Operation.RECOVERY_ROUND, this::completed);
       }
     }
 

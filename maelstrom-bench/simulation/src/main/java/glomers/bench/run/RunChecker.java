@@ -57,6 +57,7 @@ public final class RunChecker {
   private final TestOptions options;
   private final Workload workload;
   private final RunRecord run;
+  private final List<Operation> history;
   private final Consumer<String> progress;
   private final Map<String, Map<String, Object>> results = new LinkedHashMap<>();
   private final List<Diagnostic> diagnostics = new ArrayList<>();
@@ -68,6 +69,7 @@ public final class RunChecker {
     this.options = run.options();
     this.workload = Workloads.create(options);
     this.run = run;
+    this.history = run.checkedHistory();
     this.progress = progress;
   }
 
@@ -86,7 +88,7 @@ public final class RunChecker {
   }
 
   private RunVerdict check(boolean isBrief) {
-    List<Operation> history = run.history();
+
     Predicate<Operation> isMaelstroms = this::isMaelstroms;
     results.put("net", networkMetrics((int) history.stream().filter(isMaelstroms).count()));
     reportProtocolErrors();
@@ -163,7 +165,7 @@ public final class RunChecker {
     if (!mayAllFail && options.load().recoveryDeadlineSeconds().isEmpty()) {
       return workload.functionsThatMayAlwaysFail();
     }
-    Set<String> functions = new HashSet<>(run.history().stream().map(Operation::function).toList());
+    Set<String> functions = new HashSet<>(history.stream().map(Operation::function).toList());
     run.unresolved()
         .filter(unresolved -> !unresolved.hasEverSucceeded())
         .ifPresent(_ -> functions.remove(lastAttempt().function()));
@@ -172,7 +174,7 @@ public final class RunChecker {
 
   private Operation lastAttempt() {
     int index = run.unresolved().orElseThrow().operation();
-    return run.history().stream().filter(one -> one.index() == index).findFirst().orElseThrow();
+    return history.stream().filter(one -> one.index() == index).findFirst().orElseThrow();
   }
 
   private Verdict missedRecovery() {
@@ -182,7 +184,7 @@ public final class RunChecker {
         .add(
             AnomalyType.ours("no-recovery"),
             "after all faults had ended, a client retried its %s request for %s s without success; last failure: %s",
-            last.function(),
+            last.name(),
             Flags.text(options.load().recoveryDeadlineSeconds().orElseThrow()),
             last.failure())
         .shownBy(last);
@@ -227,7 +229,7 @@ public final class RunChecker {
     Verdict verdict;
     Diagnostic.Kind doubt = Diagnostic.Kind.UNDECIDED;
     try {
-      verdict = checker.check(run.history());
+      verdict = checker.check(history);
     } catch (RuntimeException e) {
       // A checker throws IllegalArgumentException for a history that it cannot handle.
       String flaw =
@@ -263,19 +265,16 @@ public final class RunChecker {
 
   /**
    * Combines the checkers' verdicts. A node crash aborts the run, as it does on Maelstrom, unless
-   * an overloaded machine kept the nodes from starting. A message storm aborts only a simulation,
-   * so its verdict under Maelstrom's rules is unknown. On an overloaded machine, late or missing
-   * replies leave a run undecided.
+   * an overloaded machine kept the nodes from starting. A message storm is a limit of the
+   * simulation, so only the anomalies that precede it can decide the verdict. On an overloaded
+   * machine, late or missing replies leave a run undecided.
    */
   private RunVerdict summedUp(Optional<Diagnostic> smallMachine) {
     if (run.failure().isPresent()) {
-      Validity validity =
-          !run.failure().get().isCrash()
-              ? Validity.INVALID
-              : smallMachine.isPresent() ? Validity.UNKNOWN : Validity.CRASHED;
-      validities.put(RuleSet.ALL, validity);
-      validities.put(RuleSet.MAELSTROM, run.isAbortedStorm() ? Validity.UNKNOWN : validity);
-
+      for (RuleSet rules : RuleSet.values()) {
+        validities.put(
+            rules, validityOfAbort(run.failure().get(), rules, smallMachine.isPresent()));
+      }
       diagnostics.clear();
       diagnostic(Diagnostic.Kind.ABORTED, run.failure().get().sentence());
     } else if (smallMachine.isPresent()) {
@@ -298,6 +297,16 @@ public final class RunChecker {
         anomalies,
         anomalyCounts,
         results);
+  }
+
+  private Validity validityOfAbort(RunRecord.Failure failure, RuleSet rules, boolean isOverloaded) {
+    if (failure.isCrash()) {
+      return isOverloaded ? Validity.UNKNOWN : Validity.CRASHED;
+    }
+    boolean isUndecided =
+        failure.runaway().equals(Optional.of(RunRecord.Runaway.STORM))
+            && WrongReplies.beforeAbort(run, anomalies, rules).isEmpty();
+    return isUndecided ? Validity.UNKNOWN : Validity.INVALID;
   }
 
   // -------------------------------------------------------------------------------------- messages

@@ -1,6 +1,7 @@
 package glomers.bench.run;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import glomers.bench.engine.MachineLoad;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.MemoryLoss;
@@ -10,6 +11,8 @@ import glomers.bench.network.Traffic;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
+import glomers.bench.text.PlainText;
+import glomers.bench.workload.WorkloadKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +28,7 @@ import tools.jackson.databind.deser.std.NullifyingDeserializer;
  * same verdict as the original.
  *
  * @param options what was tested, and how it is checked
- * @param history all operations that ended, in the order of their invocations
+ * @param history all operations, in the order of their invocations
  * @param messages the messages that were kept, in the order of sending
  * @param omittedMessages how many more were sent, and not kept
  * @param majorities when a majority of the nodes was up, recovered and connected
@@ -189,13 +192,31 @@ public record RunRecord(
     return busyPart.orElse(0) >= MachineLoad.BUSY;
   }
 
-  /** Returns whether the run was aborted in the middle of a message storm. */
+  /** Returns whether the run was aborted because its nodes exceeded the {@link WorkBudget}. */
   @JsonIgnore
-  public boolean isAbortedStorm() {
-    long count = messages.size() + omittedMessages;
-    return failure.filter(one -> !one.isCrash()).isPresent()
-        && count >= TestRun.MIN_STORM
-        && count >= TestRun.MIN_STORM_PER_OPERATION * history.size();
+  public boolean isRunaway() {
+    return failure.flatMap(Failure::runaway).isPresent();
+  }
+
+  /**
+   * Returns the operations that the checkers see. The final reads cannot reflect the writes of
+   * later probes, so a checker of convergence would report those writes as lost.
+   */
+  public List<Operation> checkedHistory() {
+    WorkloadKind kind = WorkloadKind.of(options);
+    if (!kind.converges() && kind != WorkloadKind.CUSTOM) {
+      return history;
+    }
+    int lastAttempt = unresolved.map(Unresolved::operation).orElse(-1);
+    return history.stream().filter(one -> !one.isRecovery() || one.index() == lastAttempt).toList();
+  }
+
+  /** How a run exceeded its budget of work. */
+  public enum Runaway {
+    /** Too many messages. Processes would slow each other down, so Maelstrom may pass them. */
+    STORM,
+    /** Messages whose size grows exponentially, until they exhaust any machine's memory. */
+    GROWTH
   }
 
   /** Returns false if a second run of the seed diverged from this run. */
@@ -217,8 +238,24 @@ public record RunRecord(
    *
    * @param isCrash true if a node died or never started, false if it misbehaved
    * @param ended the node whose exit aborted the run; empty if no node exited
+   * @param runaway how the nodes exceeded their budget of work, if that aborted the run
    */
-  public record Failure(boolean isCrash, String sentence, String ended) {
+  public record Failure(
+      boolean isCrash,
+      String sentence,
+      String ended,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Runaway> runaway) {
+
+    /** Accepts the records of earlier releases, in which only the sentence identifies a storm. */
+    public Failure {
+      if (!isCrash && sentence.startsWith("the simulation was aborted at ")) {
+        runaway = Optional.of(Runaway.STORM);
+      }
+    }
+
+    public Failure(boolean isCrash, String sentence, String ended) {
+      this(isCrash, sentence, ended, Optional.empty());
+    }
 
     /** Creates a failure in which no node exited. */
     public Failure(boolean isCrash, String sentence) {
@@ -227,13 +264,11 @@ public record RunRecord(
 
     /** Returns the failure's type as a finding. */
     public String type() {
-      return isCrash ? "crashed" : "misbehaved";
+      return runaway.map(PlainText::label).orElse(isCrash ? "crashed" : "misbehaved");
     }
   }
 
-  /**
-   * Returns whether clients sent requests. The history is empty if a crash interrupted them all.
-   */
+  /** Returns whether the setup was completed. */
   public boolean haveClientsBegun() {
     return !history.isEmpty() || beganNanos < elapsedNanos;
   }

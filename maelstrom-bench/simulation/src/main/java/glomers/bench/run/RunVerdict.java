@@ -51,9 +51,10 @@ public record RunVerdict(
     anomalies =
         anomalies.stream()
             .sorted(
-                Comparator.comparing(one ->
-                    one.rule() == Rule.OURS && !one.type().equals("exception")
-                        || one.rule() != Rule.MAELSTROM && rules == RuleSet.MAELSTROM))
+                Comparator.comparing((Anomaly one) ->
+                        one.rule() == Rule.OURS && !one.type().equals("exception")
+                            || one.rule() != Rule.MAELSTROM && rules == RuleSet.MAELSTROM)
+                    .thenComparing(one -> one.rule() == Rule.OURS && rules == RuleSet.MAELSTROM))
             .toList();
   }
 
@@ -74,6 +75,19 @@ public record RunVerdict(
 
   public Validity validity(RuleSet other) {
     return validities.get(other);
+  }
+
+  /**
+   * Returns whether the run shows something to trace and to shrink. That is every failure, and two
+   * kinds of run without a verdict: a message storm, and a history that Maelstrom cannot check.
+   */
+  public boolean hasSymptom() {
+    if (validity() != Validity.UNKNOWN) {
+      return validity().isFailure();
+    }
+    return !has(Diagnostic.Kind.SMALL_MACHINE)
+        && (has(Diagnostic.Kind.ABORTED)
+            || anomalies.stream().anyMatch(one -> one.rule() == Rule.BREAKS_MAELSTROM));
   }
 
   /** Formats the verdict, under both rule sets if they disagree. */
@@ -177,6 +191,6 @@ public record RunVerdict(
   public Optional<Anomaly> decisiveAnomaly() {
     return anomalies.stream()
         .findFirst()
-        .filter(_ -> validity() == Validity.INVALID && !has(Diagnostic.Kind.ABORTED));
+        .filter(_ -> hasSymptom() && !has(Diagnostic.Kind.ABORTED));
   }
 }

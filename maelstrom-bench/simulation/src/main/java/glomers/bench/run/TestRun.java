@@ -10,14 +10,11 @@ import glomers.bench.history.Operation;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Network;
-import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
 import glomers.bench.text.PlainText;
-import glomers.bench.text.Seconds;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
@@ -31,31 +28,13 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * One run of a test on one event loop, from starting the nodes to stopping them. It is independent
  * of the loop's clock and of how the nodes are implemented.
  */
 public final class TestRun {
-
-  /**
-   * The minimum number of messages in a message storm. The two rates below must also be exceeded.
-   */
-  static final long MIN_STORM = 20_000;
-
-  static final long MIN_STORM_PER_OPERATION = 1_000;
-
-  /**
-   * The minimum rate of a storm, in messages per node and second. It excludes the heartbeats of an
-   * idle cluster, which also amount to many messages per operation.
-   */
-  private static final double MIN_STORM_PER_SECOND = 2_000;
-
-  /**
-   * The number of messages between two checks for a storm. The checks do not use a timer, because a
-   * storm can double within a millisecond.
-   */
-  private static final int STORM_CHECK_MESSAGES = 1 << 12;
 
   final SeedTest test;
   final TestOptions options;
@@ -75,6 +54,9 @@ public final class TestRun {
   /** The operations by history index; null for those that have not completed. */
   private final List<Operation> operations = new ArrayList<>();
 
+  /** Describes each operation in progress as it would end if the run were aborted, by index. */
+  private final Map<Integer, Supplier<Operation>> open = new HashMap<>();
+
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
   Map<String, String> waiting = Map.of();
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
@@ -93,7 +75,6 @@ public final class TestRun {
   private boolean isFinalPhaseSkipped;
   private int completed;
   private int failures;
-  private long messages;
 
   /**
    * Creates a run; {@link #execute} starts it.
@@ -155,6 +136,9 @@ public final class TestRun {
       if (failure.isEmpty()) {
         cluster.checkAllAreUp(); // a node may have crashed after its last reply
       }
+      if (failure.isPresent()) {
+        open.forEach((index, operation) -> operations.set(index, operation.get()));
+      }
       exceptions = cluster.ask(ServerNode::exception);
       blockedThreads = mayBeDeadlocked() ? cluster.ask(ServerNode::blockedThreads) : Map.of();
     } finally {
@@ -202,29 +186,6 @@ public final class TestRun {
                     .anyMatch(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER));
   }
 
-  /**
-   * Aborts a simulation whose nodes forward messages forever, since it would take far longer than
-   * its virtual time. Real processes need no such check, because processor contention limits their
-   * message rate.
-   */
-  private void watchForStorms(Packet packet, Fate fate, long nowNanos) {
-    if (fate != Fate.PENDING || ++messages % STORM_CHECK_MESSAGES != 0) {
-      return;
-    }
-    long count = network.statistics().toTraffic().servers().sendCount();
-    double nodeSeconds = options.nodes().size() * elapsedNanos() / 1e9;
-    if (count >= MIN_STORM
-        && count >= MIN_STORM_PER_OPERATION * completed
-        && count >= MIN_STORM_PER_SECOND * nodeSeconds) {
-      failed(
-          new RunRecord.Failure(
-              false,
-              format(
-                  "the simulation was aborted at %s, after %,d messages among nodes and services",
-                  Seconds.of(elapsedNanos()), count)));
-    }
-  }
-
   /** Aborts the run. */
   void failed(RunRecord.Failure first) {
     failure = failure.or(() -> Optional.of(first));
@@ -235,10 +196,8 @@ public final class TestRun {
     phase = "";
     startNanos = loop.nowNanos();
     observer.began(startNanos);
+    network.observe(new WorkBudget(this));
     clients.start();
-    if (test.isSimulated()) {
-      network.observe(this::watchForStorms);
-    }
     test.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), this::startRandomFaults);
     options
         .adversity()
@@ -272,11 +231,15 @@ public final class TestRun {
    * ends at the same point. Call it on the loop's thread.
    */
   public void stopClients() {
-    if (phase.isEmpty() && elapsedNanos() < endNanos) {
+    if (isInMainPhase() && elapsedNanos() < endNanos) {
       endNanos = elapsedNanos() + 1;
 
       clients.stop();
     }
+  }
+
+  boolean isInMainPhase() {
+    return phase.isEmpty();
   }
 
   /** Lets the run end with its main phase. The recorded plan has no final phase either. */
@@ -354,9 +317,11 @@ public final class TestRun {
     return cluster.memoryLosses;
   }
 
-  /** Truncates the history. No operation may be in progress. */
-  void keepOperations(int count) {
-    operations.subList(count, operations.size()).clear();
+  /** Turns the operations from an index on into recovery operations. None may be in progress. */
+  void markAsRecovery(int first) {
+    for (int index = first; index < operations.size(); index++) {
+      operations.set(index, operations.get(index).inFinalRound(Operation.RECOVERY_ROUND));
+    }
   }
 
   /** Returns all decisions of the run as a plan. */
@@ -370,12 +335,22 @@ public final class TestRun {
             nemesis.spans(),
             new TreeMap<>(decided),
             endNanos,
-            hasFinalPhase())
+            ending())
         .markedFor(test.program());
   }
 
+  private Plan.Ending ending() {
+    return isFinalPhaseSkipped
+        ? Plan.Ending.MAIN_PHASE
+        : test.plan().map(Plan::ending).orElse(Plan.Ending.PROBES);
+  }
+
   private boolean hasFinalPhase() {
-    return !isFinalPhaseSkipped && test.plan().map(Plan::hasFinalPhase).orElse(true);
+    return ending() != Plan.Ending.MAIN_PHASE;
+  }
+
+  boolean hasProbes() {
+    return ending() == Plan.Ending.PROBES;
   }
 
   /** Returns the time since the clients started, or 0 before then. */
@@ -395,20 +370,26 @@ public final class TestRun {
     return process;
   }
 
-  /** Reserves a history index for the operation that starts now. */
-  int beginOperation() {
+  /**
+   * Reserves a history index for the operation that starts now.
+   *
+   * @param ifAborted returns the operation with an unknown outcome
+   */
+  int beginOperation(Supplier<Operation> ifAborted) {
+    open.put(operations.size(), ifAborted);
     operations.add(null);
     return operations.size() - 1;
   }
 
   void endOperation(Operation operation) {
     operations.set(operation.index(), operation);
+    open.remove(operation.index());
     completed++;
     failures += operation.isOk() ? 0 : 1;
     observer.operation(operation);
   }
 
-  /** Returns all completed operations. Some may be missing only if the run was aborted. */
+  /** Returns all operations that have ended. */
   List<Operation> history() {
     return operations.stream().filter(Objects::nonNull).toList();
   }

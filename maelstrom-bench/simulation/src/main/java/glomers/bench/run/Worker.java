@@ -93,7 +93,7 @@ final class Worker {
     private final String function;
     private final int finalRound;
     private final Consumer<Operation> onEnd;
-    private final int index = run.beginOperation();
+    private final int index = run.beginOperation(this::unfinished);
     private final long invokedNanos = run.elapsedNanos();
     private final long timeoutNanos = run.workload.callTimeout().toNanos();
     private JsonNode input;
@@ -103,14 +103,22 @@ final class Worker {
 
     private boolean isOpen = true;
 
+    /** Names the current request in an error, if it is not the operation's first request. */
+    private String laterRequest = "";
+
+    private int requests;
+
     OpenOperation(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
       this.function = invocation.function();
       this.input = invocation.input();
       this.finalRound = finalRound;
       this.onEnd = onEnd;
+      run.observer.operation(unfinished());
+    }
+
+    private Operation unfinished() {
       String why = "the run was aborted before this operation completed";
-      run.observer.operation(
-          operation(Outcome.INFO, Json.nothing(), ErrorKind.CLIENT_CRASHED, why));
+      return operation(Outcome.INFO, Json.nothing(), ErrorKind.OTHER, why);
     }
 
     private Operation operation(
@@ -143,6 +151,8 @@ final class Worker {
 
     @Override
     public void call(ObjectNode request, ReplyShape shape, Consumer<ObjectNode> onReply) {
+      laterRequest =
+          requests++ == 0 ? "" : "its " + request.path("type").asString("") + " request failed: ";
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
       List<String> nodes = finalRound == 0 ? asked : List.of(node);
       rpc.call(nodes, request, patienceNanos, timeoutNanos, result -> take(result, shape, onReply));
@@ -216,7 +226,8 @@ final class Worker {
         throw new IllegalStateException("a " + function + " completed twice");
       }
       isOpen = false;
-      Operation operation = operation(outcome, output, errorKind, error);
+      Operation operation =
+          operation(outcome, output, errorKind, error.isEmpty() ? "" : laterRequest + error);
       run.endOperation(operation);
       if (outcome == Outcome.INFO) {
         rpc.close();

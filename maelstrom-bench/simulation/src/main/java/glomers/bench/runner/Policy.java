@@ -69,6 +69,11 @@ public record Policy(
      */
     ProgramSource processes(String reason);
 
+    /** Returns the processor time beyond which running the longest scenario would be faster. */
+    default int maxSimulationSeconds() {
+      return 40;
+    }
+
     /** Returns the program as processes after the simulator has refused it, or throws. */
     default ProgramSource afterRefusal(Guest.Unsupported refusal) {
       return processes(refusal.reason());

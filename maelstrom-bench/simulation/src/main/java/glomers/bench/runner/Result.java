@@ -95,16 +95,15 @@ public final class Result {
 
     /**
      * Returns whether the policy allows shrinking, and a smaller run could explain the failure. The
-     * failure must be reproducible, and must follow an operation. Every smaller run would have a
-     * message storm too.
+     * failure must be reproducible, and must follow the setup.
      */
     public boolean canShrink() {
       return shrinkSeconds().isPresent()
-          && outcome().validity().isFailure()
           && finished
               .run()
+              .filter(run -> run.verdict().hasSymptom())
               .map(SeedRun::record)
-              .filter(run -> run.isRepeatable() && !run.isAbortedStorm() && run.haveClientsBegun())
+              .filter(run -> run.isRepeatable() && run.haveClientsBegun())
               .isPresent();
     }
 

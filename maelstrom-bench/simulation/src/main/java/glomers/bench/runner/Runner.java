@@ -6,7 +6,6 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
-import glomers.bench.run.Validity;
 import glomers.bench.search.ClusterPool;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedPool;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  */
 public final class Runner {
 
-  /** Beyond this processor time, running the longest scenario in real time would be faster. */
-  private static final int MAX_SIMULATION_SECONDS = 40;
+  private static final int MIN_SAMPLE = 3;
 
   /** The most runs of processes that are queued at once. */
   private static final int MAX_QUEUED_CLUSTERS = 1_000;
@@ -87,11 +86,15 @@ public final class Runner {
   }
 
   /**
-   * Simulates the runs of a series to estimate a failure rate, and stops at the first run that
-   * needs more than the given processor time, or that the simulator refuses.
+   * Simulates the runs of a series to estimate a failure rate, and stops after the given time, or
+   * at the first run that needs that much processor time or that the simulator refuses.
    */
   public static Tally sample(Series series, int seconds) {
-    Policy policy = Policy.SWEEP.stopping((last, _) -> last.outcome().isOutOfTime());
+    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    Policy policy =
+        Policy.SWEEP.stopping((last, tally) ->
+            last.outcome().isOutOfTime()
+                || tally.seeds() >= MIN_SAMPLE && System.nanoTime() - endNanos >= 0);
     Stream<Supplier<Optional<Finished>>> tasks =
         IntStream.range(0, series.size())
             .mapToObj(index -> new Trial(series, index, series.tests().apply(index)))
@@ -218,7 +221,8 @@ public final class Runner {
     Supplier<Finished> run =
         () -> trial.performGuarded(repetition, policy.detail(), listener.observe(trial));
     return () ->
-        ProcessorBudget.perform(trial, run, () -> MAX_SIMULATION_SECONDS, () -> false)
+        ProcessorBudget.perform(
+                trial, run, policy.fallback().get()::maxSimulationSeconds, () -> false)
             .orElseThrow();
   }
 
@@ -252,20 +256,12 @@ public final class Runner {
 
   /** Switches to processes if the nodes need too much processor time to be simulated. */
   private boolean fallsBackAfter(Finished run) {
-    boolean isStorm = run.run().filter(it -> it.record().isAbortedStorm()).isPresent();
-    if (policy.fallback().isEmpty()
-        || run.outcome().validity() != Validity.UNKNOWN
-        || !isStorm && !run.outcome().isOutOfTime()) {
+    if (policy.fallback().isEmpty() || !run.outcome().isOutOfTime()) {
       return false;
     }
-    if (isStorm) {
-      listener.note(run.outcome().reason().lines().findFirst().orElse(""));
-    }
-    String reason =
-        isStorm
-            ? "The course tolerates a message storm, but a simulation cannot finish one"
-            : "Simulating this program is slower than running it";
-    processes = Optional.of(policy.fallback().get().processes(reason));
+    processes =
+        Optional.of(
+            policy.fallback().get().processes("Simulating this program is slower than running it"));
     isOneAtATime = true; // one cluster of these nodes already uses all cores
     return true;
   }

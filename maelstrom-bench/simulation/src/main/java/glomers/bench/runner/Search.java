@@ -174,7 +174,7 @@ public final class Search {
   }
 
   private static boolean hasFailed(Optional<Finished> run) {
-    return run.filter(one -> one.outcome().validity().isFailure()).isPresent();
+    return run.flatMap(Finished::run).filter(one -> one.verdict().hasSymptom()).isPresent();
   }
 
   private static boolean failedWith(Optional<Finished> run, HarshCondition condition) {

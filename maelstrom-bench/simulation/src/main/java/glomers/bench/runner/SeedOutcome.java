@@ -75,7 +75,7 @@ public record SeedOutcome(
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<CheckedModels> models) {
 
     private static Details of(SeedRun run) {
-      List<Operation> history = run.record().history();
+      List<Operation> history = run.record().checkedHistory();
       return new Details(
           HarshCondition.in(run.record()).stream().map(HarshCondition::name).toList(),
           run.verdict().warnings(),
@@ -109,7 +109,7 @@ public record SeedOutcome(
     Set<String> findings = new LinkedHashSet<>();
     if (run.record().failure().isPresent()) {
       findings.add(run.record().failure().get().type());
-    } else if (verdict.validity() == Validity.INVALID) {
+    } else if (verdict.hasSymptom()) {
       verdict.anomalies().stream()
           .map(Anomaly::type)
           .filter(type -> !type.equals(NOT_REPEATABLE))

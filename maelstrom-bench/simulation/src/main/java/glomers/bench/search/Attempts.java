@@ -2,6 +2,7 @@ package glomers.bench.search;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
+import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
@@ -25,6 +26,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -47,6 +49,8 @@ sealed class Attempts permits ProcessAttempts {
    * too much memory.
    */
   private static final int MAX_REMEMBERED_SIZE = 300;
+
+  private static final int MAX_COMPARED_MESSAGES = 1_000;
 
   final ProgramSource program;
   final Symptom symptom;
@@ -178,14 +182,64 @@ sealed class Attempts permits ProcessAttempts {
             .filter(run -> symptom.in(run).isPresent());
     // If the clients were stopped early, verify the recorded plan by replaying it. Events at the
     // time of the stop may be ordered differently in a replay.
-    return failed.isPresent() && earlyStop.hasStopped()
-        ? run(
-                SeedTest.of(failed.get().record().plan().orElseThrow(), program),
-                hasMessages,
-                RunObserver.NONE,
-                limit.deadlineNanos())
-            .filter(run -> symptom.in(run).isPresent())
-        : failed;
+    if (failed.isPresent() && earlyStop.hasStopped()) {
+      failed =
+          run(
+                  SeedTest.of(failed.get().record().plan().orElseThrow(), program),
+                  hasMessages,
+                  RunObserver.NONE,
+                  limit.deadlineNanos())
+              .filter(run -> symptom.in(run).isPresent());
+    }
+    return failed.filter(this::keepsTheBug);
+  }
+
+  boolean hasFewerNodes(TestOptions options) {
+    return options.nodes().size() < plan().options().nodes().size();
+  }
+
+  /**
+   * Returns whether a run fails for the same reason as the current one, as far as its number of
+   * nodes is concerned. A program may rely on that number, and a smaller cluster then fails because
+   * of a different bug. The smaller cluster must therefore pass an undisturbed run, or else fail it
+   * as the current cluster does, with the same types of messages.
+   */
+  private boolean keepsTheBug(SeedRun candidate) {
+    if (!hasFewerNodes(candidate.options())) {
+      return true;
+    }
+    Plan control = Simplifications.undisturbed(candidate.record().plan().orElseThrow());
+    Optional<SeedRun> small = ifUndisturbed(candidate).or(() -> runControl(control));
+    if (small.isEmpty() || !small.get().verdict().hasSymptom()) {
+      return small.isPresent();
+    }
+    return ifUndisturbed(best)
+        .or(() ->
+            runControl(control.withOptions(control.options().withNodes(plan().options().nodes()))))
+        .filter(large ->
+            large.verdict().hasSymptom() && Symptom.of(large).equals(Symptom.of(small.get())))
+        .filter(large -> messageTypes(large).equals(messageTypes(small.get())))
+        .isPresent();
+  }
+
+  /** Returns a run if it can serve as its own control. */
+  private static Optional<SeedRun> ifUndisturbed(SeedRun run) {
+    Plan plan = run.record().plan().orElseThrow();
+    return Optional.of(run)
+        .filter(_ ->
+            !run.record().messages().isEmpty() && plan.equals(Simplifications.undisturbed(plan)));
+  }
+
+  private Optional<SeedRun> runControl(Plan control) {
+    return run(SeedTest.of(control, program), true, RunObserver.NONE, limit.deadlineNanos());
+  }
+
+  private static Set<String> messageTypes(SeedRun run) {
+    return run.record().messages().stream()
+        .filter(message -> !message.involvesClient())
+        .limit(MAX_COMPARED_MESSAGES)
+        .map(message -> JsonSummary.type(JsonSummary.body(message.json())))
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -1,6 +1,9 @@
 package glomers.bench.search;
 
+import static java.util.function.Predicate.not;
+
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.history.Operation;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.DecisionName;
@@ -23,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,13 +50,9 @@ final class ProcessAttempts extends Attempts {
    *
    * @param operations the most operations that it invokes
    * @param size the number of elements that its plan has, or is expected to have
+   * @param runs how often it is run
    */
-  private record Candidate(SeedTest test, int operations, int size) {
-
-    int runs() {
-      return test.plan().isPresent() ? Shrinker.REAL_TIME_TRIES : 1;
-    }
-  }
+  private record Candidate(SeedTest test, int operations, int size, int runs) {}
 
   private final Set<Candidate> proposed = new LinkedHashSet<>();
 
@@ -80,7 +80,12 @@ final class ProcessAttempts extends Attempts {
       // A run without operations can fail only if a node crashes by itself.
       boolean mayFail = !plan.operations().isEmpty() || best().record().failure().isPresent();
       // Processes vary more in their start than these decisions do.
-      if (mayFail && propose(candidate(plan.without(plan.named(Set.of(Kind.START)))))) {
+      Candidate next =
+          candidate(withoutNeedlessProbes(plan.without(plan.named(Set.of(Kind.START)))));
+      Optional<Candidate> control = control(next);
+      boolean isOwnControl = control.filter(one -> one.test().equals(next.test())).isPresent();
+      if (mayFail && !isOwnControl && propose(next)) {
+        control.ifPresent(this::propose);
         proposedPlans++;
       }
     }
@@ -91,18 +96,56 @@ final class ProcessAttempts extends Attempts {
   @Override
   boolean acceptSeed(
       int seeds, IntFunction<TestOptions> options, int maxOperations, long endNanos) {
-    for (int index = 0; index < Math.min(seeds, MAX_SEEDS); index++) {
-      var test = new SeedTest(options.apply(index), program, plan().arguments());
+    List<TestOptions> sameSize =
+        IntStream.range(0, seeds)
+            .mapToObj(options)
+            .filter(not(this::hasFewerNodes))
+            .limit(MAX_SEEDS)
+            .toList();
+    for (TestOptions seeded : sameSize) {
+      var test = new SeedTest(seeded, program, plan().arguments());
       // Expect a decision for each operation, and one for the start of each node.
       int size = 2 * (test.options().nodes().size() + maxOperations);
-      propose(new Candidate(test, maxOperations, size));
+      propose(new Candidate(test, maxOperations, size, 1));
     }
     return false;
   }
 
   private Candidate candidate(Plan plan) {
     return new Candidate(
-        SeedTest.of(plan, program), plan.operations().size(), Shrunk.elements(plan));
+        SeedTest.of(plan, program),
+        plan.operations().size(),
+        Shrunk.elements(plan),
+        Shrinker.REAL_TIME_TRIES);
+  }
+
+  /** Spares a round for removing the probes, if the anomaly precedes them. */
+  private Plan withoutNeedlessProbes(Plan plan) {
+    List<Operation> evidence = symptom.in(best()).orElseThrow().operations();
+    return evidence.stream().anyMatch(Operation::isOk)
+            && evidence.stream().noneMatch(Operation::isRecovery)
+        ? plan.withoutProbes()
+        : plan;
+  }
+
+  /**
+   * Returns the undisturbed run that a candidate with fewer nodes must pass, because a program may
+   * rely on the number of nodes. It is ordered before the candidate.
+   */
+  private Optional<Candidate> control(Candidate candidate) {
+    return candidate
+        .test()
+        .plan()
+        .filter(plan -> hasFewerNodes(plan.options()))
+        .map(Simplifications::undisturbed)
+        .map(plan ->
+            new Candidate(
+                SeedTest.of(plan, program), plan.operations().size(), Shrunk.elements(plan), 1));
+  }
+
+  private boolean passesControl(Candidate candidate) {
+    return control(candidate).stream()
+        .allMatch(control -> verdicts.containsKey(control) && !verdicts.get(control).isFailure());
   }
 
   private boolean propose(Candidate candidate) {
@@ -161,7 +204,7 @@ final class ProcessAttempts extends Attempts {
         var outcome = new Replays(failed.size(), runs.size());
         if (candidate == current) {
           replays = Optional.of(outcome);
-        } else if (isGoodEnough(outcome)) {
+        } else if (isGoodEnough(outcome) && passesControl(candidate)) {
           adopt(withDecisionsOfAll(failed.getFirst(), runs));
           replays = Optional.of(outcome).filter(_ -> candidate.test().plan().isPresent());
           reportProgress();
@@ -173,7 +216,7 @@ final class ProcessAttempts extends Attempts {
   }
 
   private boolean hasSymptom(SeedRun run) {
-    return run.verdict().validity().isFailure() && symptom.in(run).isPresent();
+    return run.verdict().hasSymptom() && symptom.in(run).isPresent();
   }
 
   /** A plan that usually fails is worth more than a smaller one that seldom does. */

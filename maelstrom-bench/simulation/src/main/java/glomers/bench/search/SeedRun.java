@@ -32,6 +32,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
   /** How many message events of an expensive run are simulated again to check determinism. */
   private static final int REPEATED_EVENTS = 200;
 
+  private static final int MAX_SHORT_OPERATIONS = 500;
+
   /**
    * Checks a run with all metrics, and explains its verdict.
    *
@@ -71,11 +73,20 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
       SeedTest test, Repetition repetition, Detail detail, RunObserver observer) {
     boolean isBrief = detail == Detail.BRIEF;
 
+    // Recording a short run of a script costs less than simulating it again after a failure.
+    boolean isRecorded =
+        detail == Detail.METRICS
+            && test.plan().isEmpty()
+            && test.program().program().isEmpty()
+            && isShort(test.options());
     MessageJournal messages =
-        detail == Detail.FULL || !test.isSimulated() || test.program().isCostlyToSimulate()
+        isRecorded
+                || detail == Detail.FULL
+                || !test.isSimulated()
+                || test.program().isCostlyToSimulate()
             ? new MessageJournal()
             : new MessageJournal(0);
-    RunRecord record = test.run(observer, messages);
+    RunRecord record = isRecorded ? test.record(observer, messages) : test.run(observer, messages);
     int operations = record.history().size();
     RunVerdict verdict =
         RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));
@@ -85,12 +96,16 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
       record = record.with(difference.toViolation());
       verdict = RunChecker.check(record, isBrief, _ -> {});
     }
-    if (record.isAbortedStorm() && record.messages().isEmpty() && record.isRepeatable()) {
+    if (record.isRunaway() && record.messages().isEmpty() && record.isRepeatable()) {
       // Run the test again with its messages recorded, which are needed to explain a message storm.
       return recorded(test);
     }
-    boolean isExplained = detail == Detail.FULL || record.isAbortedStorm();
+    boolean isExplained = detail == Detail.FULL || record.isRunaway();
     return new SeedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
+  }
+
+  private static boolean isShort(TestOptions options) {
+    return options.load().rate() * options.load().timeLimitSeconds() <= MAX_SHORT_OPERATIONS;
   }
 
   /** Checks that a run is reproducible. If the check is cancelled, the run keeps its verdict. */

@@ -156,6 +156,9 @@ public final class Shrinker {
         minimal = Optional.of(attempts.best());
         expectLittleGain();
       }
+      if (attempts.best().record().isRunaway()) {
+        break; // each further attempt would use up the whole budget of work, for little gain
+      }
       before = plan();
       simplify();
       if (plan().equals(before) && plan().operations().size() <= MAX_PAIRED) {
@@ -321,6 +324,9 @@ public final class Shrinker {
     // anomaly.
     if (symptom.needsFinalPhase()) {
       attempts.accept(prefixes);
+    } else if (attempts.best().record().failure().isPresent() && !plan().faults().isEmpty()) {
+      // The end of a fault may have caused the crash, and the final phase ends the faults earlier.
+      attempts.accept(prefixes.stream().map(Plan::withFinalPhase).toList());
     }
   }
 
@@ -335,6 +341,7 @@ public final class Shrinker {
       if (!symptom.needsFinalPhase()) {
         attempts.accept(plan().withoutFinalPhase());
       }
+      attempts.accept(plan().withoutProbes());
       attempts.accept(Simplifications.firstOf(plan(), plan().operations().size()));
       if (plan().named(Set.of(Kind.LOSS)).size() > 1 && !isLarge()) {
         attempts.accept(Simplifications.withCut(plan()));

@@ -59,6 +59,12 @@ final class Simplifications {
             .removeIf(name -> TIMING.stream().anyMatch(kinds -> kinds.contains(name.kind()))));
   }
 
+  /** Returns a plan without faults, in which every decision has its default. */
+  static Plan undisturbed(Plan plan) {
+    return plan.withFaults(List.of())
+        .deciding(all -> all.keySet().removeIf(name -> name.kind() != Kind.SCHEDULER_VERSION));
+  }
+
   static Plan withoutIdleClients(Plan plan) {
     Set<Integer> active =
         plan.operations().stream().map(PlannedOperation::client).collect(Collectors.toSet());

@@ -41,6 +41,7 @@ final class Slices {
   private static final int MAX_TINY_OPERATIONS = 10;
 
   private static final int MAX_ISOLATED_NODES = 3;
+  private static final int MAX_RUNAWAY_OPERATIONS = 2;
 
   private final Plan plan;
   private final RunRecord run;
@@ -85,6 +86,14 @@ final class Slices {
    * nodes.
    */
   List<Plan> tiny() {
+    if (run.isRunaway()) {
+      // Any one update usually starts the loop or the growth.
+      return run.history().stream()
+          .filter(one -> !one.isFinal() && !one.input().isNull())
+          .limit(MAX_RUNAWAY_OPERATIONS)
+          .flatMap(update -> tiny(only(update::equals)).stream())
+          .toList();
+    }
     Optional<Subject.Item> value =
         anomaly.subject().items().stream().findFirst().filter(item -> item.key().isEmpty());
     // If an anomaly involves many values, as an incomplete read does, one value is enough to
@@ -95,6 +104,10 @@ final class Slices {
                 .map(item ->
                     concerns(one, item) || !needsFinalPhase && anomaly.operations().contains(one))
                 .orElse(anomaly.operations().contains(one)));
+    return tiny(slice);
+  }
+
+  private List<Plan> tiny(Plan slice) {
     if (slice.operations().isEmpty() || slice.operations().size() > MAX_TINY_OPERATIONS) {
       return List.of();
     }

@@ -7,6 +7,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.explain.Explainer;
 import glomers.bench.history.Operation;
 import glomers.bench.run.RunRecord;
+import glomers.bench.run.WrongReplies;
 import glomers.bench.workload.WorkloadKind;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
   static Optional<Symptom> of(SeedRun run) {
     boolean countsAll = run.verdict().rules() == RuleSet.ALL;
     return anomalies(run).stream()
-        .filter(anomaly -> countsAll || anomaly.rule() == Rule.MAELSTROM)
+        .filter(anomaly -> countsAll || anomaly.rule() != Rule.OURS)
         .findFirst()
         .filter(anomaly -> survivesShrinking(anomaly, run.record()))
         .map(anomaly ->
@@ -73,7 +74,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
     }
     if (anomaly.type().equals("wrong-sum") && !anomaly.operations().isEmpty()) {
       long acknowledged =
-          run.history().stream()
+          run.checkedHistory().stream()
               .filter(one -> one.function().equals("add") && one.isOk())
               .mapToLong(one -> one.input().asLong(0))
               .sum();
@@ -89,19 +90,16 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
    * revealed the anomaly.
    */
   static OptionalLong endNanos(Anomaly anomaly, RunRecord run) {
+    if (run.isRunaway()) {
+      return OptionalLong.empty(); // a smaller run may need all of its time to exceed the budget
+    }
     if (run.failure().isPresent()) {
       return OptionalLong.of(run.elapsedNanos() - run.beganNanos());
     }
     if (anomaly.type().equals("invariant") && !run.logs().conflicts().isEmpty()) {
       return OptionalLong.of(run.logs().conflicts().getFirst().second().timeNanos());
     }
-    // In a nonlinearizable history, only the operations up to the first one that cannot be ordered
-    // matter.
-    List<Operation> evidence =
-        anomaly.operations().stream()
-            .filter(one ->
-                anomaly.noOrder().stream().allMatch(order -> order.unplaced() == one.index()))
-            .toList();
+    List<Operation> evidence = WrongReplies.evidence(anomaly);
     return evidence.stream().anyMatch(Operation::isFinal)
         ? OptionalLong.empty()
         : evidence.stream().mapToLong(Operation::completedNanos).max();

@@ -15,6 +15,8 @@ import java.util.random.RandomGenerator;
 /** Challenge 1: a node echoes each request. */
 final class EchoWorkload implements Workload {
 
+  private static final int NUMBERS = 128;
+
   private final Padding padding;
 
   EchoWorkload(TestOptions options) {
@@ -23,7 +25,7 @@ final class EchoWorkload implements Workload {
 
   @Override
   public Invocation next(long elapsedNanos, int worker, RandomGenerator random) {
-    return new Invocation("echo", Json.text("Please echo " + random.nextInt(128)));
+    return new Invocation("echo", Json.text("Please echo " + random.nextInt(NUMBERS)));
   }
 
   @Override
@@ -36,7 +38,7 @@ final class EchoWorkload implements Workload {
 
   @Override
   public List<Invocation> recoveryProbes(long unused) {
-    return List.of(new Invocation("echo", Json.text("Please echo " + unused)));
+    return List.of(new Invocation("echo", Json.text("Please echo " + unused % NUMBERS)));
   }
 
   @Override

@@ -112,7 +112,7 @@ public interface Workload {
    * Returns one operation of each type. They must succeed in this order once the cluster has
    * recovered, also if they are retried.
    *
-   * @param unused a number that the generator does not use as a key or a value
+   * @param unused a number that no operation of the run has used as a key or a value
    */
   default List<Invocation> recoveryProbes(long unused) {
     return List.of();

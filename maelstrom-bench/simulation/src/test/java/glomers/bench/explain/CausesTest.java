@@ -8,6 +8,7 @@ import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.fixture.SmallNode.Incoming;
+import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.DecisionName;
@@ -15,6 +16,7 @@ import glomers.bench.run.Event;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import glomers.bench.run.RunChecker;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
 import glomers.bench.run.SeedTest;
 import glomers.bench.search.SeedRun;
@@ -296,8 +298,55 @@ final class CausesTest {
     SeedRun run =
         SeedRun.recorded(
             test("broadcast", 1, "--time-limit 5 --rate 50 --concurrency 20", neverAcknowledges));
-    assertThat(run.verdict().anomalyCounts()).containsKey("invented");
+    assertThat(run.record().history()).anyMatch(one -> one.output().size() > 0);
     assertThat(screen(run)).doesNotContain("invented");
+
+    // Earlier releases left the open operations out of the history.
+    RunRecord record = run.record();
+    List<Operation> completed = record.history().stream().filter(Operation::isOk).toList();
+    SeedRun released =
+        SeedRun.check(
+            record.withEvents(
+                completed, record.faults(), record.messages(), List.of(), record.plan()),
+            _ -> {});
+    assertThat(released.verdict().anomalyCounts()).containsKey("invented");
+    assertThat(screen(released)).doesNotContain("invented");
+  }
+
+  @Test
+  void a_finding_that_does_not_count_leaves_the_reason_for_a_crash_on_the_screen() {
+    Consumer<SmallNode> inventsAndDies =
+        node -> {
+          node.on("read", read -> read.reply("messages", List.of(-1)));
+          node.on("backlog", _ -> node.exit("token too long"));
+          node.after(1000, () -> node.send(node.name, "backlog", "text", "x".repeat(70_000)));
+        };
+    String options = "--time-limit 2 --rate 10 --rules ";
+    assertThat(
+            screen(SeedRun.recorded(test("broadcast", 1, options + "maelstrom", inventsAndDies))))
+        .contains("a message of 70,0")
+        .doesNotContain("invented");
+    assertThat(screen(SeedRun.recorded(test("broadcast", 1, options + "all", inventsAndDies))))
+        .containsSubsequence("invented", "a message of 70,0");
+  }
+
+  @Test
+  void an_operation_that_races_with_the_start_of_a_node_is_named_as_the_cause() {
+    Consumer<SmallNode> resetsItself =
+        node -> {
+          long[] sum = {0};
+          node.after(500, () -> sum[0] = 0);
+          node.on(
+              "add",
+              add -> {
+                sum[0] += add.get("delta").asLong();
+                add.reply();
+              });
+          node.on("read", read -> read.reply("value", sum[0]));
+        };
+    assertThat(shrunkScreen(test("g-counter", 1, "--time-limit 1 --rate 20", resetsItself)))
+        .contains(
+            "The first operation started at 0 s. If the clients start 5 s later, the same run passes.");
   }
 
   @Test

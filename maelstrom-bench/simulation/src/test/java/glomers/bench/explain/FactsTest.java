@@ -181,9 +181,20 @@ final class FactsTest {
   }
 
   @Test
-  void a_storm_names_the_other_nodes_that_send_the_same_body() {
+  void a_storm_shows_the_loop_in_which_a_body_circulates() {
     for (int hop = 0; hop < 120; hop++) {
       sent(hop, "n" + hop % 3, "n" + (hop + 1) % 3, "{'type':'gossip','message':7}");
+    }
+    assertThat(scenes.warnings().getFirst())
+        .contains(
+            "n0 sent “gossip 7” to n1 at 0 s, which then sent “gossip 7” to n2, which then sent “gossip 7” to n0.",
+            "chain of 120 messages");
+  }
+
+  @Test
+  void a_storm_names_the_other_nodes_that_send_the_same_body() {
+    for (int i = 0; i < 120; i++) {
+      sent(i, "n" + i % 3, "n3", "{'type':'gossip','message':7}");
     }
     assertThat(scenes.warnings().getFirst()).endsWith("n1 and n2 sent the same body.");
   }

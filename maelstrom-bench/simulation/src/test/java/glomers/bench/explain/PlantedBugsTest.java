@@ -317,7 +317,7 @@ final class PlantedBugsTest {
                         read.reply("messages", values);
                       });
                 })
-            .says("not JSON serializable", "c2 → n2  read\n"),
+            .says("not JSON serializable", "c2 → n2  read, outcome unknown\n"),
         bug(
                 "a Go node without a handler",
                 "broadcast --time-limit 3",
@@ -373,8 +373,8 @@ final class PlantedBugsTest {
                   node.on("share", share -> sendToOthers(node, share.get("message")));
                 })
             .says(
-                "Message storm of 20,478 share messages: n2 sent “share 0” to n0",
-                "n0 and n1 sent the same body",
+                "n1 sent “share 1” to n0 at 0 s, which then sent “share 1” to n1",
+                "the loop begins again",
                 "forward what they have already seen"),
         bug(
                 "one deadline for all attempts",
@@ -414,9 +414,9 @@ final class PlantedBugsTest {
                         "seq-kv",
                         (message, found) -> swap(node, "seq-kv", message, found, true)))
             .says(
-                "n1 sent “cas key=sum from=6 to=10” to seq-kv",
-                "5,952 more times",
-                "current value 9 is not 6"));
+                "n1 sent “cas key=sum from=0 to=1” to seq-kv",
+                "which replied “error 22: current value 1 is not 0”",
+                "the loop began again"));
   }
 
   private static void persist(SmallNode node, String other, JsonNode value, int millis) {

@@ -92,15 +92,20 @@ final class TracerTest {
             .sent(1, 100, "n1", "n2", Fate.DELIVERED, "{\"type\":\"gossip\",\"message\":7}")
             .sent(1, 60, "n1", "n3", Fate.GONE, "{\"type\":\"gossip\",\"message\":7}")
             .fault(50, "kill", true, "kill n3", "n3")
-            .succeeded(70, 2, "n2", "read", "null", "[]");
+            .succeeded(70, 2, "n2", "read", "null", "[]")
+            .succeeded(70, 3, "n3", "read", "null", "[]");
     Anomaly stale =
-        scenes.anomaly("stale-read", "7 is missing.", 0, 1).about(Subject.ofValue(Json.number(7)));
+        scenes
+            .anomaly("stale-read", "7 is missing.", 0, 1, 2)
+            .about(Subject.ofValue(Json.number(7)));
     assertThat(scenes.amongOthers().trace(stale).text(Integer.MAX_VALUE))
         .containsExactly(
             "  0.000 s  c1 → n1  broadcast 7, acknowledged",
             "  0.001 s  n1 → n3  gossip 7          not delivered: n3 is down",
             "  0.001 s  n1 → n2  gossip 7          arrives at 0.100 s",
-            "  0.070 s  c2 → n2  read → []         lacks 7");
+            "  0.050 s  nemesis  n3 killed",
+            "  0.070 s  c2 → n2  read → []         lacks 7",
+            "  0.070 s  c3 → n3  read → []         lacks 7");
   }
 
   @Test
@@ -288,6 +293,7 @@ final class TracerTest {
     Anomaly refused = new LinKvChecker().check(scenes.history()).anomalies().getFirst();
     assertThat(scenes.trace(refused).text(Integer.MAX_VALUE))
         .containsExactly(
+            "  0.030 s  c1 → n1  write key 5=3, acknowledged",
             "  0.350 s  c1 → n1  write key 5=35, acknowledged",
             "  0.360 s  c1 → n1  write key 5=36, acknowledged",
             "  0.370 s  c1 → n1  write key 5=37, acknowledged",

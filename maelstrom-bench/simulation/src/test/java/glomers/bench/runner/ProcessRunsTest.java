@@ -146,6 +146,32 @@ final class ProcessRunsTest {
   }
 
   @Test
+  void a_simulation_that_takes_too_much_processor_time_is_replaced_by_processes() {
+    ProgramSource neverIdle = SmallNode.program(node -> node.every(1, () -> {}));
+    var fallback =
+        new Policy.Fallback() {
+          @Override
+          public ProgramSource processes(String reason) {
+            notes.add(reason);
+            return new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false);
+          }
+
+          @Override
+          public int maxSimulationSeconds() {
+            return 0;
+          }
+        };
+    var endless =
+        new SeedTest(ECHO.with("--time-limit 100000000 --rate 0.000001"), neverIdle, List.of());
+
+    Result result = run(endless, Policy.CHECK.fallingBackTo(fallback), Limits.NONE);
+
+    assertThat(notes).containsExactly("Simulating this program is slower than running it");
+    assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
+    assertThat(result.validity()).isEqualTo(Validity.VALID);
+  }
+
+  @Test
   void timeouts_on_a_busy_machine_are_repeated_alone_and_do_not_count() {
     Result result = check(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO));
     assertThat(notes).singleElement().asString().contains("busy machine");

@@ -7,6 +7,7 @@ import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.Fixtures;
+import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.RegisterFixtures;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SetFixtures;
@@ -22,11 +23,11 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.DecisionName;
 import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
-import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.Validity;
 import glomers.core.node.NodeProgram;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 final class ShrinkerTest {
@@ -84,15 +86,57 @@ final class ShrinkerTest {
             test("unique-ids", Fixtures.idsThatRepeatAfterRestart(), NemesisKind.KILL), 3, 3));
   }
 
-  @Tag("thorough")
-  @Test
-  void a_message_storm_is_aborted_and_not_shrunk() {
-    SeedTest storm = test("broadcast", BroadcastFixtures.PASSES_ON_FOR_EVER);
-    SeedRun run = SeedRun.of(storm, Repetition.NEVER, SeedRun.Detail.FULL, RunObserver.NONE);
-    assertThat(run.verdict().reasons().getFirst()).contains("Message storm", "sent the same body");
-    assertThat(run.record().failure().orElseThrow().sentence())
-        .startsWith("the simulation was aborted");
-    assertThat(Runs.shrink(storm, MAX_SECONDS)).isEmpty();
+  /**
+   * Forwards new values to the half of its peers that follow it, which is nobody among two nodes.
+   */
+  private static ProgramSource ring(boolean resends) {
+    return SmallNode.program(node -> {
+      Set<JsonNode> values = new LinkedHashSet<>();
+      Runnable forward =
+          () -> {
+            for (int step = 1; step <= node.others.size() / 2; step++) {
+              node.send(
+                  node.all.get((node.all.indexOf(node.name) + step) % node.all.size()),
+                  "gossip",
+                  "values",
+                  values);
+            }
+          };
+      node.on("read", read -> read.reply("messages", values));
+      node.on(
+          "broadcast",
+          request -> {
+            values.add(request.get("message"));
+            forward.run();
+            request.reply();
+          });
+      node.on(
+          "gossip",
+          gossip -> {
+            if (values.addAll(gossip.get("values").valueStream().toList())) {
+              forward.run();
+            }
+          });
+      if (resends) {
+        node.every(500, forward);
+      }
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_program_that_relies_on_its_node_count_passes_the_shrunk_plan_once_it_is_fixed(
+      boolean asProcesses) {
+    TestOptions options =
+        TestOptions.defaults("broadcast", 5)
+            .with(
+                "--time-limit 1 --rate 6 --recovery 2 --nemesis partition --nemesis-interval 100");
+    ProgramSource buggy = asProcesses ? new ImitatedProcesses(ring(false), 0, false) : ring(false);
+
+    Plan plan = shrunk(new SeedTest(options, buggy, List.of())).plan();
+
+    assertThat(plan.options().nodes()).hasSize(3);
+    assertThat(Runs.outcome(SeedTest.of(plan, ring(true))).isValid()).isTrue();
   }
 
   @ParameterizedTest

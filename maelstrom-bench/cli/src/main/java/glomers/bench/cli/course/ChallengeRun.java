@@ -36,8 +36,8 @@ final class ChallengeRun implements Runner.Listener {
   /** How many seeds of the scenario measure how often a failure occurs. */
   private static final int FREQUENCY_SEEDS = 6;
 
-  /** The measurement ends at the first seed that needs more processor time than this. */
-  private static final int FREQUENCY_SEED_SECONDS = 2;
+  /** The measurement ends after this time, or at the first seed that needs that much. */
+  private static final int FREQUENCY_SECONDS = 2;
 
   private final Challenge challenge;
   private final Terminal terminal;
@@ -151,6 +151,12 @@ final class ChallengeRun implements Runner.Listener {
         .filter(_ -> !isSimulated() && result.validity() == Validity.VALID);
   }
 
+  /** Returns whether the check ended without a verdict at the simulation's budget of work. */
+  boolean isOverBudget() {
+    return result.validity() == Validity.UNKNOWN
+        && last.run().filter(run -> run.record().isRunaway()).isPresent();
+  }
+
   /** Returns whether all runs were valid, but one exceeded the challenge's limits. */
   boolean isOverLimit() {
     return last.outcome().isValid() && !last.isWithinLimits();
@@ -188,23 +194,31 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   /**
-   * Simulates a few more seeds of the scenario after a failure, and says so if some of them pass. A
-   * bug that the first quick run shows needs no particular timing, so that case is not measured.
+   * Simulates a few more seeds of the scenario after a failure, and says so if some of them pass.
+   * After a quick run, it also says so if the scenario could not be tried.
    */
   Optional<String> intermittence() {
     Trial failed = last.trial();
-    boolean isPlain = failed.series().isExploratory() && failed.index() == 0;
-    if (isPlain
-        || !isSimulated()
-        || !result.validity().isFailure()
-        || last.run().filter(run -> run.record().isAbortedStorm()).isPresent()) {
+    // The setup is the same in every run.
+    if (!result.validity().isFailure()
+        || last.run().filter(run -> !run.record().haveClientsBegun()).isPresent()) {
       return Optional.empty();
+    }
+    Optional<String> untried =
+        Optional.of(
+                "the course's own test has not been run, and may pass. To run it, add --no-quick")
+            .filter(_ -> failed.series().isExploratory());
+    if (!isSimulated() || last.run().filter(run -> run.record().isRunaway()).isPresent()) {
+      return untried;
     }
     SeedTest scenario =
         (failed.series().isExploratory() ? stages.getLast() : failed.series()).tests().apply(0);
     Series seeds =
         Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
-    Tally tally = Runner.sample(seeds, FREQUENCY_SEED_SECONDS);
+    Tally tally = Runner.sample(seeds, FREQUENCY_SECONDS);
+    if (tally.valid() == 0) {
+      return untried.filter(_ -> tally.failed() == 0);
+    }
     String sentence =
         tally.failed() == 0
             ? format(
@@ -213,7 +227,7 @@ final class ChallengeRun implements Runner.Listener {
             : format(
                 "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only intermittently",
                 tally.failed(), tally.failed() + tally.valid());
-    return Optional.of(sentence).filter(_ -> tally.valid() > 0);
+    return Optional.of(sentence);
   }
 
   /** Shows the solution's metrics beside the course's limits and our solution's metrics. */

@@ -213,9 +213,21 @@ public final class CourseCommand extends Subcommand {
     return CommandText.of(words);
   }
 
+  /** Returns a copy of this command line that checks one challenge with processes. */
+  String commandAsProcesses(String selector) {
+    List<String> words = withoutWatch();
+    words
+        .subList(0, words.size() - nodeArguments().size())
+        .removeAll(List.of("--simulate", "--deep"));
+    return commandWith(words, selector, "--processes");
+  }
+
   /** Returns a copy of this command line that selects one challenge and has additional options. */
   String commandWith(String selector, String... options) {
-    List<String> words = withoutWatch();
+    return commandWith(withoutWatch(), selector, options);
+  }
+
+  private String commandWith(List<String> words, String selector, String... options) {
     words.set(words.indexOf(selector()), selector);
     words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of(options));
     return CommandText.of(words);

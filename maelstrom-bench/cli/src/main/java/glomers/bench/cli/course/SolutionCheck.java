@@ -111,7 +111,7 @@ final class SolutionCheck {
             rules,
             secondsSince(startNanos)));
     if (!result.failures().isEmpty()) {
-      explain(result.failures().getFirst(), solution, run);
+      explain(challenge, result.failures().getFirst(), solution, run);
       return result.validity().exitStatus();
     }
     run.stricterFinding()
@@ -134,14 +134,21 @@ final class SolutionCheck {
     return Validity.VALID.exitStatus();
   }
 
-  private void explain(Result.Failure failure, Solution solution, ChallengeRun run) {
+  private void explain(
+      Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
-    output(solution).explain(failure, 2, () -> remarks(failure, solution, run));
+    output(solution).explain(failure, 2, () -> remarks(challenge, failure, solution, run));
   }
 
-  private static List<String> remarks(Result.Failure failure, Solution solution, ChallengeRun run) {
+  private List<String> remarks(
+      Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     List<String> remarks = new ArrayList<>();
     run.intermittence().ifPresent(sentence -> remarks.add("  intermittent  " + sentence));
+    if (run.isOverBudget()) {
+      remarks.add(
+          "  next          the course may tolerate this. Processes have no budget: "
+              + command.commandAsProcesses(challenge.id()));
+    }
     if (solution.flags.arguments.isEmpty()
         && failure.run().map(SeedRun::record).filter(SolutionCheck::mayNeedArguments).isPresent()) {
       remarks.add(
@@ -273,6 +280,7 @@ final class SolutionCheck {
               .flatMap(failed -> failed.verdict().reasons().stream().findFirst())
               .orElse(failure.outcome().reason());
       terminal.println("  - " + reason.lines().findFirst().orElse(""));
+      run.intermittence().ifPresent(sentence -> terminal.println("  intermittent  " + sentence));
       output(solution)
           .save(failure)
           .ifPresent(folder -> terminal.println("  files         " + folder));
@@ -318,7 +326,12 @@ final class SolutionCheck {
         flags.bin == null && flags.seed == null && flags.runs == null,
         "In the recorded choice: leave out --bin, --seed and --runs.");
     Settings given = flags.given().overriddenBy(command.flags.given());
-    if (!challenge.limits().equals(Limits.NONE) && !command.deep && !flags.isGiven("--preempt")) {
+    // By default, a scenario with limits has only the first seed, which does not preempt threads.
+    boolean hasOtherSeeds = command.flags.seed != null || command.flags.runs != null;
+    if (!challenge.limits().equals(Limits.NONE)
+        && hasOtherSeeds
+        && !command.deep
+        && !flags.isGiven("--preempt")) {
       flags.nodeOptions.preemption = PreemptionPolicy.NEVER; // it would distort the latencies
     }
     flags.overrideWith(command.flags);

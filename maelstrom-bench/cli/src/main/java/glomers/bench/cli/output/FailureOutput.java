@@ -4,6 +4,7 @@ import static glomers.bench.text.PlainText.count;
 
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.engine.Clock;
+import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Summary;
 import glomers.bench.page.PageWriter;
 import glomers.bench.runner.Result;
@@ -61,6 +62,8 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       terminal.progress(
           "  shrinking with processes, which can take over a minute; --no-shrink skips it");
     }
+    Optional<String> runaway = runaway(failure);
+    runaway.ifPresent(sentence -> terminal.println("  runaway       " + sentence));
     Optional<Shrunk> shrunk = shrink(failure);
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     List<String> closing = new ArrayList<>(remarks.get());
@@ -68,7 +71,8 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         shrunk
             .flatMap(small -> folder.flatMap(original -> save(small, original)))
             .orElseGet(() -> closing(folder, command)));
-    int room = Summary.MAX_LINES - linesAbove - (shrunk.isPresent() ? 1 : 0) - closing.size();
+    int headlines = (runaway.isPresent() ? 1 : 0) + (shrunk.isPresent() ? 1 : 0);
+    int room = Summary.MAX_LINES - linesAbove - headlines - closing.size();
     shrunk
         .map(Shrunk::run)
         .or(failure::run)
@@ -76,6 +80,14 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         .orElse(List.of("  - " + failure.outcome().reason()))
         .forEach(terminal::println);
     closing.forEach(terminal::println);
+  }
+
+  /** Returns the loop or the growth of a run, to show it at once, because shrinking it is slow. */
+  private static Optional<String> runaway(Result.Failure failure) {
+    return failure
+        .run()
+        .filter(_ -> failure.canShrink())
+        .flatMap(run -> Explainer.runaway(run.record()));
   }
 
   private static List<String> closing(Optional<Path> folder, String command) {

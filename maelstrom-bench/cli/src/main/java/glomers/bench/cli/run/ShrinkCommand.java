@@ -70,7 +70,7 @@ public final class ShrinkCommand extends Subcommand {
 
     if (!isShrunk) {
       print(
-          "There is nothing to shrink: this run does not fail with this program, or its failure (a message storm or never-ok) cannot be shrunk.");
+          "There is nothing to shrink: this run does not fail with this program, or its failure (never-ok) cannot be shrunk.");
     }
     return isShrunk ? 0 : 1;
   }

@@ -202,8 +202,12 @@ public final class TestCommand extends Subcommand {
     String historyHash =
         write(folder, new RunReport(title, command, isSimulated, run, plan, List.of()));
     Optional<Path> path = folder.map(RunFolder::path);
-    if (verdict.validity().isFailure() && failure.isPresent()) {
+    if (verdict.hasSymptom() && failure.isPresent()) {
       List<String> files = new ArrayList<>();
+      if (run.record().isRunaway() && verdict.validity() == Validity.UNKNOWN) {
+        files.add(
+            "  next          processes have no budget of work; to go on with them, test without --simulate");
+      }
       path.ifPresent(where -> files.add("  files         " + where));
       if (isSimulated) {
         files.add("  history hash  " + historyHash);

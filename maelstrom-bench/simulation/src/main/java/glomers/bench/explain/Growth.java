@@ -1,0 +1,95 @@
+package glomers.bench.explain;
+
+import static glomers.bench.text.PlainText.format;
+import static java.util.stream.Collectors.joining;
+
+import glomers.bench.run.Explanation;
+import glomers.bench.run.Explanation.Topic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Describes a type of message between servers that keeps getting larger. */
+final class Growth {
+
+  /** Each size that a description names is at least this many times the previous one. */
+  private static final int MIN_FACTOR = 2;
+
+  private static final int MIN_STEPS = 4;
+  private static final int MAX_STEPS = 4;
+
+  /** Below this size, growth cannot be what made a run expensive. */
+  private static final int MIN_CHARS = 8_192;
+
+  private Growth() {}
+
+  /** Describes the growth of the largest message's type, if such messages are most of the data. */
+  static Optional<Explanation> find(RecordedRun run) {
+    long total = run.serverMessages().mapToLong(Growth::size).sum();
+    long large =
+        run.serverMessages().mapToLong(Growth::size).filter(size -> size >= MIN_CHARS).sum();
+    return run.serverMessages()
+        .filter(_ -> 2 * large > total)
+        .max(Comparator.comparingInt(Growth::size))
+        .flatMap(largest -> upTo(largest, run));
+  }
+
+  /** Describes how the messages of a type grew to a given message, if they grew step by step. */
+  static Optional<Explanation> upTo(Message largest, RecordedRun run) {
+    List<Message> steps = new ArrayList<>();
+    for (Message message : run.serverMessages().takeWhile(one -> one != largest).toList()) {
+      if (message.type().equals(largest.type())
+          && MIN_FACTOR * size(message) <= size(largest)
+          && (steps.isEmpty() || size(message) >= MIN_FACTOR * size(steps.getLast()))) {
+        steps.add(message);
+      }
+    }
+    steps.add(largest);
+    if (steps.size() < MIN_STEPS) {
+      return Optional.empty();
+    }
+    List<Message> named =
+        IntStream.range(0, MAX_STEPS)
+            .mapToObj(step -> steps.get(step * (steps.size() - 1) / (MAX_STEPS - 1)))
+            .toList();
+    String sizes =
+        named.stream().map(one -> format("%,d%s", size(one), one.when())).collect(joining(", "));
+    String sentence =
+        format(
+            "The %s messages kept growing. Their length in characters was %s.",
+            largest.type(), sizes);
+    Optional<Message> input = input(largest, run);
+    String feedback =
+        input
+            .map(one ->
+                format(
+                    " Before %s sent the largest, it had received one of %,d from %s.",
+                    largest.src(), size(one), one.src()))
+            .orElse("");
+    return Optional.of(
+        new Explanation(
+            Topic.GROWTH,
+            sentence + feedback,
+            Stream.concat(named.stream(), input.stream())
+                .distinct()
+                .map(one -> one.event(format("%,d characters", size(one))))
+                .toList()));
+  }
+
+  /**
+   * Returns the latest message of the same type that a sender had received, if it was large too.
+   */
+  private static Optional<Message> input(Message sent, RecordedRun run) {
+    return run.receivedUntil(sent.src(), sent.sentNanos()).stream()
+        .filter(one -> one.type().equals(sent.type()) && size(one) < size(sent))
+        .findFirst()
+        .filter(one -> size(one) >= MIN_CHARS);
+  }
+
+  private static int size(Message message) {
+    return message.traced().json().length();
+  }
+}

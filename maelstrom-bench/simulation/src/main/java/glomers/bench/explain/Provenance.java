@@ -1,0 +1,427 @@
+package glomers.bench.explain;
+
+import static java.util.function.Predicate.not;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.explain.Trace.Relevance;
+import glomers.bench.history.Operation;
+import glomers.bench.run.Explanation;
+import glomers.bench.run.WrongReplies;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Follows a wrong reply backwards through the messages and key-value writes that it depends on, to
+ * the operations that its data came from (Buneman et al., "Why and Where: A Characterization of
+ * Data Provenance", 2001). It uses only the record of a run, so it works for processes too.
+ *
+ * <p>A value that nodes copy is followed by its {@link ValuePath}. A value that they compute, such
+ * as a sum, appears in no earlier message, so every update that a node received is a source of it.
+ * The record does not show what a node did with a message, so the result is a selection of events
+ * and never a claim.
+ */
+final class Provenance {
+
+  private static final int MAX_REQUESTS = 4;
+  private static final int MAX_CLIENT_UPDATES = 2;
+  private static final int MAX_STEPS = 2_000;
+
+  /** How many of a node's latest messages are examined to find a source among them. */
+  private static final int MAX_LOOK_BACK = 200;
+
+  /** The sources within this many steps of the wrong reply are its immediate sources. */
+  private static final int NEAR_STEPS = 1;
+
+  /** A long path keeps this many messages at each end, where it began and where it went wrong. */
+  private static final int MAX_AT_EACH_END = 12;
+
+  /** A node has reacted to a message within this time. */
+  private static final long REACTION_NANOS = 50_000_000;
+
+  private final RecordedRun run;
+  private final Subjects subjects;
+  private final long endNanos;
+  private final boolean isComputed;
+
+  /** The distance of each source from the wrong reply, in the order of discovery. */
+  private final Map<Message, Integer> steps = new LinkedHashMap<>();
+
+  private final Queue<Message> unvisited = new ArrayDeque<>();
+
+  /** The sources that only pass a value on unchanged, such as a read of the latest write. */
+  private final Set<Message> links = new HashSet<>();
+
+  /** The keys in key-value services to which the anomaly's values were written. */
+  private final Set<String> locations = new HashSet<>();
+
+  private final List<KvAccess> replacements = new ArrayList<>();
+  private final Set<Message> carriers = new LinkedHashSet<>();
+
+  private Provenance(RecordedRun run, Subjects subjects, long endNanos) {
+    this.run = run;
+    this.subjects = subjects;
+    this.endNanos = endNanos;
+    this.isComputed = subjects.items().isEmpty();
+  }
+
+  /** Follows the data of an anomaly. */
+  static Provenance of(RecordedRun run, Anomaly anomaly, long endNanos) {
+    Subjects subjects = Subjects.of(anomaly);
+    List<Operation> operations = starts(run, anomaly, subjects, endNanos);
+    var provenance = new Provenance(run, subjects, endNanos);
+    operations.stream().filter(subjects::isWrittenBy).forEach(provenance::startAtWrite);
+    operations.stream().filter(not(subjects::isWrittenBy)).forEach(provenance::startAtReply);
+    subjects.versions().forEach(version -> provenance.followValue(version, operations));
+    provenance.walk();
+    return provenance;
+  }
+
+  /**
+   * Returns the wrong replies and the writes of the anomaly's values. If no reply is wrong, returns
+   * the first operation that did not succeed.
+   */
+  private static List<Operation> starts(
+      RecordedRun run, Anomaly anomaly, Subjects subjects, long endNanos) {
+    List<Operation> own = WrongReplies.evidence(anomaly);
+    if (own.stream().noneMatch(Operation::isOk)) {
+      // The requests that a runaway run has left open are only bystanders.
+      Stream<Operation> open =
+          run.operations().filter(one -> !one.isOk() && !run.record().isRunaway());
+      return (own.isEmpty() ? open : own.stream()).limit(1).toList();
+    }
+    Stream<Operation> writes =
+        subjects
+            .versions()
+            .flatMap(version ->
+                run
+                    .operations()
+                    .filter(one -> one.invokedNanos() <= endNanos && version.isWrittenBy(one))
+                    .reduce((_, later) -> later)
+                    .stream());
+    Stream<Operation> replies = own.stream().filter(one -> !subjects.isWriteOfAnother(one));
+    return Stream.concat(
+            writes,
+            Stream.concat(
+                replies.limit(Tracer.MAX_REQUIRED_OPERATIONS - 1), Stream.of(own.getLast())))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether the anomaly may depend on a request. A computed value may depend on any. */
+  boolean dependsOn(Message request) {
+    return isComputed && request.sentNanos() <= endNanos
+        || steps.containsKey(request)
+        || request.reply().filter(steps::containsKey).isPresent();
+  }
+
+  /** Describes the first write to a service that blindly replaced one of the anomaly's values. */
+  Optional<Explanation> replacement() {
+    return replacements.stream()
+        .filter(one -> one.request().type().equals("write"))
+        .findFirst()
+        .map(one ->
+            one.explainReplacement(
+                promptOf(one.request()), one.lastWrite().flatMap(this::promptOf)));
+  }
+
+  private Optional<Message> promptOf(Message write) {
+    return prompt(write, write.sentNanos());
+  }
+
+  private void followValue(Subjects version, List<Operation> operations) {
+    operations.stream()
+        .filter(version::isWrittenBy)
+        .findFirst()
+        .map(write -> new ValuePath(run, version, write, endNanos))
+        .ifPresent(path ->
+            operations.stream()
+                .filter(not(version::isWrittenBy))
+                .forEach(one -> carriers.addAll(path.to(one.node()))));
+  }
+
+  /** Adds the requests that stored a value, and the write that replaced it. */
+  private void startAtWrite(Operation write) {
+    List<Message> requests = requests(write.node(), write.invokedNanos(), write.completedNanos());
+    for (Message request : requests) {
+      reach(request.reply().orElse(request), 0);
+    }
+    subjects
+        .versions()
+        .filter(version -> version.isWrittenBy(write))
+        .forEach(version ->
+            requests.stream()
+                .filter(version::isStoredBy)
+                .findFirst() // an earlier write with the same number is more likely a counter of
+                // offsets
+                .flatMap(run::accessOf)
+                .ifPresent(stored -> addReplacement(stored, version)));
+  }
+
+  private void addReplacement(KvAccess stored, Subjects version) {
+    locations.add(stored.location());
+    run.kvAccesses().stream()
+        .dropWhile(one -> one != stored)
+        .filter(one ->
+            one.request().sentNanos() <= endNanos && KvAccess.written(one.request()).isPresent())
+        .filter(
+            one -> one.location().equals(stored.location()) && !version.isStoredBy(one.request()))
+        .findFirst()
+        .ifPresent(one -> {
+          replacements.add(one);
+          reach(one.request(), 0);
+        });
+  }
+
+  private void startAtReply(Operation operation) {
+    inputs(operation.node(), operation.invokedNanos(), operation.completedNanos(), operation.isOk())
+        .forEach(one -> reach(one, 0));
+  }
+
+  private void reach(Message message, int distance) {
+    if (steps.putIfAbsent(message, distance) == null) {
+      unvisited.add(message);
+    }
+  }
+
+  private void walk() {
+    while (!unvisited.isEmpty() && steps.size() < MAX_STEPS) {
+      Message message = unvisited.remove();
+      sources(message).forEach(source -> reach(source, steps.get(message) + 1));
+    }
+  }
+
+  /**
+   * Returns the sources to show, with their relevance. A client's request stands for its operation.
+   */
+  Map<Message, Relevance> select() {
+    Map<Message, Relevance> selected = new LinkedHashMap<>();
+    List<Message> path =
+        steps.keySet().stream().filter(one -> steps.get(one) == 0 || !links.contains(one)).toList();
+    // The earliest sources are where the data began only if the walk got that far.
+    path.stream()
+        .filter(_ -> unvisited.isEmpty())
+        .sorted(Comparator.comparingLong(Message::sentNanos))
+        .limit(MAX_AT_EACH_END)
+        .forEach(one -> selected.put(one, Relevance.REACTION));
+    path.stream()
+        .filter(one -> steps.get(one) <= NEAR_STEPS || !isComputed || !unvisited.isEmpty())
+        .limit(MAX_AT_EACH_END)
+        .forEach(
+            one -> selected.put(one, isDecisive(one) ? Relevance.RELATED : Relevance.REACTION));
+    carriers.stream()
+        .limit(MAX_AT_EACH_END)
+        .forEach(
+            one -> selected.put(one, one.hasArrived() ? Relevance.REACTION : Relevance.RELATED));
+    return selected;
+  }
+
+  /** Returns whether a source is a dropped message, or an access to the anomaly's own data. */
+  private boolean isDecisive(Message source) {
+    return !source.hasArrived()
+        || source.isFromClient()
+        || isAtLocation(source.request().orElse(source))
+        || isComputed && steps.get(source) == 0;
+  }
+
+  private boolean isAtLocation(Message request) {
+    return run.accessOf(request).filter(one -> locations.contains(one.location())).isPresent();
+  }
+
+  // --------------------------------------------------------------------------------------- sources
+
+  private List<Message> sources(Message message) {
+    if (message.isFromClient()) {
+      return List.of();
+    }
+    if (message.isToService()) {
+      return run.accessOf(message).map(this::sourcesOfWrite).orElse(List.of());
+    }
+    if (message.request().orElse(null) instanceof Message request) {
+      return request.isToService()
+          ? run.accessOf(request).map(this::sourcesOfResult).orElse(List.of())
+          : inputs(message.src(), request.arrivedNanos(), message.sentNanos(), hasData(message));
+    }
+    return sourcesOfUpdate(message);
+  }
+
+  /** Returns the writes that a service's reply reflects, or should have reflected. */
+  private List<Message> sourcesOfResult(KvAccess access) {
+    Message request = access.request();
+    if (KvAccess.written(request).isPresent()) {
+      return List.of(request);
+    }
+    Optional<Message> returned =
+        Stream.iterate(access.lastWrite(), Optional::isPresent, this::previousWrite)
+            .limit(MAX_LOOK_BACK)
+            .flatMap(Optional::stream)
+            .filter(write -> KvAccess.written(write).equals(KvAccess.returned(request)))
+            .findFirst();
+    return Stream.concat(returned.stream(), access.lastWrite().stream()).toList();
+  }
+
+  private Optional<Message> previousWrite(Optional<Message> write) {
+    return write.flatMap(run::accessOf).flatMap(KvAccess::lastWrite);
+  }
+
+  /** Returns the message that prompted a write, the read before it, and the write it replaced. */
+  private List<Message> sourcesOfWrite(KvAccess access) {
+    Message write = access.request();
+    if (KvAccess.written(write).isEmpty()) {
+      return List.of();
+    }
+    if (isComputed && KvAccess.written(write).equals(access.latest())) {
+      links.add(write);
+      return access.lastWrite().stream().toList();
+    }
+    Optional<Message> read = access.ownRead();
+    List<Message> sources = new ArrayList<>();
+    prompt(write, read.orElse(write).sentNanos()).ifPresent(sources::add);
+    if (sources.isEmpty() && access.lastWrite().isEmpty()) {
+      links.add(write); // it only initializes the key
+    }
+    // A write that is based on the latest value loses nothing, so its predecessors hold no copied
+    // value that it lacks.
+    boolean isBasedOnLatest =
+        write.type().equals("cas")
+            || read.filter(one -> KvAccess.returned(one).equals(access.latest())).isPresent();
+    if (isComputed || !isBasedOnLatest && steps.get(write) <= NEAR_STEPS) {
+      access.lastWrite().ifPresent(sources::add);
+    }
+    if (!isBasedOnLatest) {
+      read.flatMap(Message::reply).ifPresent(sources::add);
+    }
+    return sources;
+  }
+
+  /** Returns the sources of a message that a node sent to a peer without being asked for it. */
+  private List<Message> sourcesOfUpdate(Message update) {
+    if (!isComputed) {
+      return prompt(update, update.sentNanos()).filter(subjects::hasValueIn).stream().toList();
+    }
+    Optional<Message> read =
+        run.receivedUntil(update.src(), update.sentNanos()).stream()
+            .takeWhile(one -> update.sentNanos() - one.arrivedNanos() < REACTION_NANOS)
+            .filter(
+                one -> one.request().flatMap(run::accessOf).filter(KvAccess::isRead).isPresent())
+            .findFirst();
+    read.filter(one -> !run.accessOf(one.request().orElseThrow()).orElseThrow().isStaleRead())
+        .ifPresent(links::add);
+    return read.map(List::of).orElseGet(() -> updates(update.src(), update.sentNanos()));
+  }
+
+  /**
+   * Returns the request or update that a node was handling when it sent a message. That is the
+   * latest one with a value of the message or, failing that, the latest one.
+   *
+   * @param sinceNanos when the node's work on the message had begun
+   */
+  private Optional<Message> prompt(Message sent, long sinceNanos) {
+    List<Message> candidates =
+        run.receivedUntil(sent.src(), sinceNanos).stream()
+            .limit(MAX_LOOK_BACK)
+            .filter(one -> !one.isReply() && !one.isSetup() && hasData(one))
+            .toList();
+    List<Message> pending =
+        candidates.stream()
+            .filter(one ->
+                one.reply().filter(reply -> reply.sentNanos() >= sent.sentNanos()).isPresent())
+            .toList();
+    Optional<JsonNode> value = KvAccess.written(sent).filter(_ -> !isComputed);
+    return Stream.of(
+            pending.stream()
+                .filter(one ->
+                    value.isPresent() && one.payload().valueStream().anyMatch(value.get()::equals)),
+            pending.stream(),
+            candidates.stream())
+        .flatMap(some -> some)
+        .findFirst();
+  }
+
+  /**
+   * Returns what a node received for a reply: the results of its own requests or, if it made none
+   * and computes its reply from memory, the latest updates.
+   */
+  private List<Message> inputs(String node, long fromNanos, long toNanos, boolean hasResult) {
+    List<Message> results =
+        requests(node, fromNanos, toNanos).stream().map(one -> one.reply().orElse(one)).toList();
+    return results.isEmpty() && isComputed && hasResult ? updates(node, toNanos) : results;
+  }
+
+  /**
+   * Returns the last requests of a node within a period, latest first, and prefers those about the
+   * anomaly's data.
+   */
+  private List<Message> requests(String node, long fromNanos, long toNanos) {
+    List<Message> all =
+        run.sentUntil(node, toNanos).stream()
+            .takeWhile(one -> one.sentNanos() >= fromNanos)
+            .filter(one -> !one.traced().involvesClient() && !one.isReply())
+            .filter(one -> one.isToService() || one.isRequest())
+            .toList();
+    Set<Object> exchanges = new HashSet<>(); // a repeated exchange is shown once
+    Predicate<Message> hasValue =
+        one -> subjects.hasValueIn(one) || one.reply().filter(subjects::hasValueIn).isPresent();
+    return Stream.<Predicate<Message>>of(this::isAtLocation, hasValue, subjects::hasKeyIn)
+        .filter(_ -> all.size() > MAX_REQUESTS)
+        .map(filter -> all.stream().filter(filter).toList())
+        .filter(not(List::isEmpty))
+        .findFirst()
+        .orElse(all)
+        .stream()
+        .filter(one ->
+            exchanges.add(List.of(one.dest(), one.payload(), one.reply().map(Message::payload))))
+        .limit(MAX_REQUESTS)
+        .toList();
+  }
+
+  /**
+   * Returns the latest updates of clients, and each peer's latest change, even if it was dropped.
+   */
+  private List<Message> updates(String node, long nanos) {
+    Stream<Message> ofClients =
+        run.receivedUntil(node, nanos).stream()
+            .filter(one -> one.isFromClient() && !one.isSetup() && hasData(one))
+            .limit(MAX_CLIENT_UPDATES);
+    Stream<Message> ofPeers =
+        run.record().options().nodes().stream()
+            .flatMap(peer -> latestChange(peer, node, nanos).stream());
+    return Stream.concat(ofClients, ofPeers).toList();
+  }
+
+  /** Returns the first delivery of the latest payload on a link, or else its last attempt. */
+  private Optional<Message> latestChange(String src, String dest, long nanos) {
+    Optional<Message> change = Optional.empty();
+    List<Message> sent = run.sentUntil(src, nanos);
+    for (Message message : sent.subList(0, Math.min(sent.size(), MAX_LOOK_BACK))) {
+      if (!message.dest().equals(dest)
+          || message.hasArrived() && message.arrivedNanos() > nanos
+          || !hasData(message)) {
+        continue;
+      }
+      if (change.filter(later -> !later.payload().equals(message.payload())).isPresent()) {
+        break;
+      }
+      if (change.isEmpty() || message.hasArrived()) {
+        change = Optional.of(message);
+      }
+    }
+    return change;
+  }
+
+  /** Returns whether a message is more than a type, as an acknowledgement or a read is. */
+  private static boolean hasData(Message message) {
+    return message.payload().size() > 1;
+  }
+}

@@ -1,0 +1,210 @@
+package glomers.bench.run;
+
+import static glomers.bench.text.PlainText.count;
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.engine.Decisions;
+import glomers.bench.network.Network;
+import glomers.bench.network.Packet;
+import glomers.bench.network.Services;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.ServerNode;
+import glomers.bench.text.Seconds;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Aborts a run whose nodes run away: they forward messages forever, or send ever larger messages.
+ * Simulating such a run would take far longer than its virtual time.
+ *
+ * <p>Work is measured in messages between servers, and a large message counts as several. Each
+ * operation adds to the budget. A steady rate of work is free, because heartbeats and periodic
+ * gossip do not depend on operations, but an idle cluster cannot save that allowance for later.
+ *
+ * <p>A loop among a few nodes can be slower than the gossip of a correct cluster. Messages at the
+ * end of a long chain of reactions are therefore also charged to a second, smaller account. A chain
+ * of requests to a service that ends in a reply to a client was no loop, and clears both accounts.
+ */
+final class WorkBudget implements Network.Observer {
+
+  /** A message counts as one more for each time that it has this many bytes. */
+  private static final double BYTES_PER_MESSAGE = 512;
+
+  /** The free rate has a share for each of the first nodes, and one for each link in use. */
+  private static final int FREE_PER_NODE_SECOND = 2_000;
+
+  private static final int MAX_NODES_WITH_SHARE = 10;
+  private static final int FREE_PER_LINK_SECOND = 40;
+  private static final int CHAINED_FREE_PER_SECOND = 1_000;
+
+  /** Each request may cause this many messages, and an exchange on every link in use. */
+  private static final int PER_REQUEST = 400;
+
+  private static final int CHAINED_PER_REQUEST = 200;
+  private static final int INITIAL = 5_000;
+  private static final int CHAINED_INITIAL = 2_000;
+
+  /** A message is chained if this many messages before it each prompted the next. */
+  private static final int LONG_CHAIN = 16;
+
+  private static final long MAX_REACTION_NANOS = 50_000_000;
+
+  /** The chain lengths of this many recent messages are kept, and older ones are approximated. */
+  private static final int RECENT_MESSAGES = 1 << 14;
+
+  /** No encoding of the clients' data is expected to be this many times larger than that data. */
+  private static final int MAX_INFLATION = 16;
+
+  /** Linear growth doubles a size once in the second half of a run, and quadratic growth twice. */
+  private static final int MIN_LATE_DOUBLINGS = 3;
+
+  /** Work that has not been paid for by the passage of time, and its limit. */
+  private static final class Account {
+    private final double initial;
+    private double perRequest;
+    private double freePerSecond;
+    private double spent;
+    private long lastNanos;
+
+    Account(double initial, double perRequest, double freePerSecond) {
+      this.initial = initial;
+      this.perRequest = perRequest;
+      this.freePerSecond = freePerSecond;
+    }
+
+    /** Charges work, and returns whether the account is overdrawn. */
+    boolean charge(double work, long nanos, double requests) {
+      spent = Math.max(0, spent - freePerSecond * (nanos - lastNanos) / 1e9) + work;
+      lastNanos = nanos;
+      return spent > initial + requests * perRequest;
+    }
+  }
+
+  private final TestRun run;
+  private final Map<String, ServerNode> nodes;
+  private final Account all;
+  private final Account chained;
+  private final Set<Decisions.Subject> links = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final byte[] chainByMessage = new byte[RECENT_MESSAGES];
+
+  /** The chain length of the latest message that each server has received. */
+  private final Map<String, Byte> chainByServer = new HashMap<>();
+
+  /** The nodes whose latest message came from a service. */
+  private final Set<String> servedByService = new HashSet<>();
+
+  /** When the largest message so far had doubled in size. */
+  private final List<Long> doublingNanos = new ArrayList<>();
+
+  private double requests;
+  private long messages;
+  private long bytes;
+  private long requestBytes;
+  private int doubledBytes;
+
+  WorkBudget(TestRun run) {
+    this.run = run;
+    this.nodes = run.nodes();
+
+    this.all =
+        new Account(
+            INITIAL,
+            PER_REQUEST,
+            FREE_PER_NODE_SECOND * Math.min(nodes.size(), MAX_NODES_WITH_SHARE));
+    this.chained = new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, CHAINED_FREE_PER_SECOND);
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {
+    if (Packet.isClient(packet.dest())) {
+      if (fate == Fate.PENDING
+          && servedByService.contains(packet.src())
+          && chainAt(packet.src()) == LONG_CHAIN) {
+        all.spent = 0;
+        chained.spent = 0;
+      }
+      return;
+    }
+    int slot = (int) (packet.id() % RECENT_MESSAGES);
+    int size = packet.json().length;
+    if (fate == Fate.DELIVERED) {
+      chainByServer.put(packet.dest(), chainByMessage[slot]);
+      if (Services.NAMES.contains(packet.src())) {
+        servedByService.add(packet.dest());
+      } else {
+        servedByService.remove(packet.dest());
+      }
+    } else if (fate == Fate.PENDING && Packet.isClient(packet.src())) {
+      chainByMessage[slot] = 0;
+      earn(size);
+    } else if (fate == Fate.PENDING) {
+      if (links.add(packet.link())) {
+        all.perRequest += 2;
+        all.freePerSecond += FREE_PER_LINK_SECOND;
+      }
+      chainByMessage[slot] = chainAt(packet.src());
+      charge(size, chainByMessage[slot] == LONG_CHAIN);
+    }
+  }
+
+  /** Returns the chain length of a message that a server sends now. A timer starts a new chain. */
+  private byte chainAt(String server) {
+    ServerNode node = nodes.get(server); // null for a service, which sends only replies
+    return node == null || node.isReacting(MAX_REACTION_NANOS)
+        ? (byte) Math.min(LONG_CHAIN, chainByServer.getOrDefault(server, (byte) 0) + 1)
+        : 0;
+  }
+
+  private static double work(int bytes) {
+    return 1 + bytes / BYTES_PER_MESSAGE;
+  }
+
+  /** Final reads add nothing, because clients repeat them while the nodes are running away. */
+  private void earn(int requestSize) {
+    if (run.isInMainPhase()) {
+      requests += work(requestSize);
+      requestBytes += requestSize;
+    }
+  }
+
+  private void charge(int size, boolean isChained) {
+    long nanos = run.elapsedNanos();
+    messages++;
+    bytes += size;
+    if (size >= 2 * doubledBytes) {
+      doubledBytes = size;
+      doublingNanos.add(nanos);
+    }
+    boolean isOverdrawn = all.charge(work(size), nanos, requests);
+    if (!isOverdrawn && !(isChained && chained.charge(work(size), nanos, requests))) {
+      return;
+    }
+    if (growsExponentially()) {
+      abort(RunRecord.Runaway.GROWTH, "the messages between nodes grew exponentially");
+    } else if (run.test.isSimulated()) {
+      // Processes go on, because contention for the processors limits their rate of messages.
+      abort(RunRecord.Runaway.STORM, "the nodes exceeded the simulation's budget of work");
+    }
+  }
+
+  private boolean growsExponentially() {
+    return doubledBytes > MAX_INFLATION * requestBytes
+        && doublingNanos.stream().filter(nanos -> 2 * nanos >= run.elapsedNanos()).count()
+            >= MIN_LATE_DOUBLINGS;
+  }
+
+  private void abort(RunRecord.Runaway runaway, String reason) {
+    String sentence =
+        format(
+            "%s: the run was aborted at %s, after %s with %,d bytes among nodes and services",
+            reason, Seconds.of(run.elapsedNanos()), count(messages, "message"), bytes);
+    run.failed(new RunRecord.Failure(false, sentence, "", Optional.of(runaway)));
+  }
+}

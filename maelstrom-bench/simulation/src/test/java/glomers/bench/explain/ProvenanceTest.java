@@ -1,0 +1,97 @@
+package glomers.bench.explain;
+
+import static glomers.bench.fixture.BuggyNodes.screen;
+import static glomers.bench.fixture.BuggyNodes.test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.Subject;
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.Explanations;
+import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.Scenes;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
+import glomers.bench.search.SeedRun;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Tests that a trace follows a wrong value to the event that made it wrong. */
+final class ProvenanceTest {
+
+  private static String shrunkScreen(SeedTest test) {
+    SeedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
+    Explanations.assertTraced(run);
+    return screen(run);
+  }
+
+  @Test
+  void a_doubled_sum_is_followed_through_the_store_and_the_gossip_to_its_addition() {
+    assertThat(shrunkScreen(test("g-counter", 2, "--recovery 5", BuggyNodes::addsTotalsAgain)))
+        .containsPattern(
+            "(?s)add (\\d), ack.*value=\\1 .*n\\d → n\\d total \\1\\n.*value=\\1 .*n\\d → n\\d total \\1\\n.* read → \\d{3}");
+  }
+
+  @Test
+  void a_replaced_message_shows_both_sends_that_wrote_its_key() {
+    assertThat(
+            shrunkScreen(
+                test("kafka", 1, "--generator strict", BuggyNodes::sharesSlotsBetweenLogs)))
+        .containsPattern(
+            "(?s)send 1 to key \\d.*write key=slot0 value=1.*send 2 to key \\d.*write key=slot0 value=2")
+        .contains("to key \"slot0\" in lin-kv", "which replaced the 1", "needs its own key");
+  }
+
+  @Test
+  void a_large_run_shows_only_the_messages_with_the_lost_value() {
+    SeedRun run =
+        SeedRun.recorded(test("broadcast", 5, "--rate 200 --loss 0.02", BuggyNodes::neverResends));
+
+    JsonNode lost =
+        run.verdict().anomalies().getFirst().subject().items().getFirst().value().orElseThrow();
+    assertThat(run.trace().lines())
+        .filteredOn(line -> !line.messages().isEmpty())
+        .isNotEmpty()
+        .allMatch(line -> line.what().equals("gossip " + lost) && line.fate().equals("lost"));
+  }
+
+  @Test
+  void a_value_is_followed_over_several_hops_and_not_confused_with_a_node_or_a_longer_number() {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(10, 0, "n0", "broadcast", "1", "null")
+            .sent(
+                11,
+                12,
+                "n0",
+                "n1",
+                Fate.DELIVERED,
+                "{\"type\":\"gossip\",\"for\":\"n1\",\"csv\":\"11,21\"}")
+            .sent(13, 14, "n0", "n1", Fate.DELIVERED, "{\"type\":\"gossip\",\"csv\":\"11,1\"}")
+            .sent(15, 16, "n0", "n3", Fate.DELIVERED, "{\"type\":\"gossip\",\"csv\":\"11,1\"}")
+            .sent(17, 18, "n1", "n2", Fate.CUT, "{\"type\":\"gossip\",\"csv\":\"1\"}")
+            .finalOk(5000, 2, "n2", "read", "null", "[]");
+    Anomaly lost =
+        scenes.anomaly("lost", "1 is lost.", 0, 1).about(Subject.ofValue(Json.number(1)));
+
+    assertThat(scenes.amongOthers().trace(lost).lines())
+        .flatMap(Trace.Line::messages)
+        .containsExactly(1L, 3L);
+  }
+
+  @Test
+  void a_proven_loss_fails_and_is_shrunk_although_maelstroms_checker_would_crash() {
+    SeedTest test =
+        test(
+            "kafka",
+            1,
+            "--rules maelstrom",
+            BuggyNodes.log((offset, message) -> List.of(message, offset)));
+
+    assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.INVALID);
+    assertThat(shrunkScreen(test)).containsSubsequence("lost-write", "send 1 to key", "phantom");
+  }
+}

@@ -1,0 +1,89 @@
+package glomers.bench.run;
+
+import static glomers.bench.fixture.BuggyNodes.screen;
+import static glomers.bench.fixture.BuggyNodes.test;
+import static glomers.bench.text.PlainText.format;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.Runs;
+import glomers.bench.history.Operation;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.Shrunk;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests that whatever clients send during a recovery is an operation of the run. */
+final class RecoveryPhaseTest {
+
+  private static final String DEADLINE = "--recovery-deadline 6";
+
+  private static final SeedTest LOSSY =
+      test("broadcast", 2, DEADLINE + " --loss 0.9", BuggyNodes::neverResends);
+
+  private static List<Long> values(Stream<Operation> operations) {
+    return operations
+        .filter(one -> one.function().equals("broadcast"))
+        .map(one -> one.input().asLong())
+        .toList();
+  }
+
+  @Test
+  void probes_continue_the_values_of_the_workload_and_change_no_metric() {
+    SeedRun probed = SeedRun.recorded(test("broadcast", 2, DEADLINE, BuggyNodes::neverResends));
+    SeedRun plain = SeedRun.recorded(test("broadcast", 2, "--latency 0", BuggyNodes::neverResends));
+
+    List<Long> ordinary = values(plain.record().history().stream());
+    assertThat(values(probed.record().history().stream().filter(Operation::isRecovery)))
+        .containsExactly(ordinary.getLast() + 1, ordinary.getLast() + 2);
+    assertThat(probed.verdict().validity()).isEqualTo(Validity.VALID);
+    assertThat(probed.verdict().results().get("stats"))
+        .isEqualTo(plain.verdict().results().get("stats"));
+    assertThat(probed.verdict().results().get("net").get("servers"))
+        .isEqualTo(plain.verdict().results().get("net").get("servers"));
+  }
+
+  @Test
+  void repeated_reads_and_probes_are_recorded_and_labelled() {
+    SeedRun run = SeedRun.recorded(LOSSY);
+
+    List<Operation> history = run.record().history();
+    long reads = history.stream().filter(one -> one.function().equals("read")).count();
+    long recovery =
+        history.stream().filter(one -> one.function().equals("read") && one.isRecovery()).count();
+    assertThat(recovery).isGreaterThan(2);
+    assertThat(String.join("\n", run.verdict().evidence().lines()))
+        .contains(format(" %d sent (%d of them to probe recovery)", reads, recovery));
+  }
+
+  @Test
+  void shrinking_removes_the_probes_and_the_plan_file_keeps_them_removed() {
+    Shrunk shrunk = Runs.shrink(LOSSY, Integer.MAX_VALUE).orElseThrow();
+
+    Plan stored = PlanFile.read(PlanFile.write(shrunk.plan()));
+    assertThat(
+            values(SeedTest.of(stored, LOSSY.program()).run(RunObserver.NONE).history().stream()))
+        .hasSize(1);
+  }
+
+  private static String screenOfRefusing(String type) {
+    SeedTest test = test("kafka", 1, DEADLINE, BuggyNodes.logThatRefuses(type));
+    return screen(Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run());
+  }
+
+  @Test
+  void a_probe_that_fails_is_kept_and_names_the_request_that_the_node_received() {
+    assertThat(screenOfRefusing("list_committed_offsets"))
+        .contains("recovery: list_committed_offsets [")
+        .doesNotContain("assign");
+  }
+
+  @Test
+  void a_poll_that_fails_in_its_commit_names_that_request() {
+    assertThat(screenOfRefusing("commit_offsets"))
+        .contains(
+            "commit_offsets requests got an error",
+            "from offset 0, its commit_offsets request failed");
+  }
+}

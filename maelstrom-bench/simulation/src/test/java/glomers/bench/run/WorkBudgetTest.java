@@ -1,0 +1,141 @@
+package glomers.bench.run;
+
+import static glomers.bench.fixture.BuggyNodes.screen;
+import static glomers.bench.fixture.BuggyNodes.test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.Explanations;
+import glomers.bench.fixture.ImitatedProcesses;
+import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.search.SeedRun;
+import glomers.bench.search.Shrunk;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** Tests which runs exceed the budget of work, and what their verdicts and explanations are. */
+final class WorkBudgetTest {
+
+  @Test
+  void a_loop_has_no_verdict_and_is_shrunk_to_one_operation() {
+    Shrunk shrunk =
+        Runs.shrink(
+                test("broadcast", 3, "--rules all", BuggyNodes::forwardsForever), Integer.MAX_VALUE)
+            .orElseThrow();
+
+    assertThat(shrunk.run().verdict().validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(shrunk.headline()).isEqualTo("Smallest failing run: 2 nodes, 1 operation");
+    assertThat(screen(shrunk.run()))
+        .contains("which then sent “broadcast ", "the loop begins again");
+    Explanations.assertTraced(shrunk.run());
+  }
+
+  @Test
+  void a_loop_after_a_long_quiet_time_ends_as_early() {
+    Consumer<SmallNode> startsLate =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          node.on("ball", ball -> node.send(ball.src, "ball"));
+          node.after(600_000, () -> node.send(node.others.getFirst(), "ball"));
+        };
+
+    RunRecord run =
+        test("echo", 2, "--time-limit 700 --rate 0.01", startsLate).run(RunObserver.NONE);
+
+    assertThat(run.isRunaway()).isTrue();
+    assertThat(run.network().servers().sendCount()).isLessThan(20_000);
+  }
+
+  @Test
+  void a_wrong_reply_before_a_loop_is_the_verdict_if_it_counts() {
+    Consumer<SmallNode> inventing =
+        node -> {
+          node.on("read", read -> read.reply("messages", List.of(-1)));
+          node.on("ball", ball -> node.send(ball.src, "ball"));
+          node.after(900, () -> node.send(node.others.getFirst(), "ball"));
+        };
+
+    SeedRun run = SeedRun.recorded(test("broadcast", 2, "--recovery 20", inventing));
+
+    assertThat(run.verdict().validity(RuleSet.ALL)).isEqualTo(Validity.INVALID);
+    assertThat(run.verdict().validity(RuleSet.MAELSTROM)).isEqualTo(Validity.UNKNOWN);
+    assertThat(screen(run)).containsSubsequence("invented", "Message storm");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void exponential_growth_fails_and_shows_the_sizes(boolean asProcesses) {
+    SeedTest test = test("broadcast", 3, "--rate 2 --rules maelstrom", BuggyNodes::keepsDuplicates);
+
+    SeedRun run =
+        SeedRun.recorded(
+            asProcesses ? test.withProgram(new ImitatedProcesses(test.program(), 0, false)) : test);
+
+    assertThat(run.verdict().validity()).isEqualTo(Validity.INVALID);
+    assertThat(screen(run))
+        .contains("The gossip messages kept growing", "it had received one of", " characters");
+    assertThat(run.record().network().servers().byteCount()).isLessThan(20_000_000);
+    Explanations.assertTraced(run);
+  }
+
+  @Test
+  void long_chains_of_requests_to_a_service_pass_if_they_end_in_replies() {
+    Consumer<SmallNode> scans =
+        node ->
+            node.on("echo", echo -> scan(node, 1_000, () -> echo.reply("echo", echo.get("echo"))));
+
+    assertThat(Runs.outcome(test("echo", 1, "--time-limit 3", scans)).validity())
+        .isEqualTo(Validity.VALID);
+  }
+
+  private static void scan(SmallNode node, int left, Runnable then) {
+    node.ask(
+        "lin-kv",
+        _ -> (left == 0 ? then : (Runnable) () -> scan(node, left - 1, then)).run(),
+        "read",
+        "key",
+        left);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 5, 0", "2, 100, 50000", "25, 100, 0"})
+  @Tag("thorough")
+  void a_chatty_program_passes(int nodes, int millis, int valueBytes) {
+    Consumer<SmallNode> sendsEverything =
+        node -> {
+          Set<JsonNode> values = new LinkedHashSet<>();
+          node.on("read", read -> read.reply("messages", values));
+          node.on(
+              "broadcast",
+              request -> {
+                values.add(request.get("message"));
+                request.reply();
+              });
+          node.on(
+              "gossip",
+              gossip -> {
+                gossip.get("values").forEach(values::add);
+                gossip.reply();
+              });
+          node.every(
+              millis,
+              () ->
+                  node.others.forEach(peer -> node.ask(peer, _ -> {}, "gossip", "values", values)));
+        };
+
+    SeedTest test =
+        test("broadcast", nodes, "--recovery 5 --value-bytes " + valueBytes, sendsEverything);
+
+    assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.VALID);
+  }
+}
