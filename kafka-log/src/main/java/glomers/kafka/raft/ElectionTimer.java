@@ -17,6 +17,7 @@ final class ElectionTimer {
   private final Context context;
   private final long minTimeoutNanos;
 
+  private long resetNanos;
   private long deadlineNanos;
   private long leaderContactNanos;
   private long electionStartNanos;
@@ -29,7 +30,8 @@ final class ElectionTimer {
   ElectionTimer(Context context, Duration minTimeout) {
     this.context = context;
     minTimeoutNanos = minTimeout.toNanos();
-    deadlineNanos = context.nanoTime();
+    resetNanos = context.nanoTime();
+    deadlineNanos = resetNanos;
     excusedUntilNanos = deadlineNanos;
   }
 
@@ -37,11 +39,20 @@ final class ElectionTimer {
     return context.nanoTime() >= Math.max(deadlineNanos, excusedUntilNanos);
   }
 
+  Duration timeout() {
+    return Duration.ofNanos(deadlineNanos - resetNanos);
+  }
+
+  Duration remaining() {
+    return Duration.ofNanos(Math.max(0, deadlineNanos - context.nanoTime()));
+  }
+
   /** Restarts the timer with a random duration between one and two timeouts. */
   void reset() {
     int doublings = Math.min(Math.max(0, electionsWithoutLeader - 1), MAX_DOUBLINGS);
     long timeoutNanos = minTimeoutNanos << doublings;
-    deadlineNanos = context.nanoTime() + timeoutNanos + context.random().nextLong(timeoutNanos);
+    resetNanos = context.nanoTime();
+    deadlineNanos = resetNanos + timeoutNanos + context.random().nextLong(timeoutNanos);
   }
 
   /** Restarts the timer when a follower hears from its leader, or a leader from a quorum. */

@@ -1,6 +1,7 @@
 package glomers.kafka.raft;
 
 import glomers.core.log.LogView;
+import glomers.core.log.RaftView;
 import glomers.core.log.ReplicatedLog;
 import glomers.core.message.KafkaVerbs;
 import glomers.core.message.KafkaVerbs.Request;
@@ -21,9 +22,7 @@ import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Entry;
 import glomers.kafka.topics.Topics;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,7 +48,7 @@ import java.util.Optional;
  * <p>Liveness: writes succeed whenever a majority is connected. Without disks, this must be a
  * majority of admitted voters, and founding the log requires all nodes.
  */
-public final class RaftNode implements Node<Request, RaftMessage>, LogView {
+public final class RaftNode implements Node<Request, RaftMessage>, LogView, RaftView {
 
   private final Context context;
   private final RaftOptions options;
@@ -204,10 +203,11 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView {
 
   @Override
   public Map<String, String> status() {
-    Map<String, String> status = new LinkedHashMap<>();
-    status.put("role", raft.role().name().toLowerCase(Locale.ROOT));
-    status.put("term", Long.toString(raft.currentTerm()));
-    raft.leaderId().ifPresent(leader -> status.put("leader", leader));
-    return status;
+    return raft.leaderId().map(leader -> Map.of("leader", leader)).orElse(Map.of());
+  }
+
+  @Override
+  public State raftState() {
+    return RaftDisplay.of(raft, topics.log(), electionTimer);
   }
 }
