@@ -1,8 +1,6 @@
 package glomers.bench.json;
 
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,8 +13,6 @@ public final class JsonSummary {
   private static final int MAX_CHARS = 24;
   private static final int MAX_ELEMENTS = 6;
   private static final int MAX_FIELDS = 3;
-  private static final Set<String> OMITTED_FIELDS =
-      Set.of("type", "msg_id", "in_reply_to", "text", "create_if_not_exists");
 
   /**
    * Matches strings that need no quotes, because they cannot be mistaken for a number, a keyword or
@@ -64,27 +60,6 @@ public final class JsonSummary {
         .limit(MAX_FIELDS)
         .map(field -> field.getKey() + "=" + brief(field.getValue()))
         .collect(Collectors.joining(" "));
-  }
-
-  /**
-   * Summarizes a message body as its type and first few fields. If there is only one field, its
-   * name is omitted.
-   */
-  public static String message(JsonNode body) {
-    var fields = shownFields(body);
-    if (type(body).equals("error")) {
-      return "error " + body.path("code") + ": " + cut(bare(body.path("text")));
-    }
-    return (type(body)
-            + " "
-            + (fields.size() == 1 ? brief(fields.getFirst().getValue()) : fields(fields.stream())))
-        .strip();
-  }
-
-  private static List<Map.Entry<String, JsonNode>> shownFields(JsonNode body) {
-    return body.properties().stream()
-        .filter(one -> !OMITTED_FIELDS.contains(one.getKey()))
-        .toList();
   }
 
   public static String type(JsonNode body) {

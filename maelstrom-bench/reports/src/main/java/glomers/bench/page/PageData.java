@@ -6,6 +6,7 @@ import glomers.bench.checker.SetChecker;
 import glomers.bench.checker.SetChecker.StableValue;
 import glomers.bench.exchange.UserText;
 import glomers.bench.explain.MessageLog;
+import glomers.bench.explain.MessageText;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
@@ -246,6 +247,7 @@ final class PageData {
     long before = all.stream().takeWhile(message -> message.sentNanos() < focusNanos).count();
     long first = Math.max(0, Math.min(before - MAX_BODIES / 2, all.size() - MAX_BODIES));
     List<Object> types = new ArrayList<>();
+    List<Object> names = new ArrayList<>();
     List<Object> bodies = new ArrayList<>();
     List<Object> labels = new ArrayList<>();
     Set<Long> resends = MessageLog.resends(all);
@@ -253,11 +255,12 @@ final class PageData {
       JsonNode body = JsonSummary.body(message.json());
       boolean hasRoom = bodies.size() >= first && bodies.size() < first + MAX_BODIES;
       types.add(JsonSummary.type(body));
+      names.add(hasRoom ? MessageText.of(body) : JsonSummary.type(body));
       bodies.add(hasRoom ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "");
       labels.add(hasRoom ? idLabel(body) : "");
     }
     columns.put("isResent", all.stream().<Object>map(one -> resends.contains(one.id())).toList());
-    columns.putAll(Map.of("type", types, "body", bodies, "idLabel", labels));
+    columns.putAll(Map.of("type", types, "name", names, "body", bodies, "idLabel", labels));
     return columns;
   }
 

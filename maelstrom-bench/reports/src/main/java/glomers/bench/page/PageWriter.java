@@ -82,7 +82,15 @@ public final class PageWriter {
     List<String> scripts = new ArrayList<>(List.of(resource(CHARTS + "dist/chart.umd.min.js")));
     scripts.addAll(
         scripts(
-            "elements", "timeline", "run", "summary", "anomalies", "plots", "messages", "main"));
+            "elements",
+            "timeline",
+            "trace",
+            "run",
+            "summary",
+            "anomalies",
+            "plots",
+            "messages",
+            "main"));
     Overview overview = Overview.of(run);
     return filled(
         own("page.html"),
@@ -118,7 +126,7 @@ public final class PageWriter {
     return filled(
         own("play.html"),
         "; connect-src 'self'",
-        own("page.css", "header.css", "cluster.css", "play.css"),
+        own("page.css", "header.css", "cluster.css", "raft.css", "play.css"),
         playScripts("server"),
         Map.of("content", playContent(Lessons.json().put("command", command))));
   }
@@ -138,7 +146,24 @@ public final class PageWriter {
    * @param backend the script that runs the simulations: {@code server} or {@code worker}
    */
   public static List<String> playScripts(String backend) {
-    return scripts("elements", "timeline", "kinds", "cluster", backend, "own", "settings", "play");
+    return Stream.concat(
+            clusterScripts().stream(), scripts(backend, "own", "settings", "play").stream())
+        .toList();
+  }
+
+  /** Returns the scripts that draw a live cluster and a replay. */
+  public static List<String> clusterScripts() {
+    return scripts(
+        "elements",
+        "timeline",
+        "trace",
+        "kinds",
+        "message-label",
+        "placement",
+        "raft",
+        "history",
+        "replay",
+        "cluster");
   }
 
   private static List<String> scripts(String... names) {

@@ -2,6 +2,7 @@ package glomers.bench.play;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.explain.MessageText;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
@@ -37,7 +38,6 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List
    */
   record Sent(DecisionName name, TracedMessage message) {
 
-    private static final int MAX_CHARS = 28;
     private static final List<String> VALUES = List.of("value", "message", "msg", "delta");
     private static final Pattern NODE = Pattern.compile("n\\d+");
 
@@ -54,20 +54,17 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List
       return JsonSummary.type(body());
     }
 
-    /** Formats the type and the body, or just the client values that the body carries. */
+    /** Returns the message's name, as a trace shows it. */
     @JsonProperty
     String words() {
-      String words = JsonSummary.message(body());
-      List<String> values = values();
-      return words.length() <= MAX_CHARS
-          ? words
-          : (type() + " " + JsonSummary.cut(String.join(" ", values))).strip();
+      return MessageText.of(JsonSummary.body(message.json()));
     }
 
     /**
      * Returns the client values in the body: list elements, and the contents of fields with a
      * typical name such as {@code value}.
      */
+    @JsonProperty
     List<String> values() {
       List<String> values = new ArrayList<>();
       collect(body(), values);

@@ -1,12 +1,10 @@
 package glomers.bench.play;
 
-import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.Guest;
 import glomers.bench.node.JavaGuest;
-import glomers.bench.node.ProgramSource;
 import glomers.bench.play.GameState.Sent;
 import glomers.bench.run.HistoryWriter;
 import glomers.bench.run.Plan;
@@ -14,6 +12,7 @@ import glomers.bench.run.PlannedOperation;
 import glomers.bench.run.RunRecord;
 import glomers.core.log.Log;
 import glomers.core.log.LogView;
+import glomers.core.log.RaftView;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
@@ -22,9 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,16 +33,16 @@ import tools.jackson.databind.node.ObjectNode;
  * program.
  *
  * @param reads the result of a client's read at each node that replies promptly
- * @param words the next message that each node sends unprompted
  * @param fields the small fields of Java nodes
  * @param logs the messages in a node's {@link Log} or {@link LogView}, committed or not
+ * @param raft the state of each node that implements Raft
  */
 @SuppressWarnings("deprecation") // released programs may still keep their messages in a Log
 record ObservedState(
     Map<String, ObjectNode> reads,
-    Map<String, Sent> words,
     Map<String, Map<String, String>> fields,
-    Map<String, List<Stored>> logs) {
+    Map<String, List<Stored>> logs,
+    Map<String, RaftView.State> raft) {
 
   /** A message in a log. */
   record Stored(long offset, String key, JsonNode message) {}
@@ -73,8 +71,10 @@ record ObservedState(
     Map<String, Map<String, String>> fields = new HashMap<>();
     Map<String, List<Stored>> logs = new HashMap<>();
     long lookNanos = now.run().record().beganNanos() + now.nanos();
-    BiConsumer<String, Guest> look =
-        (name, guest) -> {
+    Map<String, RaftView.State> raft = new TreeMap<>();
+    Inspector look =
+        (_, name, guest) -> {
+          Inspector.raftState(guest).ifPresent(state -> raft.put(name, state));
           Map<Field, Object> values = values(guest);
           fields.put(name, fields(values, game.nodes()));
           values.values().stream()
@@ -85,16 +85,7 @@ record ObservedState(
             logs.put(name, stored(view));
           }
         };
-    ProgramSource watched =
-        arguments -> {
-          Function<Guest.World, Guest> starter = game.program.starter(arguments);
-          return world -> {
-            Guest guest = starter.apply(world);
-            world.loop().at(lookNanos, () -> look.accept(world.output().name(), guest));
-            return guest;
-          };
-        };
-    RunRecord result = Game.run(probed, watched);
+    RunRecord result = Game.run(probed, Inspector.attach(game.program, List.of(lookNanos), look));
     Map<String, ObjectNode> reads = new HashMap<>();
     result.history().stream()
         .filter(one -> one.isOk() && one.process() >= FIRST_OBSERVER)
@@ -105,20 +96,7 @@ record ObservedState(
         .filter(message -> isObserver(message.dest()) && message.json().contains(POLLED))
         .filter(message -> message.sentNanos() <= now.nanos() + MAX_ANSWER_NANOS)
         .forEach(message -> reads.put(message.src(), polled(message)));
-    return new ObservedState(reads, words(GameState.sent(result), now, true), fields, logs);
-  }
-
-  /**
-   * Returns a copy in which a node shows what it returned to a final read of a recorded run. A
-   * query in a separate run could get a different result, because reads may be stale.
-   */
-  ObservedState withFinalReads(List<Operation> operations, long nowNanos) {
-    Map<String, ObjectNode> all = new HashMap<>(reads);
-    operations.stream()
-        .filter(one -> one.isOk() && one.completedNanos() <= nowNanos)
-        .filter(one -> one.isFinal() && one.function().equals("read"))
-        .forEach(one -> all.put(one.node(), HistoryWriter.toJson(one)));
-    return new ObservedState(all, words, fields, logs);
+    return new ObservedState(reads, fields, logs, raft);
   }
 
   private static boolean isObserver(String name) {
@@ -145,7 +123,7 @@ record ObservedState(
 
   /** Returns when a reachable node next sends a message, or one second from now if none does. */
   static long nextWordNanos(Game game, GameState now) {
-    return words(game.sentIn(still(now)), now, false).values().stream()
+    return words(game.sentIn(still(now)), now).values().stream()
         .filter(sent -> !now.cut().contains(sent.message().src()))
         .mapToLong(sent -> sent.message().sentNanos())
         .min()
@@ -156,16 +134,13 @@ record ObservedState(
    * Returns the first message that each node sends on its own initiative, before it receives any
    * new message or client request.
    */
-  private static Map<String, Sent> words(List<Sent> messages, GameState now, boolean hasReads) {
-    long cutoffNanos = now.nanos() + (hasReads ? Game.TURN_NANOS / 2 : 0);
+  private static Map<String, Sent> words(List<Sent> messages, GameState now) {
     Map<String, Sent> words = new HashMap<>();
     Set<String> prompted = new HashSet<>();
     for (Sent sent : messages) {
       TracedMessage message = sent.message();
       if (message.sentNanos() > now.nanos()) {
-        if (message.sentNanos() < cutoffNanos) {
-          prompted.add(message.src());
-        } else if (!prompted.contains(message.src())) {
+        if (!prompted.contains(message.src())) {
           words.putIfAbsent(message.src(), sent);
         }
         if (!message.fate().isMissed()) {

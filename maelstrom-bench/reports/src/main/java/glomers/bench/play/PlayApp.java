@@ -8,7 +8,6 @@ import glomers.bench.explain.Trace;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
-import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.play.Choice.Act;
@@ -260,7 +259,7 @@ public final class PlayApp {
             .mapToObj(i -> new Done(replay.nanosAfter(i), i == replay.length() && now.isBroken()))
             .toList());
     view.put("ends", isOver ? ends(now.run().record()) : Map.of());
-    view.put("sight", ObservedState.of(game, now).withFinalReads(asked, now.nanos()));
+    view.put("sight", replay.observedAfter(count));
     view.put("verdict", verdict(kind, now.run(), now.nanos()));
     view.put("kept", kept(request, replay.plan(), now.run()));
     return view;
@@ -354,7 +353,7 @@ public final class PlayApp {
    * @param reason the guarantee that the run violates
    * @param cause the first explanation of the failure; empty if there is none
    * @param story the trace of the failure; empty if there is none
-   * @param missed the messages that never arrived
+   * @param kinds the {@link FailureKinds} of the failure
    * @param isPassed whether the run is valid under Maelstrom's weaker rules
    */
   record Verdict(
@@ -362,7 +361,7 @@ public final class PlayApp {
       String reason,
       String cause,
       List<ObjectNode> story,
-      List<Long> missed,
+      List<String> kinds,
       boolean isPassed) {}
 
   private static String kind(Game game, List<Choice> choices, GameState now) {
@@ -386,7 +385,8 @@ public final class PlayApp {
     Trace trace = run.trace();
     String cause = verdict.cause().orElse("");
     if (verdict.decisiveAnomaly().isEmpty()) {
-      return new Verdict("crashed", trace.title(), cause, List.of(), List.of(), false);
+      return new Verdict(
+          "crashed", trace.title(), cause, List.of(), FailureKinds.of(verdict), false);
     }
     return new Verdict(
         kind,
@@ -399,10 +399,7 @@ public final class PlayApp {
                 line.timeNanos() <= nowNanos || line.isAnomalous() || line.operation().isPresent())
             .map(RunReport::toJson)
             .toList(),
-        run.record().messages().stream()
-            .filter(message -> message.fate().isMissed())
-            .map(TracedMessage::id)
-            .toList(),
+        FailureKinds.of(verdict),
         verdict.validity(RuleSet.MAELSTROM) == Validity.VALID);
   }
 }

@@ -15,15 +15,18 @@ import glomers.bench.run.RunRecord;
 import glomers.bench.run.RunVerdict;
 import glomers.bench.search.SeedRun;
 import glomers.bench.text.Seconds;
+import glomers.core.log.RaftView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * A recorded run that the player steps through. The run is simulated once, exactly as planned, and
- * each step shows its state at one line of its trace. The last step shows the verdict.
+ * each step marks one line of its trace. The last step shows the verdict.
  */
 final class Replay {
 
@@ -32,9 +35,10 @@ final class Replay {
    *
    * @param recording the encoded {@link Recording}, which the page sends back unchanged
    * @param captions a description of each step
+   * @param diagram the trace, with a line for each step except the last
    * @param moves choices that resemble the run, with which a link plays it on another program
    */
-  record View(String recording, List<String> captions, List<Choice> moves) {}
+  record View(String recording, List<String> captions, TraceDiagram diagram, List<Choice> moves) {}
 
   static final Choice STEP = Choice.of(Act.REPLAY, "");
 
@@ -53,6 +57,7 @@ final class Replay {
   private final List<Long> times = new ArrayList<>(List.of(-1L));
 
   private final View view;
+  private final List<Map<String, RaftView.State>> raftStates;
 
   Replay(String recording, Game game) {
     Recording source = Recording.decode(recording);
@@ -70,17 +75,44 @@ final class Replay {
 
     List<String> captions = new ArrayList<>();
     this.trace = run.trace();
-    for (Trace.Line line : trace.mostRelevant(MAX_STEPS)) {
-      if (line.relevance() != Trace.Relevance.BACKGROUND) {
-        times.add(Math.max(0, line.timeNanos()));
-        captions.add(
-            format("%s  %s: %s", Seconds.of(line.timeNanos()), line.ends(), line.what())
-                + (line.fate().isEmpty() ? "" : " (" + line.fate() + ")"));
-      }
+    List<Trace.Line> lines = trace.mostRelevant(MAX_STEPS);
+    for (Trace.Line line : lines) {
+      times.add(Math.max(0, line.timeNanos()));
+      captions.add(
+          format("%s  %s: %s", Seconds.of(line.timeNanos()), line.ends(), line.what())
+              + (line.fate().isEmpty() ? "" : " (" + line.fate() + ")"));
     }
     times.add(Math.max(times.getLast(), endNanos()));
     captions.add("the verdict");
-    this.view = new View(recording, captions, Walk.through(plan, game, Long.MAX_VALUE));
+    this.view =
+        new View(
+            recording,
+            captions,
+            TraceDiagram.of(run, lines),
+            Walk.through(plan, game, Long.MAX_VALUE));
+    this.raftStates = inspectNodes();
+  }
+
+  /** Simulates the plan again, and returns the nodes' Raft states at the time of each step. */
+  private List<Map<String, RaftView.State>> inspectNodes() {
+    List<Map<String, RaftView.State>> states = new ArrayList<>();
+    times.forEach(_ -> states.add(new TreeMap<>()));
+    // A line has the time at which a node sent a message, so look just after that handler.
+    List<Long> moments =
+        times.stream().map(nanos -> run.record().beganNanos() + nanos + 1).toList();
+    Inspector inspector =
+        (step, node, guest) ->
+            Inspector.raftState(guest).ifPresent(state -> states.get(step).put(node, state));
+    Game.run(plan, Inspector.attach(game.program, moments, inspector));
+    return states;
+  }
+
+  /**
+   * Returns what the page shows of the nodes after some steps. It has no reads, because a read that
+   * the recorded run did not make could contradict those that it made.
+   */
+  ObservedState observedAfter(int steps) {
+    return new ObservedState(Map.of(), Map.of(), Map.of(), raftStates.get(steps));
   }
 
   /** Returns when the last operation of a failure's trace completed, or else the end of the run. */

@@ -101,6 +101,11 @@ class Run {
     return !view.problem;
   }
 
+  /** Forgets the run, so that another program can start one. */
+  reset() {
+    Object.assign(this, { view: undefined, future: [], isBusy: false });
+  }
+
   open(address) {
     const { question, future } = Address.read(address);
     this.origin = undefined;
@@ -152,6 +157,10 @@ class Run {
     if (view.replay) {
       return undefined;
     }
+    // Raft's timers always have something to do, and its nodes need a leader before a request.
+    if (view.program === "lin-kv" && RaftDrawing.describe(view)) {
+      return () => this.choose(this.flying.length > 0 ? "ALL" : "WAIT");
+    }
     if (view.asked.length === 0) {
       return () => this.choose("ASK", view.nodes[0], { ask: view.asks[0] });
     }
@@ -181,20 +190,18 @@ const PLACES = [
 
 /** Draws a cluster: nodes, who is near whom, and what is under way. Messages and nodes can be clicked. */
 class Board {
-  constructor(run) {
+  constructor(run, raft) {
     this.run = run;
+    this.raft = raft;
     this.box = element("div", { class: "board" });
-    new ResizeObserver(() => this.separate()).observe(this.box);
+    // Placing the messages may resize the drawing, which an observer must not do in the same frame.
+    new ResizeObserver(() => requestAnimationFrame(() => placeMessages(this.box))).observe(this.box);
   }
 
   placeOf(name) {
     const { nodes } = this.run.view;
     const services = [...new Set(this.run.view.sent.flatMap(({ message: { src, dest } }) => [src, dest]))].filter((one) => !nodes.includes(one));
     return PLACES[nodes.length - 1][nodes.indexOf(name)] ?? [55, nodes.length < 4 ? 87 - 24 * services.indexOf(name) : 47 + 14 * services.indexOf(name)];
-  }
-
-  says(sent) {
-    return this.run.kind.says(bodyOf(sent), sent.words);
   }
 
   /** Draws how things stand. `call` are words for the one thing to click, if there is one. */
@@ -212,7 +219,8 @@ class Board {
       this.firstQuestion(),
     ];
     redraw(this.box, parts, [".arrive", ".next:enabled", ".node"]);
-    this.separate();
+    this.box.classList.toggle("crowded", flying.length > 2);
+    placeMessages(this.box);
   }
 
   static at([x, y]) {
@@ -238,18 +246,18 @@ class Board {
     ];
   }
 
-  /** Of each way the last message, if it never arrived. */
+  /** Of each way the last message, if it never arrived and nothing is in flight there. */
   missed() {
     const { view } = this.run;
-    const past = view.sent.filter((sent) => !Run.isFlying(sent, view) && sent.message.sentNanos >= 0);
-    const last = new Map(past.map((sent) => [[sent.message.src, sent.message.dest].sort().join(), sent]));
-    return [...last.values()].filter(({ message }) => ["LOST", "CUT"].includes(message.fate));
+    const ways = Map.groupBy(view.sent, ({ message }) => [message.src, message.dest].sort().join());
+    const quiet = [...ways.values()].filter((all) => !all.some((sent) => Run.isFlying(sent, view)));
+    return quiet.map((all) => all.at(-1)).filter(({ message }) => message.sentNanos >= 0 && ["LOST", "CUT"].includes(message.fate));
   }
 
   message(sent, call) {
     const { name, message } = sent;
     const [from, to] = [this.placeOf(message.src), this.placeOf(message.dest)];
-    const { text, isAnswer } = this.says(sent);
+    const { text, isReply: isAnswer } = messageLabel(sent);
     const id = Address.ofChoice({ act: "", message: name });
     const style = Board.at(from.map((one, axis) => (one + to[axis]) / 2));
     const decide = (act) => () => this.run.choose(act, "", { message: name });
@@ -260,12 +268,13 @@ class Board {
       return element("button", { type: "button", ...look, "data-key": id, onclick: () => this.run.next() }, call);
     }
     const way = `from ${message.src} to ${message.dest}`;
+    const label = element("span", {}, element("small", {}, `${message.src} → ${message.dest} `), text);
     return element(
       "div",
       look,
-      element("button", { type: "button", class: "arrive", "data-key": id, title: `“${text}” ${way}: deliver it`, onclick: decide("ARRIVE") }, arrow, text),
+      element("button", { type: "button", class: "arrive", "data-key": id, title: `“${sent.words}” ${way}: deliver it`, onclick: decide("ARRIVE") }, arrow, label),
       button("2×", decide("TWICE"), { class: "twice", "data-key": `2 ${id}`, "aria-label": `2× duplicate “${text}” ${way}`, title: "Deliver it, and send a duplicate" }),
-      button("×", decide("LOSE"), { class: "lose", "data-key": `lose ${id}`, "aria-label": `drop “${text}” ${way}`, title: "Drop it" }),
+      button("drop", decide("LOSE"), { class: "lose", "data-key": `lose ${id}`, "aria-label": `drop “${text}” ${way}`, title: "Drop it" }),
     );
   }
 
@@ -273,38 +282,11 @@ class Board {
   firstQuestion() {
     const { view, future } = this.run;
     const { act, node, ask } = future[0] ?? { act: "ASK", node: view.nodes[0], ask: view.asks[0] };
-    if (view.asked.length > 0 || act !== "ASK") {
+    if (view.asked.length > 0 || act !== "ASK" || view.verdict.kind === "crashed" || (future.length === 0 && RaftDrawing.describe(view))) {
       return "";
     }
     const [x, y] = this.placeOf(node);
     return button(this.run.kind.asked(ask), () => this.run.choose(act, node, { ask }), { class: "message call", style: Board.at([x, y + 22]), "data-key": "ask" });
-  }
-
-  /** Moves messages apart that would cover one another, a node or a service, or leave the drawing. */
-  separate() {
-    const { clientWidth: width, clientHeight: height } = this.box;
-    const parts = [...this.box.querySelectorAll(".message, .node, .service")].map((box) => {
-      const isFixed = !box.matches(".message");
-      const [x, y] = [box.offsetLeft, box.offsetTop]; // its middle: it is drawn half its size further left and up
-      const side = Math.max(0, box.offsetWidth / 2 - x) + Math.min(0, width - box.offsetWidth / 2 - x);
-      return { box, isFixed, x: x + (isFixed ? 0 : side), y, top: y, dx: side, width: box.offsetWidth, height: box.offsetHeight + (box.querySelector(".cells") ? 26 : 0) };
-    });
-    const messages = parts.filter((one) => !one.isFixed);
-    for (let round = 0; round < 12; round++) {
-      for (const one of messages) {
-        for (const other of parts) {
-          const gap = one.y - other.y;
-          const lack = (one.height + other.height) / 2 + 4 - Math.abs(gap);
-          if (one !== other && Math.abs(one.x - other.x) < (one.width + other.width) / 2 + 4 && lack > 0) {
-            const way = gap > 0 || (gap === 0 && parts.indexOf(one) > parts.indexOf(other)) ? 1 : -1;
-            one.y += way * (other.isFixed ? lack : lack / 2);
-            other.y -= other.isFixed ? 0 : (way * lack) / 2;
-          }
-        }
-        one.y = Math.max(one.height / 2, Math.min(height - one.height / 2, one.y));
-      }
-    }
-    messages.forEach(({ box, dx, y, top }) => (box.style.translate = `calc(-50% + ${dx}px) calc(-50% + ${y - top}px)`));
   }
 
   /** Messages that arrived go to their node, those that were lost fall. */
@@ -330,23 +312,26 @@ class Board {
   node(name) {
     const { view } = this.run;
     const isDown = view.down.includes(name);
-    const { isDone, number, text, title, badge, cells = [] } = this.run.kind.holds(view, name);
+    // The table below the drawing shows a Raft node's log.
+    const raft = RaftDrawing.stateOf(view, name);
+    const { isDone, number, text, title, cells = [] } = raft ? { title: raft.role } : this.run.kind.holds(view, name);
     const isLacking = view.verdict.story.some(({ fate, whom }) => fate.startsWith("still lacks") && whom === name);
     const has = !isDown && (cells.some((one) => one.isFirm) || (isDone && number !== undefined));
-    const look = ["node", isDown && "down", view.cut.includes(name) && "cut", isLacking && "lacks", has && "has"].filter(Boolean).join(" ");
+    const look = ["node", isDown && "down", view.cut.includes(name) && "cut", isLacking && "lacks", has && "has", ["leader", "candidate", "follower"].find((role) => role === title)].filter(Boolean).join(" ");
     const asked = view.asked.findLast((one) => one.node === name);
     const cell = ({ value, under, isFirm }) =>
       element("b", { class: isFirm ? "firm" : null }, Format.value(value, 8), under === undefined ? null : element("small", {}, String(under)));
     return element(
       "button",
       { type: "button", class: look, style: Board.at(this.placeOf(name)), "data-key": name, "data-node": name, title: "Send a request, crash or partition", onclick: ({ currentTarget }) => this.menu(name, currentTarget) },
+      raft ? this.raft.timer(name, raft) : null,
       element("span", { class: "name" }, name),
       isDown || title ? element("span", { class: "title" }, isDown ? "down" : title) : null,
-      badge && !isDown ? element("span", { class: "badge" }, badge) : null,
+      raft ? element("span", { class: "title" }, `term ${raft.term}`) : null,
       number === undefined || isDown ? null : element("strong", {}, String(number)),
       text && !isDown ? element("span", { class: "text" }, text) : null,
       cells.length === 0 ? null : element("span", { class: "cells" }, cells.length > 5 ? "…" : null, ...cells.slice(-5).map(cell)),
-      asked ? element("span", { class: "client" }, `${this.run.kind.asked(asked)} ${isAnswered(view, asked) ? "✓" : "…"}`) : null,
+      asked ? element("span", { class: "client" }, `${this.run.kind.asked(asked)} ${isAnswered(view, asked) ? "✓" : asked.completedNanos <= nowOf(view) ? "failed" : "…"}`) : null,
     );
   }
 
@@ -384,10 +369,13 @@ class Cluster {
   constructor(figure, { call, again, drawn = () => {} } = {}) {
     Object.assign(this, { figure, call, again, drawn });
     this.run = new Run((answered) => this.changed(answered));
-    this.board = new Board(this.run);
+    this.raft = new RaftDrawing();
+    this.board = new Board(this.run, this.raft);
+    this.diagram = new SequenceDiagram();
+    this.diagram.box.hidden = true;
     this.verdict = element("div", { class: "verdict", role: "status" }, element("p", {}, "Starting the cluster…"));
     this.controls = element("div", { class: "controls" });
-    figure.append(this.board.box, this.verdict, this.controls);
+    figure.append(element("div", { class: "picture" }, this.board.box, this.diagram.box, this.raft.box), this.verdict, this.controls);
   }
 
   async changed(answered) {
@@ -397,8 +385,21 @@ class Cluster {
     }
     // First what it means, then how the messages fare.
     this.drawVerdict();
-    await this.board.move();
-    this.board.draw(this.call);
+    const { replay, choices } = answered;
+    this.board.box.hidden = Boolean(replay);
+    this.diagram.box.hidden = !replay;
+    if (replay) {
+      this.board.box.replaceChildren();
+      this.diagram.draw(replayLines(replay.diagram, choices.length), choices.length - 1, (index) => this.run.goTo(index + 1));
+    } else {
+      this.diagram.box.replaceChildren();
+      await this.board.move();
+      if (this.run.view !== answered) {
+        return; // another program has taken over during the animation
+      }
+      this.board.draw(this.call);
+    }
+    this.raft.drawTable(answered);
     this.call = undefined;
     this.drawn();
   }
@@ -414,16 +415,18 @@ class Cluster {
     const { kind, reason, cause } = view.verdict;
     const isBroken = BROKEN.includes(kind);
     if (isBroken) {
-      this.say(["limited", "unpromised"].includes(kind) ? "limit" : "bad", Cluster.plain(run.kind.reason(reason)), cause, ...this.reservations());
+      this.say(["limited", "unpromised"].includes(kind) ? "limit" : "bad", Cluster.plain(view.replay ? reason : run.kind.reason(reason)), cause, ...this.reservations());
     } else if (view.replay) {
       const { captions } = view.replay;
       const count = view.choices.length;
-      const caption = count === 0 ? "Select Next to step through the recorded run." : captions[count - 1];
-      kind === "replayed" ? this.say("good", "The recorded run passes with this program.") : this.say("open", caption, count > 0 && `Event ${count} of ${captions.length - 1}`);
+      // The diagram marks the event, which only a screen reader needs in words.
+      const position = element("span", {}, `Event ${count} of ${captions.length - 1}`, element("span", { class: "unseen" }, `: ${captions[count - 1]}`));
+      kind === "replayed" ? this.say("good", "The recorded run passes with this program.") : this.say("open", count === 0 ? "Select Next to step through the recorded run." : position);
     } else {
       const lacking = view.nodes.filter((name) => !run.kind.holds(view, name).isDone);
       const odd = run.kind.odd?.(view);
-      this.say(kind === "open" ? "open" : odd ? "limit" : "good", kind === "open" ? run.kind.open(view) : (odd ?? run.kind.well(view, lacking)));
+      // Who leads is neither good nor bad.
+      this.say(kind === "open" || (view.program === "lin-kv" && RaftDrawing.describe(view)) ? "open" : odd ? "limit" : "good", kind === "open" ? run.kind.open(view) : (odd ?? run.kind.well(view, lacking)));
     }
     const { next } = run;
     const other = view.steps[view.steps.indexOf(view.step) + 1];
@@ -438,9 +441,13 @@ class Cluster {
     redraw(this.controls, controls, [".next:enabled", ".controls button:enabled", ".node"]);
   }
 
-  /** Returns the buttons that deliver all messages and that advance the clock. */
+  /** Returns the buttons that deliver all messages and that advance the clock, or the button that leaves a replay. */
   networkButtons() {
     const { run } = this;
+    if (run.view.replay) {
+      const leave = () => run.go([], run.view.replay.moves, { recording: null });
+      return [button("Play it by hand", leave, { class: "leave", title: "Shows the nodes, and lets you control the network. Next makes moves that resemble this run." })];
+    }
     const { length } = run.flying;
     return [
       button(length > 1 ? `Deliver all ${length}` : "Deliver", () => run.choose("ALL"), { class: "all", "data-key": "all", disabled: length === 0 }),
@@ -460,6 +467,6 @@ class Cluster {
 
   /** A reason as a sentence about what is seen, without its times. */
   static plain(reason) {
-    return `${reason.split(". ")[0].replace(/,? at [\d.]+ s( and [\d.]+ s)?/g, "").replace(/\.$/, "")}.`;
+    return `${reason.split(". ")[0].replace(/,? at [\d.]+ s( and [\d.]+ s)?/g, "").replace(/\.$/, "")}.`.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
   }
 }

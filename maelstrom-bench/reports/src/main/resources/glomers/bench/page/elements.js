@@ -81,10 +81,10 @@ const Format = {
 const Words = {
   asked: ({ function: verb, input }) => {
     if (verb === "txn") {
-      return `${input[0]?.[0] === "r" ? "read" : "write"} ${Words.accesses(input, "")}`;
+      return `txn ${input.map((access) => `${access[0] === "r" ? "read" : "write"} ${Words.accesses([access], "")}`).join(", ")}`;
     }
     if (verb === "send" || verb === "poll") {
-      return verb === "send" ? `send ${Format.value(input.msg, 40)}` : "read the log";
+      return verb === "send" ? `send ${Format.value(input.msg, 40)}` : verb;
     }
     const value = Array.isArray(input) ? input[1] : input; // without lin-kv's key
     const isCas = verb === "cas" && Array.isArray(value);

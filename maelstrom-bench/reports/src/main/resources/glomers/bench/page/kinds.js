@@ -1,9 +1,8 @@
 "use strict";
 
-/* What the clusters of each challenge hold, and what their messages say, in a learner's words. A kind has:
+/* What the clusters of each challenge hold, in a learner's words. A kind has:
    - open, well: how things stand before anybody asked, and while all can still be well
    - odd: what the program allows, and a reader should see all the same
-   - says: a message's words, and whether it only confirms something
    - asked, reason: a client's question, and why a run is broken
    - holds: what is seen at a node. `cells` are what it has, `isFirm` if clients can read it; `isDone` if nothing is missing */
 
@@ -25,7 +24,6 @@ const ANY = {
   asked: (one) => Words.asked(one),
   reason: (text) => text,
   open: () => "Select a node to send it a request.",
-  says: (body, words) => ({ text: words, isAnswer: /_ok\b/.test(body.type) }),
   holds: (view, name) => {
     const { [name]: reads } = view.sight.reads;
     return { text: reads && !view.down.includes(name) ? Words.answered(reads) : "", isDone: true };
@@ -37,13 +35,6 @@ const ANY = {
 const VALUES = {
   ...ANY,
   open: (view) => `A client has a value for ${view.nodes[0]}.`,
-  says(body, words) {
-    const values = (body.segments ?? body.news)?.flatMap(({ entries, values }) => entries ?? values ?? []) ?? (body.value === undefined ? [] : [body.value]);
-    if (values.length > 0) {
-      return { text: `value ${values.map((one) => Format.value(one, 12)).join(", ")}` };
-    }
-    return body.known ? { text: "version vector", isAnswer: true } : ["forward_ok", "told_ok"].includes(body.type) ? { text: "ack", isAnswer: true } : ANY.says(body, words);
-  },
   given: (view) => view.asked.filter((one) => ["broadcast", "add"].includes(one.function)).map(({ input }) => input),
   holds(view, name) {
     const values = readAt(view, name) ?? [];
@@ -66,18 +57,9 @@ const SUM = {
   open: () => "The counter is 0 at every node.",
   /** The sum that the nodes return at the end of the simulated run, if they agree. */
   of: (view) => (new Set(view.finalReads).size === 1 ? view.finalReads[0] : undefined),
-  says(body, words) {
-    const slots = body.counter ?? body.slots;
-    if (slots === undefined) {
-      return { text: words, isAnswer: /_ok\b/.test(body.type) };
-    }
-    // A slot's name may say which of the node's lives it is from.
-    const full = Object.entries(slots).filter(([, count]) => count !== 0);
-    return { text: full.map(([name, count]) => `${name.split("@")[0]}: ${count}`).join(", ") || "all at 0", isAnswer: full.length === 0 };
-  },
   holds(view, name) {
     const sum = readAt(view, name);
-    return { number: sum ?? "–", isDone: view.asked.length > 0 && sum !== undefined && sum === SUM.of(view) && !view.replay };
+    return { number: sum ?? "–", isDone: view.asked.length > 0 && sum !== undefined && sum === SUM.of(view) };
   },
   well(view, lacking) {
     const sum = SUM.of(view);
@@ -104,47 +86,6 @@ const LOG = {
   },
   /** Returns the timestamps and commands of an update. Stored runs of earlier releases have `commands`. */
   stamped: (body) => body.messages?.map(({ time, key, message }) => [time, ["send", key, message]]) ?? body.commands?.map(({ time, command }) => [time, command]) ?? [],
-  says(body, words) {
-    // Of the commands only ["send", key, message, …] is shown.
-    const isSend = (command) => command?.[0] === "send";
-    const commands = (body.proposals ?? body.forward ?? body).commands ?? [];
-    const wanted = commands.map((one) => one.command ?? one).filter(isSend).map((one) => Format.value(one[2], 12));
-    const placed = (list) => list.filter(([, command]) => isSend(command)).map(([offset, command]) => `${Format.value(command[2], 12)} is at ${offset}`).join(", ");
-    // The step `leader` sends objects; `raft`, and stored runs of earlier releases, send arrays.
-    if (body.type === "forward" && body.entry?.published) {
-      return { text: `forward ${Format.value(body.entry.published.message, 12)}` };
-    }
-    if (body.type === "replicate" && body.highWaterMark !== undefined) {
-      const sends = body.entries.map(({ published }, i) => [body.from + i, published && ["send", published.key, published.message]]);
-      return { text: placed(sends) || `high-water mark ${body.highWaterMark}` };
-    }
-    switch (body.type) {
-      case "pre_vote":
-        return { text: "pre-vote?" };
-      case "pre_vote_result":
-        return { text: body.voteGranted ? "pre-vote: yes" : "pre-vote: no" };
-      case "request_vote":
-        return { text: "request vote" };
-      case "request_vote_result":
-        return { text: body.voteGranted ? "vote: yes" : "vote: no" };
-      case "forward":
-        return { text: `forward ${wanted.join(", ")}`.trim() };
-      case "replicate":
-      case "append_entries": {
-        const from = body.prevLogIndex ?? body.prevIndex;
-        const commitIndex = body.earlyCommit?.index ?? body.leaderCommit ?? body.commitIndex;
-        const isNewLeader = body.entries.some(([, command]) => command?.[0] === "no-op");
-        return { text: placed(body.entries.map(([, command], i) => [from + i, command])) || (isNewLeader ? "no-op entry" : `commit index ${commitIndex}`) };
-      }
-      case "replicate_ok":
-      case "append_entries_result":
-        return { text: (body.success === false ? "log mismatch" : "ack") + (wanted.length > 0 ? `, forward ${wanted.join(", ")}` : ""), isAnswer: wanted.length === 0 };
-      case "update":
-        return { text: placed(LOG.stamped(body)) || `clock ${body.time}` };
-      default:
-        return { text: body.type === "update_ok" ? "ack" : words, isAnswer: body.type.endsWith("_ok") };
-    }
-  },
   /** What lies in a node's log: what clients can read there, and what they cannot read yet. */
   holds(view, name) {
     const shown = new Map(readAt(view, name)?.msgs?.[view.logKey] ?? []);
@@ -162,12 +103,11 @@ const LOG = {
     }
     const cells = [...new Map([...stored, ...shown])].sort(([a], [b]) => a - b);
     const sent = view.asked.filter((one) => one.function === "send" && one.input.key === view.logKey).map((one) => one.input.msg);
-    const { role, term, leader } = view.sight.fields[name] ?? {};
+    const { role, leader } = view.sight.fields[name] ?? {};
     return {
       cells: cells.map(([under, value]) => ({ under, value, isFirm: shown.has(under) })),
       isDone: sent.every((value) => [...shown.values()].includes(value)),
       title: role?.replace("_", "-") ?? (leader === name ? "leader" : ""),
-      badge: term === undefined ? undefined : `term ${term}`,
     };
   },
   odd(view) {
@@ -201,12 +141,6 @@ const REGISTERS = {
   open: () => "All registers are empty. A client has a transaction.",
   asked: (one) => REGISTERS.named(Words.asked(one)),
   reason: (text) => REGISTERS.named(text),
-  says(body, words) {
-    const writes = body.writes ?? body.versions ?? body.registers ?? (body.key === undefined ? undefined : [body]);
-    const text = writes?.map(({ key, value }) => `${key}=${Format.value(value, 12)}`).join(", ");
-    const quiet = { pull: "pull", delta: "empty delta" }[body.type] ?? (body.type.endsWith("_ok") ? "ack" : words);
-    return { text: text ? REGISTERS.named(text) : quiet, isAnswer: !text };
-  },
   at: (view, name) => new Map((readAt(view, name) ?? []).filter(([, , value]) => value !== null).map(([, key, value]) => [key, value])),
   holds(view, name) {
     const registers = REGISTERS.at(view, name);
@@ -258,5 +192,6 @@ const KINDS = {
   kafka: LOG,
   "txn-rw-register": REGISTERS,
   "unique-ids": IDS,
+  "lin-kv": { ...ANY, open: (view) => RaftDrawing.describe(view) ?? ANY.open(), well: (view) => RaftDrawing.describe(view) ?? ANY.well() },
   echo: { ...ANY, open: () => "A client has a value to echo.", well: () => "Every reply matches its request." },
 };

@@ -42,7 +42,7 @@ class Messages {
     this.status = element("p", { class: "quiet", role: "status" });
     this.drawing = element("div", {});
     this.section.append(
-      element("p", {}, "Time runs downward. Expand a line to read its message. Red arrows are messages that never arrived, and dots are lines of STDERR."),
+      element("p", {}, "Time runs downward. Expand a line to read its message. A red cross marks a dropped message, and dots are lines of STDERR."),
       this.filters(),
       this.kinds(),
       this.types(),
@@ -212,7 +212,7 @@ class Messages {
   isFound(message) {
     const { src, dest, body, sentNanos } = message;
     const { query } = this.filter;
-    const line = () => `${Format.moment(sentNanos)} ${src} → ${dest} ${this.what(message)} ${this.fate(message)}`;
+    const line = () => `${Format.moment(sentNanos)} ${src} → ${dest} ${message.name} ${this.fate(message)}`;
     return body.includes(query) || line().includes(query);
   }
 
@@ -289,9 +289,8 @@ class Messages {
 
   /** Adds a message: to the last line, if that says the same to others. */
   add(message, lines) {
-    const { body, src, dest, sentNanos, endNanos, fate, isCopy } = message;
-    const what = this.what(message);
-    const way = { to: dest, isMissed: isMissed(message), endNanos };
+    const { body, src, dest, sentNanos, fate, isCopy, name: what } = message;
+    const way = wayOf(dest, [message]);
     const last = lines.at(-1);
     if (last?.state === fate && last.who === src && last.what === what && !isCopy && !message.isResent && !last.ways.some(({ to }) => to === dest)) {
       last.ways.push(way);
@@ -311,12 +310,6 @@ class Messages {
       ways: [way],
       body: body || "This report does not include the message body.",
     });
-  }
-
-  what({ type, body }) {
-    // Numbers of requests and of nodes' lives tell nobody anything.
-    const fields = body.replace(/"type":"[^"]*",?|,?"(msg_id|in_reply_to)":\d+|["{}]|@\w+/g, "").replace(/^,/, "");
-    return `${type} ${fields}`;
   }
 
   fate({ dest, sentNanos, endNanos, fate, isCopy, isResent, idLabel }) {

@@ -162,28 +162,6 @@ function drawSteps() {
   );
 }
 
-/** What a choice did, or is to do. */
-function choiceWords(choice, i) {
-  const { view } = run;
-  const { act, node, message: name, ask } = choice;
-  // What is done a second time is undone.
-  const isOdd = [...view.choices, ...run.future].slice(0, i).filter((one) => one.act === act && one.node === node).length % 2 === 0;
-  const sent = name && view.sent.find((one) => one.name.subject === name.subject && one.name.number === name.number);
-  const [src, dest] = name?.subject.split(">") ?? [];
-  const words = sent ? `“${cluster.board.says(sent).text}”` : "a message";
-  return {
-    ARRIVE: () => `deliver ${words} from ${src} to ${dest}`,
-    LOSE: () => `drop ${words} from ${src} to ${dest}`,
-    TWICE: () => `duplicate ${words} from ${src} to ${dest}`,
-    REPLAY: () => view.replay.captions[i],
-    ALL: () => "deliver all messages",
-    WAIT: () => (i < view.choices.length ? `advance time by ${Format.span(view.done[i + 1].nanos - view.done[i].nanos)}` : "advance time"),
-    ASK: () => `send ${node} a request: ${run.kind.asked(ask)}`,
-    KILL: () => (isOdd ? `crash ${node}` : `restart ${node}${view.hasDisk ? "" : " with empty memory"}`),
-    CUT: () => (isOdd ? `partition ${node}` : `reconnect ${node}`),
-  }[act]();
-}
-
 function drawDone() {
   const { view, future } = run;
   const now = view.choices.length;
@@ -193,7 +171,7 @@ function drawDone() {
       { class: [i === now && "now", view.done[i]?.isBroken && "broken"].filter(Boolean).join(" ") },
       button(words, () => run.goTo(i), { "data-key": `move ${i}` }),
     );
-  const moves = [...view.choices, ...future].map((choice, i) => item(choiceWords(choice, i), i + 1));
+  const moves = [...view.choices, ...future].map((_, i) => item(describeMove(run, i), i + 1));
   const wasUpcomingFocused = byId("upcoming").contains(document.activeElement);
   fill("done", item("start", 0), ...moves.slice(0, now));
   fill("upcoming", ...(future.length === 0 ? [] : [element("h2", {}, "Next in this run"), element("ol", { class: "moves" }, ...moves.slice(now))]));
@@ -252,7 +230,7 @@ function drawTable() {
 
 /** What has happened: the latest, and on demand all. */
 function drawPast() {
-  const lines = past();
+  const lines = run.view.replay ? [] : historyLines(run); // a replay is a timeline already
   const drawn = lines.filter(({ who }, i) => who.startsWith("c") || i >= lines.length - maxDrawn);
   const all = button(`Show ${Format.plural(lines.length - drawn.length, "more line")}`, () => {
     maxDrawn = Infinity;
@@ -264,41 +242,6 @@ function drawPast() {
     drawn.length < lines.length ? all : null,
     lines.length > 0 ? new Timeline(drawn).box : null,
   );
-}
-
-/** What has happened, as lines in the order of time. */
-function past() {
-  const { view } = run;
-  const nothing = { arrow: "none", whom: "", fate: "" };
-  const lines = view.asked.map((operation) => ({
-    "time-nanos": operation.invokedNanos,
-    who: `c${operation.process}`,
-    arrow: "to",
-    whom: operation.node,
-    what: `${run.kind.asked(operation)} → ${operation.completedNanos > nowOf(view) ? "…" : Words.answered(operation)}`,
-  }));
-  view.choices.forEach((choice, i) => {
-    if (choice.message === null && !["ASK", "ALL", "REPLAY"].includes(choice.act)) {
-      lines.push({ ...nothing, "time-nanos": view.done[i].nanos, who: "you", what: choiceWords(choice, i) });
-    }
-  });
-  const isFlying = (message) => Run.isFlying({ message }, view);
-  const isLost = (message) => !isFlying(message) && ["LOST", "CUT"].includes(message.fate);
-  // Where somebody tries again and again, one line counts what was lost.
-  const groups = Map.groupBy(
-    view.sent.filter(({ message }) => message.sentNanos >= 0),
-    ({ message, words }) => (isLost(message) ? `${message.src} ${message.dest} ${words}` : message),
-  );
-  for (const [sent, ...more] of groups.values()) {
-    const { sentNanos, endNanos, src, dest } = sent.message;
-    const [flying, missed] = [isFlying(sent.message), isLost(sent.message)];
-    const way = { to: dest, endNanos: flying ? undefined : endNanos, isMissed: missed, isFlying: flying };
-    const lost = more.length === 0 ? "lost" : `lost, ${more.length + 1} times`;
-    const fate = flying ? "in flight" : missed ? lost : "";
-    lines.push({ "time-nanos": sentNanos, who: src, arrow: "to", whom: dest, what: cluster.board.says(sent).text, fate, amiss: missed, ways: [way] });
-  }
-  const ends = Object.entries(view.ends).map(([name, text]) => ({ ...nothing, "time-nanos": nowOf(view), who: name, what: text, amiss: true }));
-  return [...lines.sort((a, b) => a["time-nanos"] - b["time-nanos"]), ...ends];
 }
 
 /** How to play one's own program: the command, a node to begin with, and this run on it. */

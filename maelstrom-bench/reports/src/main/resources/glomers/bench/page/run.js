@@ -77,26 +77,13 @@ function operationOf(run, index) {
   return found?.index === index ? found : undefined;
 }
 
-const isMissed = ({ fate }) => fate !== "delivered";
+const isMissed = ({ fate }) => !["delivered", "pending"].includes(fate);
 
 /** A story's lines, with when each message arrived and each client was answered. */
 function storyLines(run, story) {
-  return story.lines.map((line) => {
-    const operation = operationOf(run, line.operation);
-    if (operation !== undefined) {
-      const answerNanos = operation.outcome === "ok" ? operation.completedNanos : undefined;
-      return { ...line, ways: [{ to: line.whom, answerNanos }] };
-    }
-    const messages = (line.messages ?? []).flatMap((id) => {
-      const first = firstAtLeast(run.messages, "id", id);
-      return run.messages.slice(first, first + 2).filter((message) => message.id === id);
-    });
-    const ways = line.whom.split(" ").map((to) => {
-      const sent = messages.filter(({ dest }) => dest === to);
-      // Of several each took its own time.
-      const endNanos = sent.length === 1 ? sent[0].endNanos : undefined;
-      return { to, endNanos, isMissed: sent.length > 0 && sent.every(isMissed) };
-    });
-    return { ...line, ways, body: messages.length === 1 ? messages[0].body : "" };
-  });
+  const copiesOf = (id) => {
+    const first = firstAtLeast(run.messages, "id", id);
+    return run.messages.slice(first, first + 2).filter((message) => message.id === id);
+  };
+  return traceLines(story.lines, (index) => operationOf(run, index), copiesOf);
 }

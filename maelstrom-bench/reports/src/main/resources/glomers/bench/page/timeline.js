@@ -17,6 +17,7 @@ class Timeline {
    * - body: what can be unfolded
    * - isLog: it is a line of STDERR, drawn as a dot in its node's column
    * - isFocus: it is the line that the reader was sent to
+   * - look: further classes of the line and of its arrows
    * - more: elements behind the words
    */
   constructor(lines, gap = matchMedia("(max-width: 40rem)").matches ? 24 : 72) {
@@ -37,7 +38,7 @@ class Timeline {
     const ends = arrow === "none" ? who : `${who} ${arrow === "between" ? "↔" : "→"} ${length > 4 ? `${length} nodes` : whom}`;
     return element(
       "li",
-      { class: [amiss && "amiss", line.isLog && "stderr", line.isFocus && "focus"].filter(Boolean).join(" ") || null },
+      { class: [amiss && "amiss", line.isLog && "stderr", line.isFocus && "focus", line.look].filter(Boolean).join(" ") || null },
       element("span", { class: "time" }, Format.moment(line["time-nanos"])),
       element("span", { class: "ends" }, ends),
       element(
@@ -128,7 +129,7 @@ class Timeline {
     const kind = line.isLog ? "stderr" : line.arrow === "none" ? "fault" : line.bar ?? (line.who.startsWith("c") ? "asked" : "sent");
     const group = svgElement(
       "g",
-      { class: kind },
+      { class: `${kind} ${line.look ?? ""}`.trim() },
       svgElement("rect", { class: "row", y: offsetTop, width: this.width, height: offsetHeight }),
     );
     if (line.isLog) {
@@ -160,9 +161,12 @@ class Timeline {
         svgElement("path", { class: "cross", d: cross }),
       ];
     }
+    if (isFlying) {
+      return [svgElement("path", { class: "flying", d: arrowPath(x, y, x + (end - x) * 0.6, y + 3) })];
+    }
     const isBetween = line.arrow === "between";
     const below = endNanos === undefined ? y + (isBetween ? 0 : 6) : this.yAfter(i, endNanos);
-    const arrows = [svgElement("path", { class: isFlying ? "flying" : null, d: arrowPath(x, y, end, below) })];
+    const arrows = [svgElement("path", { d: arrowPath(x, y, end, below) })];
     if (isBetween) {
       arrows.push(svgElement("path", { d: arrowPath(end, below, x, y) }));
     }

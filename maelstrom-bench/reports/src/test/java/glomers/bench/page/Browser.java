@@ -206,6 +206,12 @@ public final class Browser implements AutoCloseable {
     return Base64.getDecoder().decode(image.get("data").getAsString());
   }
 
+  /** Returns a PNG image of the visible part of the page. */
+  public byte[] viewportScreenshot() {
+    return Base64.getDecoder()
+        .decode(send("Page.captureScreenshot", Map.of()).get("data").getAsString());
+  }
+
   /** Returns the console messages, errors and policy violations since the page was opened. */
   public List<String> complaints() {
     receiveEvents();

@@ -273,6 +273,20 @@ final class PageInBrowserTest {
   }
 
   @Test
+  void only_a_dropped_message_is_crossed_out_and_not_one_that_is_still_in_flight()
+      throws IOException, InterruptedException {
+    onDesktop();
+    open(Pages.withTextEverywhere(directory, "hello"));
+    browser.page().getByText("client messages").click();
+    browser.page().locator("#messages .flying").waitFor();
+    assertThat(browser.page().locator("#messages .cross").count()).isEqualTo(1);
+    assertThat(browser.page().locator("#messages li.amiss:has(details)").allInnerTexts())
+        .singleElement()
+        .asString()
+        .contains("n1 → n0", "hello hello", "dropped by partition");
+  }
+
+  @Test
   void a_message_can_be_expanded_by_mouse_touch_and_keyboard()
       throws IOException, InterruptedException {
     for (boolean isPhone : new boolean[] {false, true}) {

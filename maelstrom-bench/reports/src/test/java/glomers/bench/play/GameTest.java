@@ -14,6 +14,7 @@ import glomers.bench.runner.Metric;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedRun;
 import glomers.broadcast.BroadcastProgram;
+import glomers.core.log.RaftView;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Nodes.Main;
 import glomers.counter.CounterProgram;
@@ -92,6 +93,23 @@ final class GameTest {
   }
 
   @Test
+  void raft_nodes_expose_their_roles_timers_and_logs() {
+    Game raft = game("kafka", "--step", "raft");
+    choices.addAll(Collections.nCopies(4, Choice.of(Act.ALL, "")));
+    ask(raft, "n0");
+    Map<String, RaftView.State> states = ObservedState.of(raft, raft.after(choices)).raft();
+
+    assertThat(states.values())
+        .map(RaftView.State::role)
+        .containsExactly("leader", "follower", "follower");
+    RaftView.State leader = states.get("n0");
+    assertThat(leader.log().getLast())
+        .isEqualTo(new RaftView.ShownEntry(leader.commitIndex() + 1, leader.term(), "1"));
+    RaftView.State follower = states.get("n1");
+    assertThat(follower.remainingMillis()).isPositive().isLessThan(follower.timeoutMillis());
+  }
+
+  @Test
   void a_choice_transfers_to_another_step_by_matching_its_message_value() {
     Game flood = game("broadcast", "--step", "flood");
     ask(flood, "n0");
@@ -103,8 +121,8 @@ final class GameTest {
     assertThat(last.act()).isEqualTo(Act.LOSE);
     assertThat(hub.after(again.subList(0, again.size() - 1)).flying())
         .filteredOn(sent -> Optional.of(sent.name()).equals(last.message()))
-        .extracting(GameState.Sent::words)
-        .containsExactly("gossip 1");
+        .extracting(sent -> sent.type() + " " + sent.values())
+        .containsExactly("gossip [1]");
     assertThat(hub.after(again).isBroken()).isFalse();
   }
 
@@ -226,10 +244,16 @@ final class GameTest {
     JsonNode start = view.apply(List.of(Replay.STEP));
     assertThat(start.at("/verdict/kind").asString()).isEqualTo("replaying");
     assertThat(start.at("/replay/captions").toString()).contains("n0 → n1: forward 1 (lost)");
+    JsonNode diagram = start.at("/replay/diagram");
+    assertThat(diagram.path("causes").valueStream())
+        .map(index -> diagram.path("lines").path(index.asInt()).path("fate").asString())
+        .contains("lost");
+    assertThat(start.at("/sight/reads")).as("reads that the run did not make").isEmpty();
 
     JsonNode end =
         view.apply(Collections.nCopies(start.at("/replay/captions").size(), Replay.STEP));
     assertThat(end.at("/verdict/cause").asString()).contains("the network lost it");
+    assertThat(end.at("/verdict/kinds/0").asString()).isEqualTo("loss");
 
     JsonNode left = view.apply(List.of(Replay.STEP, Choice.of(Act.KILL, "n2")));
     assertThat(left.has("replay")).isFalse();

@@ -246,6 +246,22 @@ final class PlayPageTest {
   }
 
   @Test
+  void a_message_in_flight_does_not_get_the_mark_of_an_earlier_one_that_was_dropped()
+      throws InterruptedException {
+    String marks = "document.querySelectorAll('.board .missed').length";
+    goToStep("retry");
+    after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
+    click("[data-message^='n0:n1'] .lose");
+    assertThat(browser.evaluate(marks).asInt()).isEqualTo(1);
+    while (browser.evaluate("document.querySelector(\"[data-message^='n0:n1']\")").isNull()) {
+      click(".wait");
+    }
+    assertThat(browser.evaluate(marks).asInt()).isZero();
+    assertThat(browser.evaluate("document.querySelectorAll('#past .cross').length").asInt())
+        .isEqualTo(1);
+  }
+
+  @Test
   void the_timeline_shows_all_client_requests_and_counts_its_hidden_lines()
       throws InterruptedException {
     goToStep("gossip");

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * Formats a message body for one line of a trace, for example {@code gossip [… 7 …]}. Long
  * collections are abbreviated to the elements that are relevant to the anomaly.
  */
-final class MessageText {
+public final class MessageText {
 
   private static final Set<String> OMITTED =
       Set.of("type", "msg_id", "in_reply_to", "create_if_not_exists");
@@ -34,6 +34,11 @@ final class MessageText {
 
   private MessageText(Predicate<JsonNode> isRelevant) {
     this.isRelevant = isRelevant;
+  }
+
+  /** Returns the text by which traces, reports and the playground name a message. */
+  public static String of(JsonNode body) {
+    return of(body, _ -> false);
   }
 
   /**

@@ -1,0 +1,98 @@
+"use strict";
+
+/* exported describeMove, historyLines */
+
+/* Describes what has happened in a run that the reader controls. */
+
+/** A longer name of a message is truncated. */
+const MAX_NAME_CHARS = 70;
+
+/**
+ * Returns what a move did, or will do.
+ * @param {Run} run
+ * @param {number} index the move's position among the moves made and those to come
+ */
+function describeMove({ view, future, kind }, index) {
+  const moves = [...view.choices, ...future];
+  const { act, node, message: name, ask } = moves[index];
+  // A second crash of a node restarts it, and a second partition reconnects it.
+  const isStart = moves.slice(0, index).filter((move) => move.act === act && move.node === node).length % 2 === 0;
+  const sent = view.sent.find((other) => other.name.subject === name?.subject && other.name.number === name.number);
+  const message = `${sent ? `“${Format.value(sent.words, MAX_NAME_CHARS)}”` : "a message"} from ${name?.subject.replace(">", " to ")}`;
+  switch (act) {
+    case "ARRIVE":
+      return `deliver ${message}`;
+    case "LOSE":
+      return `drop ${message}`;
+    case "TWICE":
+      return `duplicate ${message}`;
+    case "REPLAY":
+      return view.replay?.captions[index] ?? "";
+    case "ALL":
+      return "deliver all messages";
+    case "WAIT":
+      return index < view.choices.length ? `advance time by ${Format.span(view.done[index + 1].nanos - view.done[index].nanos)}` : "advance time";
+    case "KILL":
+      return isStart ? `crash ${node}` : `restart ${node}${view.hasDisk ? "" : " with empty memory"}`;
+    case "CUT":
+      return isStart ? `partition ${node}` : `reconnect ${node}`;
+    default:
+      return `send ${node} a request: ${ask && kind.asked(ask)}`;
+  }
+}
+
+/**
+ * Returns a line for each message between servers. Equal messages that were all dropped share a line.
+ * @param {View} view
+ * @returns {TimelineLine[]}
+ */
+function messageLines(view) {
+  /** @type {(sent: Sent) => boolean} */
+  const isDropped = (sent) => !Run.isFlying(sent, view) && sent.message.fate !== "DELIVERED";
+  const groups = Map.groupBy(
+    view.sent.filter(({ message }) => message.sentNanos >= 0),
+    (sent) => (isDropped(sent) ? `${sent.message.src} ${sent.message.dest} ${sent.message.fate} ${sent.words}` : sent),
+  );
+  return [...groups.values()].map(([sent, ...repeats]) => {
+    const { id, sentNanos, src, dest } = sent.message;
+    const message = Run.isFlying(sent, view) ? { ...sent.message, fate: "PENDING" } : sent.message;
+    const fate = { PENDING: "in flight", LOST: "lost", CUT: "dropped by partition", GONE: `not delivered: ${dest} is down` }[message.fate] ?? "";
+    return {
+      "time-nanos": sentNanos,
+      who: src,
+      arrow: "to",
+      whom: dest,
+      what: Format.value(sent.words, MAX_NAME_CHARS),
+      fate: repeats.length > 0 ? `${fate}, ${repeats.length + 1} times` : fate,
+      amiss: isDropped(sent),
+      messages: [id],
+      ways: [wayOf(dest, [message])],
+    };
+  });
+}
+
+/**
+ * Returns the requests, messages, faults and crashes so far, in chronological order.
+ * @param {Run} run
+ * @returns {TimelineLine[]}
+ */
+function historyLines(run) {
+  const { view, kind } = run;
+  /** @type {TimelineLine[]} */
+  const requests = view.asked.map((operation) => {
+    const isComplete = operation.completedNanos <= nowOf(view);
+    return {
+      "time-nanos": operation.invokedNanos,
+      who: `c${operation.process}`,
+      arrow: "to",
+      whom: operation.node,
+      what: `${kind.asked(operation)} → ${isComplete ? kind.reason(Words.answered(operation)) : "…"}`,
+      operation: isComplete ? operation.index : undefined,
+    };
+  });
+  const moves = view.choices.flatMap(({ act }, index) =>
+    ["KILL", "CUT"].includes(act) ? [{ "time-nanos": view.done[index].nanos, who: "you", arrow: "none", whom: "", what: describeMove(run, index) }] : [],
+  );
+  const crashes = Object.entries(view.ends).map(([who, what]) => ({ "time-nanos": nowOf(view), who, arrow: "none", whom: "", what, amiss: true }));
+  return [...[...requests, ...moves, ...messageLines(view)].sort((a, b) => a["time-nanos"] - b["time-nanos"]), ...crashes];
+}

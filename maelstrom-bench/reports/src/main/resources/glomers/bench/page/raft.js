@@ -1,0 +1,126 @@
+"use strict";
+
+/* exported RaftDrawing */
+
+/** Draws what Raft nodes expose of their state: roles and election timers in the cluster, and a table of their logs. */
+class RaftDrawing {
+  static #TERM_COLORS = 6;
+  static #ANIMATION_MILLIS = 450;
+  /** The width of the table's columns before the log, and of one entry. The table shows as many of the last entries as fit. */
+  static #STATE_PIXELS = 215;
+  static #ENTRY_PIXELS = 46;
+
+  /** The table. It is hidden unless the program implements Raft. */
+  box = element("div", { class: "raft", hidden: true, tabindex: 0, role: "group", "aria-label": "State of the Raft nodes" });
+
+  /** @type {Map<string, number>} The share of each node's election timeout that was left when it was last drawn. */
+  #shares = new Map();
+
+  /**
+   * Returns the state of a node that is up and implements Raft.
+   * @param {View} view
+   * @param {string} name
+   * @returns {RaftState | undefined}
+   */
+  static stateOf(view, name) {
+    return view.down.includes(name) ? undefined : view.sight.raft[name];
+  }
+
+  /**
+   * Returns a sentence about who leads, or nothing if the program does not implement Raft.
+   * @param {View} view
+   */
+  static describe(view) {
+    /** @type {(role: string) => string[]} */
+    const withRole = (role) =>
+      view.nodes.flatMap((name) => {
+        const state = RaftDrawing.stateOf(view, name);
+        return state?.role === role ? `${name} ${role === "leader" ? "leads" : "is a candidate in"} term ${state.term}` : [];
+      });
+    const active = [...withRole("leader"), ...withRole("candidate")];
+    if (active.length > 0) {
+      return `${listed(active)}.`;
+    }
+    return Object.keys(view.sight.raft).length > 0 ? "There is no leader. A ring shows how much of its node's election timeout is left." : undefined;
+  }
+
+  /**
+   * Returns the ring that shows how much of a node's election timeout is left. A leader has no ring.
+   * @param {string} name
+   * @param {RaftState} state
+   */
+  timer(name, { role, timeoutMillis, remainingMillis }) {
+    if (role === "leader" || timeoutMillis <= 0) {
+      this.#shares.delete(name);
+      return null;
+    }
+    const share = Math.max(0, Math.min(1, remainingMillis / timeoutMillis));
+    const before = this.#shares.get(name) ?? share;
+    this.#shares.set(name, share);
+    const ring = svgElement("circle", { cx: 50, cy: 50, r: 46, pathLength: 1, style: `stroke-dashoffset: ${1 - share}` });
+    if (before !== share && !isCalm.matches) {
+      // A timer that has expired runs down to zero before it starts again.
+      const shares = before < share && role === "candidate" ? [before, 0, share] : [before, share];
+      ring.animate({ strokeDashoffset: shares.map((left) => 1 - left) }, RaftDrawing.#ANIMATION_MILLIS);
+    }
+    return svgElement("svg", { class: "timer", viewBox: "0 0 100 100", "aria-hidden": true }, ring);
+  }
+
+  /** @param {View} view */
+  drawTable(view) {
+    const states = Object.values(view.sight.raft);
+    this.box.hidden = states.length === 0;
+    const entries = states.flatMap(({ log }) => log.map(({ index }) => index));
+    const room = Math.max(3, Math.floor((this.box.clientWidth - RaftDrawing.#STATE_PIXELS) / RaftDrawing.#ENTRY_PIXELS));
+    const last = Math.max(3, ...entries);
+    const first = Math.max(Math.min(last, ...entries), last - room + 1);
+    const length = entries.length > 0 ? last - first + 1 : 0;
+    const indexes = Array.from({ length }, (_, offset) => first + offset);
+    const legend = `T1 is an entry of term 1. Filled entries are committed.${first > 1 ? " Earlier entries are not shown." : ""}`;
+
+    /** @type {(...children: (Node | string)[]) => HTMLElement} */
+    const heading = (...children) => element("th", { scope: "col" }, ...children);
+    const headings = [
+      ...["Node", "Term", "Timer", "Commit index"].map((text) => heading(text)),
+      ...(length > 0 ? indexes.map((index) => heading(`Entry ${index}`)) : [heading("Log")]),
+    ];
+    const rows = view.nodes.map((name) => RaftDrawing.#row(name, RaftDrawing.stateOf(view, name), indexes));
+    this.box.replaceChildren(
+      element("table", {}, element("thead", {}, element("tr", {}, ...headings)), element("tbody", {}, ...rows)),
+      length > 0 ? element("p", { class: "quiet" }, legend) : "",
+    );
+  }
+
+  /**
+   * @param {string} name
+   * @param {RaftState | undefined} state
+   * @param {number[]} indexes
+   */
+  static #row(name, state, indexes) {
+    const heading = element("th", { scope: "row" }, name, element("small", {}, state?.role ?? "down"));
+    if (!state) {
+      return element("tr", {}, heading, element("td", { colspan: 3 + Math.max(1, indexes.length) }));
+    }
+    const { role, term, log, commitIndex, timeoutMillis, remainingMillis } = state;
+    const timer = role === "leader" || timeoutMillis <= 0 ? "–" : `${Math.max(0, remainingMillis)} ms`;
+    const cells = indexes.map((index) => {
+      const entry = log.find((other) => other.index === index);
+      return element("td", { class: "slot" }, entry ? RaftDrawing.#entry(entry, index <= commitIndex) : null);
+    });
+    return element("tr", { class: role === "leader" && "leader" }, heading, ...[term, timer, commitIndex].map((value) => element("td", {}, String(value))), ...(cells.length > 0 ? cells : [element("td", {}, "empty")]));
+  }
+
+  /**
+   * @param {RaftState["log"][number]} entry
+   * @param {boolean} isCommitted
+   */
+  static #entry({ term, command }, isCommitted) {
+    return element(
+      "span",
+      { class: isCommitted ? "entry committed" : "entry", style: `--term: var(--series-${Math.abs(term - 1) % RaftDrawing.#TERM_COLORS})` },
+      element("b", {}, `T${term}`),
+      element("small", {}, Format.value(command, 8)),
+      isCommitted ? element("span", { class: "unseen" }, ", committed") : null,
+    );
+  }
+}

@@ -1,0 +1,172 @@
+// Types of the data and the scripts that the report, the playground and the website share.
+
+/** A move of the player. See `Choice.java`. */
+interface Choice {
+  act: string;
+  node: string;
+  message: MessageName | null;
+  ask: Invocation | null;
+}
+
+interface MessageName {
+  /** The sender and the receiver, as in `n0>n1`. */
+  subject: string;
+  number: number;
+  copy: number;
+}
+
+interface Invocation {
+  function: string;
+  input: unknown;
+}
+
+interface Operation extends Invocation {
+  index: number;
+  process: number;
+  node: string;
+  outcome: string;
+  output: unknown;
+  invokedNanos: number;
+  completedNanos: number;
+}
+
+interface TracedMessage {
+  id: number;
+  src: string;
+  dest: string;
+  sentNanos: number;
+  fate: string;
+  endNanos: number;
+  json: string;
+}
+
+/** A message between servers. See `GameState.Sent`. */
+interface Sent {
+  name: MessageName;
+  message: TracedMessage;
+  words: string;
+  values: string[];
+}
+
+/** See `RaftView.State`. */
+interface RaftState {
+  role: string;
+  term: number;
+  log: { index: number; term: number; command: string }[];
+  commitIndex: number;
+  timeoutMillis: number;
+  remainingMillis: number;
+}
+
+/** See `TraceDiagram.java`. */
+interface TraceDiagram {
+  lines: TimelineLine[];
+  messages: TracedMessage[];
+  operations: Operation[];
+  causes: number[];
+  isCauseTested: boolean;
+}
+
+/** The state of a run after some moves. See `PlayApp.java`. */
+interface View {
+  program: string;
+  nodeCount: number;
+  nodes: string[];
+  neighbours: Record<string, string[]>;
+  down: string[];
+  cut: string[];
+  hasDisk: boolean;
+  choices: Choice[];
+  done: { nanos: number }[];
+  sent: Sent[];
+  asked: Operation[];
+  ends: Record<string, string>;
+  sight: { raft: Record<string, RaftState>; reads: Record<string, Operation | undefined> };
+  verdict: { kind: string; reason: string; cause: string; kinds: string[] };
+  replay?: { recording: string; captions: string[]; diagram: TraceDiagram; moves: Choice[] };
+  kept: Record<string, string | undefined>;
+}
+
+/** An arrow of a `Timeline`. */
+interface Way {
+  to: string;
+  endNanos?: number;
+  answerNanos?: number;
+  isMissed?: boolean;
+  isFlying?: boolean;
+}
+
+/** A line of a `Timeline`. */
+interface TimelineLine {
+  "time-nanos": number;
+  who: string;
+  arrow: string;
+  whom: string;
+  what: string;
+  fate?: string;
+  amiss?: boolean;
+  operation?: number;
+  messages?: number[];
+  ways?: Way[];
+  body?: string;
+  /** Further classes of the line and of its arrows. */
+  look?: string;
+  more?: Node[];
+}
+
+type Child = Node | string | null;
+
+// elements.js
+declare function byId(id: string): HTMLElement;
+declare function element(tag: string, attributes?: Record<string, unknown>, ...children: Child[]): HTMLElement;
+declare function svgElement(tag: string, attributes?: Record<string, unknown>, ...children: Child[]): SVGElement;
+declare function button(text: string, action: () => unknown, attributes?: Record<string, unknown>): HTMLButtonElement;
+declare const Format: {
+  count(value: number): string;
+  plural(count: number, thing: string): string;
+  span(nanos: number): string;
+  value(value: unknown, maxChars?: number): string;
+};
+declare const Words: { answered(operation: Operation): string };
+
+// timeline.js
+declare class Timeline {
+  constructor(lines: TimelineLine[], gap?: number);
+  box: HTMLElement;
+  items: HTMLElement[];
+  draw(): void;
+}
+
+// kinds.js
+declare function listed(names: string[]): string;
+declare function bodyOf(sent: Sent): Record<string, any>;
+declare function nowOf(view: View): number;
+
+// cluster.js
+declare const BROKEN: string[];
+declare const isCalm: MediaQueryList;
+declare function redraw(box: HTMLElement, children: Child[]): void;
+declare const Address: {
+  of(run: object, future?: Choice[]): string;
+  ofChoice(choice: Partial<Choice>): string;
+  readChoice(text: string): Choice;
+};
+declare class Run {
+  static isFlying(sent: Sent, view: View): boolean;
+  view: View;
+  future: Choice[];
+  isBusy: boolean;
+  kind: { asked(request: Invocation): string; reason(text: string): string };
+  go(choices: Choice[], future?: Choice[], more?: object): Promise<boolean>;
+  goTo(count: number): Promise<boolean> | false;
+  reset(): void;
+}
+declare class Cluster {
+  constructor(figure: HTMLElement, options?: { drawn?: () => void });
+  run: Run;
+  more: () => Child[];
+  reservations: () => string[];
+  networkButtons(): HTMLElement[];
+  drawVerdict(): void;
+  static plain(reason: string): string;
+}
