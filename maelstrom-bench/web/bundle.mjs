@@ -10,7 +10,7 @@ import { build } from "esbuild";
 const [outdir] = process.argv.slice(2);
 const root = fileURLToPath(new URL(".", import.meta.url));
 
-const scripts = ["parser", "editor", "types"].map((name) => ({ in: `src/main/js/${name}.mjs`, out: name }));
+const scripts = ["parser", "editor", "types", "search"].map((name) => ({ in: `src/main/js/${name}.mjs`, out: name }));
 const fonts = ["inter", "jetbrains-mono", "source-serif-4"].map((name) => ({
   in: `node_modules/@fontsource-variable/${name}/files/${name}-latin-wght-normal.woff2`,
   out: name,

@@ -7,6 +7,7 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, drawSelection, highlightActiveLine, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { completion, readMessageTypes } from "./completion.mjs";
 import { problemMark, setProblem } from "./problem-mark.mjs";
+import { senderMark, setSender } from "./sender-mark.mjs";
 import { theme } from "./theme.mjs";
 
 const EDITING = [
@@ -36,6 +37,22 @@ const EDITING = [
   ]),
 ];
 
+/** The room below a revealed line. No other scroll request has this margin. */
+const REVEAL_MARGIN_PIXELS = 61;
+
+/** Handles the scroll requests of `reveal`. CodeMirror's own handler would scroll the page as well. */
+const revealing = EditorView.scrollHandler.of((view, { head }, { yMargin }) => {
+  if (yMargin !== REVEAL_MARGIN_PIXELS) {
+    return false;
+  }
+  const { top, bottom } = view.lineBlockAt(head);
+  const { scrollTop, clientHeight } = view.scrollDOM;
+  if (top < scrollTop || bottom + yMargin > scrollTop + clientHeight) {
+    view.scrollDOM.scrollTop = top - clientHeight / 4;
+  }
+  return true;
+});
+
 /** The text area in which the reader writes a program. */
 export class CodeEditor {
   /** Is called after the reader or `setValue` has changed the text. */
@@ -58,6 +75,8 @@ export class CodeEditor {
       EDITING,
       theme,
       problemMark,
+      senderMark,
+      revealing,
       completion(() => this.#messageTypes),
       EditorView.contentAttributes.of({ id: "code", tabindex: "0", "aria-label": placeholder.getAttribute("aria-label") ?? "", "aria-describedby": "keys" }),
       EditorView.updateListener.of(({ docChanged }) => docChanged && !this.#isLoading && this.onEdit()),
@@ -106,18 +125,38 @@ export class CodeEditor {
   }
 
   /**
-   * Shows the program of another challenge, with an empty undo history.
+   * Shows the program of another screen, with an empty undo history.
    * @param {string} text
-   * @param {string[]} examples the challenge's example messages, from which completion learns the types and fields
+   * @param {string[]} examples the screen's example messages, from which completion learns the types and fields
+   * @param {boolean} isReadOnly
    */
-  open(text, examples) {
+  open(text, examples, isReadOnly) {
     this.#messageTypes = readMessageTypes(examples);
-    this.#view.setState(EditorState.create({ doc: text, extensions: this.#extensions }));
+    this.#view.setState(EditorState.create({ doc: text, extensions: [this.#extensions, EditorState.readOnly.of(isReadOnly)] }));
     this.#view.scrollDOM.scrollTo(0, 0);
   }
 
   focus() {
     this.#view.focus();
+  }
+
+  /**
+   * Scrolls the editor, but not the page, so that a line is in view.
+   * @param {number} line counts from 1
+   */
+  reveal(line) {
+    const { doc } = this.#view.state;
+    this.#view.dispatch({ effects: EditorView.scrollIntoView(doc.line(Math.min(line, doc.lines)).from, { yMargin: REVEAL_MARGIN_PIXELS }) });
+  }
+
+  /**
+   * Highlights the line that sent a message, in place of the previous one.
+   * @param {number} [line] counts from 1; without it, the highlight is removed
+   * @param {string} [label] names the message
+   */
+  markSender(line = 0, label = "") {
+    const exists = line >= 1 && line <= this.#view.state.doc.lines;
+    this.#view.dispatch({ effects: setSender.of(exists ? { line, label } : null) });
   }
 
   /**

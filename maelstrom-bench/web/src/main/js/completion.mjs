@@ -142,7 +142,7 @@ const completeKeyword = ifNotIn(NO_REFERENCE, completeFromList([...snippets, ...
 
 /**
  * Creates the editor's completion.
- * @param {() => MessageType[]} messageTypes returns those of the current challenge
+ * @param {() => MessageType[]} messageTypes returns those of the current screen
  */
 export function completion(messageTypes) {
   /** @param {Context} context */

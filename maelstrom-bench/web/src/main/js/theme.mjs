@@ -44,6 +44,26 @@ const layout = EditorView.theme({
     whiteSpace: "normal",
   },
 
+  ".cm-line.sender": { backgroundColor: tint("unknown", 14), boxShadow: "inset 3px 0 var(--unknown)" },
+  ".sender:not(.wrong)::after": {
+    content: "attr(data-sent)",
+    display: "inline-block",
+    marginLeft: "1em",
+    color: "var(--unknown)",
+    fontFamily: SANS_SERIF,
+    fontSize: "0.9em",
+    textIndent: "0",
+  },
+
+  // The diff of a solution marks its lines with signs as well as with colours.
+  "&.cm-merge-b .cm-changedLine": { backgroundColor: tint("ok", 13) },
+  "&.cm-merge-b .cm-deletedChunk": { padding: "0", backgroundColor: tint("failed", 11) },
+  "&.cm-merge-b :is(.cm-line, .cm-deletedLine)": { position: "relative", paddingLeft: "calc(4px + 8ch)", textIndent: "-6ch" },
+  ".cm-changedLine::before, .cm-deletedLine::before": { position: "absolute", left: "4px", textIndent: "0" },
+  ".cm-changedLine::before": { content: '"+"', color: "var(--ok)" },
+  ".cm-deletedLine::before": { content: '"−"', color: "var(--failed)" },
+  "&.cm-merge-b .cm-collapsedLines": { background: "var(--raised)", color: "var(--quiet)", fontFamily: SANS_SERIF },
+
   ".cm-tooltip": {
     border: "1px solid var(--border)",
     borderRadius: "6px",

@@ -40,13 +40,61 @@ interface Test {
   isExploratory?: boolean;
 }
 
-/** An entry of `CHALLENGES`. */
-interface Challenge extends Test {
-  /** The number of runs in the full test. */
-  seeds: number;
-  /** The flags and the seed of each quick run. */
-  quickRuns: { flags: string; seed: number }[];
+interface SeededRun extends Test {
+  seed: number;
 }
+
+/** The course's test of a challenge, or the test of a chapter that goes beyond the course. */
+interface FullTest extends Test {
+  challenge?: string;
+  seeds: number;
+}
+
+/** A screen, as `Tutorial.java` writes it. docs/web-site.md describes the file that it comes from. */
+interface TutorialScreen {
+  id: string;
+  chapter: { id: string; title: string };
+  title: string;
+  /** `text`, `goal` and the values of `hints` are HTML. */
+  text: string;
+  goal: string;
+  hints: Record<string, string>;
+  messages: string[];
+  /** The addresses of the lesson's section and of the Java source. */
+  lesson: string;
+  java: string;
+  step?: string;
+  /** Our programs, without the helpers. */
+  start: string;
+  solution: string;
+  /** The changes that turn the previous screen's solution into `start`, if it continues that program. */
+  patches?: [before: string, after: string][];
+  /** The moves with which the cluster opens, and those that reach the goal of a played screen. */
+  moves: string;
+  solutionMoves?: string;
+  /** The size of the live cluster, or 0 for the default. */
+  nodeCount: number;
+  test: FullTest;
+  check?: (cluster: Scenario) => Promise<void>;
+  runs: SeededRun[];
+  /** The kinds of failure that reach the goal; empty if the runs must be valid. */
+  expects: string[];
+  /** The kinds of failure that only the full test reports. */
+  ignores: string[];
+}
+
+declare const SCREENS: TutorialScreen[];
+
+/** A section of a page, as `SearchIndex.java` writes it. */
+interface SearchSection {
+  id: number;
+  address: string;
+  page: string;
+  heading: string;
+  text: string;
+}
+
+declare const SEARCH_SECTIONS: SearchSection[];
 
 /** Why a program cannot be parsed. */
 interface SyntaxProblem extends Error {
@@ -60,7 +108,28 @@ declare function parse(text: string): object;
 /** Loads a script of the site, once (worker.js). */
 declare function load(name: string): Promise<unknown>;
 
+/** The path from the page to the site's top folder (worker.js). */
+declare const ROOT: string;
+
+// compile.js and join.js
+declare function isModule(text: string): boolean;
+declare function workerText(text: string, bench?: string): string;
+declare const SOURCE: RegExp;
+declare function mainsOf(files: Map<string, string>): string[];
+declare function join(main: string, files: Map<string, string>, plain: (text: string) => Promise<string>): Promise<string>;
+declare class MissingFile extends Error {
+  place: string;
+}
+
+// `WorkerFiles.java` writes these functions.
+declare function java(): unknown;
+declare function javaWasm(bytes: Uint8Array): unknown;
+declare function wasmBytes(): Uint8Array<ArrayBuffer>;
+
 // The bundles of src/main/js provide these functions.
+declare const CodeEditor: typeof import("../js/code-editor.mjs").CodeEditor;
+declare const showDiff: typeof import("../js/solution-diff.mjs").showDiff;
+declare const createSearch: typeof import("../js/search.mjs").createSearch;
 declare const mayHaveTypes: typeof import("../js/type-syntax.mjs").mayHaveTypes;
 declare const hasTypeArguments: typeof import("../js/type-syntax.mjs").hasTypeArguments;
 declare function withoutTypes(text: string): string;
@@ -74,7 +143,15 @@ interface Reply {
   /** Whether the run keeps the check from passing. */
   isFailure?: boolean;
   reason?: string;
+  /** The sentences that best explain a failure, and the kinds of that failure, starting with the most specific. */
+  cause?: string;
+  kinds?: string[];
+  isValidByOtherRules?: boolean;
   messagesPerOperation?: number;
+  /** The size, the report and the recording of a shrunk run. */
+  size?: string;
+  report?: string;
+  replay?: { nodeCount: number; recording: string };
   line?: number;
   advice?: { text: string; lines: number[]; word?: string; isFatal?: boolean; isMissingHandler?: boolean };
 }

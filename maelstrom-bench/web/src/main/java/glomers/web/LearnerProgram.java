@@ -5,12 +5,11 @@ import glomers.bench.explain.Summary;
 import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.play.FailureKinds;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.play.Recording;
 import glomers.bench.run.Plan;
-import glomers.bench.run.RunObserver;
-import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Limits;
@@ -38,15 +37,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class LearnerProgram {
 
-  /** The page shows only this many lines from the end of a transcript. */
-  private static final int TRANSCRIPT_LINES = 200;
-
   private static final ProgramSource PROGRAM = new ScriptGuest.Program(ScriptGuest.Tap.NONE);
 
   private final TestOptions options;
   private final Limits limits;
   private final boolean isExploratory;
   private final PlayApp app;
+
+  /** The run of the latest transcript; null before the first. */
+  private SeedRun transcribed;
+
+  private Map<String, String> transcript = Map.of();
 
   /**
    * Selects a test.
@@ -66,8 +67,7 @@ final class LearnerProgram {
         TestOptions.defaults(workload, 1)
             .withNodes(nodes.subList(0, Math.min(nodes.size(), PlayApp.MAX_NODES)))
             .withSeed(1);
-    Playable program =
-        new Playable(workload, played, List.of(), _ -> PROGRAM, LearnerProgram::transcript);
+    Playable program = new Playable(workload, played, List.of(), _ -> PROGRAM, this::transcript);
     this.app = new PlayApp(List.of(program), "", Optional.empty());
   }
 
@@ -76,23 +76,13 @@ final class LearnerProgram {
         .collect(Collectors.toMap(Map.Entry::getKey, flag -> flag.getValue().asString()));
   }
 
-  /** Returns what the nodes received, sent and logged up to the last move, or up to a failure. */
-  private static Map<String, String> transcript(Plan plan, SeedRun run) {
-    RunRecord result = run.record();
-    long endNanos =
-        result.failure().isPresent() ? Long.MAX_VALUE : result.beganNanos() + plan.endNanos();
-    List<String> lines = new ArrayList<>();
-    ScriptGuest.Tap tap =
-        (world, sign, text) -> {
-          if (world.loop().nowNanos() <= endNanos && !text.isEmpty()) {
-            for (String line : text.split("\n")) {
-              lines.add(world.output().name() + " " + sign + " " + line);
-            }
-          }
-        };
-    SeedTest.of(plan, new ScriptGuest.Program(tap)).run(RunObserver.NONE);
-    List<String> last = lines.subList(Math.max(0, lines.size() - TRANSCRIPT_LINES), lines.size());
-    return Map.of("transcript", String.join("\n", last));
+  /** Returns a run's {@link Transcript}. All steps of a replay have the same run, and share one. */
+  private Map<String, String> transcript(Plan plan, SeedRun run) {
+    if (run != transcribed) {
+      transcript = Transcript.of(plan, run.record());
+      transcribed = run;
+    }
+    return transcript;
   }
 
   /** Replays the reader's moves; see {@link PlayApp}. The action {@code save} adds a transcript. */
@@ -112,11 +102,10 @@ final class LearnerProgram {
     run(seed, runs::add);
     SeedOutcome outcome = runs.getFirst().outcome();
 
+    List<Metric.Row> exceeded =
+        limits.compare(outcome.metrics()).stream().filter(row -> !row.isKept()).toList();
     String exceededLimits =
-        limits.compare(outcome.metrics()).stream()
-            .filter(row -> !row.isKept())
-            .map(Metric.Row::toString)
-            .collect(Collectors.joining("\n"));
+        exceeded.stream().map(Metric.Row::toString).collect(Collectors.joining("\n"));
     return Json.line(
         Map.of(
             "verdict",
@@ -129,8 +118,19 @@ final class LearnerProgram {
             outcome.isValid() ? exceededLimits : outcome.reason(),
             "cause",
             runs.getFirst().run().map(LearnerProgram::cause).orElse(outcome.reason()),
+            "kinds",
+            outcome.isValid()
+                ? exceeded.stream().map(LearnerProgram::kindOfExcess).toList()
+                : runs.getFirst()
+                    .run()
+                    .map(run -> FailureKinds.of(run.verdict()))
+                    .orElse(List.of()),
             "messagesPerOperation",
             outcome.metrics().messagesPerOperation().orElse(0)));
+  }
+
+  private static String kindOfExcess(Metric.Row row) {
+    return row.name().equals(Metric.MESSAGES.title()) ? "too-many-messages" : "too-slow";
   }
 
   /** Returns the sentences that best explain why a run failed, or an empty string. */
@@ -158,6 +158,7 @@ final class LearnerProgram {
         String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
     ObjectNode json =
         Json.object().put("cause", cause(run)).put("report", report.replaceAll("(?m)^  ", ""));
+    FailureKinds.of(run.verdict()).forEach(json.putArray("kinds")::add);
     shrunk.ifPresent(small -> json.put("size", small.headline()));
     Plan plan = run.record().plan().orElseThrow();
     if (plan.options().nodes().size() <= PlayApp.MAX_NODES && !run.record().isAbortedStorm()) {

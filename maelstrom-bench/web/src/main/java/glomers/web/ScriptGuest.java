@@ -1,29 +1,42 @@
 package glomers.web;
 
+import glomers.bench.json.Json;
 import glomers.bench.node.Guest;
 import glomers.bench.node.OutputLines;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.StreamGuest;
+import glomers.bench.play.Inspector;
+import glomers.core.log.RaftView;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One incarnation of the learner's program, which runs in the Node.js emulation of {@code life.js}.
  */
-final class ScriptGuest extends StreamGuest {
+final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
 
   /** Observes a node's STDIN, STDOUT and STDERR. */
   interface Tap {
     Tap NONE = (_, _, _) -> {};
 
     /**
+     * The sign of a stream with one line for each message that the node writes. The line lists the
+     * program's line numbers on the call stack, innermost first and separated by commas.
+     */
+    String CALL_STACKS = "@";
+
+    /**
      * Receives zero or more lines of one stream.
      *
-     * @param sign {@code →} for STDIN, {@code ←} for STDOUT, {@code #} for STDERR
+     * @param sign {@code →} for STDIN, {@code ←} for STDOUT, {@code #} for STDERR, or {@link
+     *     #CALL_STACKS}
      */
     void accept(World world, String sign, String text);
   }
@@ -63,7 +76,7 @@ final class ScriptGuest extends StreamGuest {
     // The command line derives both values in the same way, so a seed gives the same run.
     String wallClockOffsetNanos = "" + (world.wallClockNanos() - world.nanoTime());
     String seed = "" + world.random().nextLong(Long.MAX_VALUE);
-    this.process = start(wallClockOffsetNanos, seed, pid);
+    this.process = start(wallClockOffsetNanos, seed, pid, tap != Tap.NONE);
   }
 
   @Override
@@ -78,10 +91,36 @@ final class ScriptGuest extends StreamGuest {
     resume(process, world.nanoTime());
     write(errors, "#", drain(process, "errors"));
     write(output, "←", drain(process, "output"));
+    tap.accept(world, Tap.CALL_STACKS, drain(process, "callStacks"));
     wantsInput = wantsInput(process);
     double due = nextTimerNanos(process);
     wakeUpNanos = Double.isInfinite(due) ? Long.MAX_VALUE : (long) due;
     return exitDescription(process);
+  }
+
+  /** Converts the result of the program's {@code raftState} function, which may lack any field. */
+  @Override
+  public Optional<RaftView.State> raftState() {
+    JsonNode state = Json.parse(raftStateJson(process, world.nanoTime()));
+    if (!state.isObject()) {
+      return Optional.empty();
+    }
+    JsonNode entries = state.path("log");
+    List<RaftView.ShownEntry> log = new ArrayList<>();
+    for (int i = Math.max(0, entries.size() - RaftView.MAX_ENTRIES); i < entries.size(); i++) {
+      JsonNode entry = entries.path(i);
+      log.add(
+          new RaftView.ShownEntry(
+              i + 1, entry.path("term").asLong(0), entry.path("command").asString("")));
+    }
+    return Optional.of(
+        new RaftView.State(
+            state.path("role").asString(""),
+            state.path("term").asLong(0),
+            log,
+            state.path("commitIndex").asLong(0),
+            (long) state.path("timeoutMillis").asDouble(0),
+            (long) state.path("remainingMillis").asDouble(0)));
   }
 
   private void write(OutputLines to, String sign, String text) {
@@ -91,9 +130,14 @@ final class ScriptGuest extends StreamGuest {
   }
 
   @JSBody(
-      params = {"offset", "seed", "pid"},
-      script = "return new Life(offset, seed, pid);")
-  private static native JSObject start(String offset, String seed, int pid);
+      params = {"offset", "seed", "pid", "isTraced"},
+      script = "return new Life(offset, seed, pid, isTraced);")
+  private static native JSObject start(String offset, String seed, int pid, boolean isTraced);
+
+  @JSBody(
+      params = {"process", "now"},
+      script = "return process.raftState(now);")
+  private static native String raftStateJson(JSObject process, double now);
 
   @JSBody(
       params = {"process", "line"},

@@ -6,9 +6,10 @@
  * playground. {@code EditorWorker} is the entry point of the WebAssembly build. {@code WorkerTest}
  * compares the JavaScript build with the JVM, and {@code WebAssemblyTest} compares the two builds.
  *
- * <p>The editor's scripts are in the resource folder {@code write}. {@code compile.js}, {@code
+ * <p>The resource folder {@code write} runs the reader's program. {@code compile.js}, {@code
  * life.js} and {@code modules.js} emulate Node.js, and {@code join.js} bundles a program's files.
  * {@code sandbox.js} and {@code check.js} run the program and its checks, and {@code workspace.js}
- * stores the reader's work. The module's {@code bundle.mjs} bundles the npm libraries.
+ * stores the reader's work. The resource folder {@code tutorial} has the page around them, and the
+ * module's folder {@code tutorial} has the screens. {@code bundle.mjs} bundles the npm libraries.
  */
 package glomers.web;

@@ -19,6 +19,7 @@ public final class Reflection extends SimpleReflectionPolicy {
           "glomers.bench.run.PlannedOperation",
           "glomers.bench.client.Invocation",
           "glomers.bench.runner.Limits",
+          "glomers.core.log.RaftView",
           "glomers.counter.SeqKvNode$StampedSum");
 
   @Override

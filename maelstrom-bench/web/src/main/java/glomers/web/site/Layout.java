@@ -18,7 +18,8 @@ record Layout(Optional<String> repositoryUrl) {
     LESSON("lesson", "site.js"),
     ARTICLE("article", "site.js"),
     SOURCE("source", "site.js"),
-    EDITOR("write", "site.js"),
+    MANUAL("article manual", "site.js"),
+    TUTORIAL("tutorial", "site.js"),
     PLAYGROUND("play", "play.js");
 
     private final String bodyClass;
@@ -33,12 +34,14 @@ record Layout(Optional<String> repositoryUrl) {
   private record Link(String address, String label) {}
 
   private static final Link LESSONS = new Link("index.html#lessons", "Lessons");
+  private static final Link MANUAL = new Link("maelstrom-bench/index.html", "Manual");
 
   private static final List<Link> NAVIGATION =
       List.of(
+          new Link("tutorial.html", "Tutorial"),
           LESSONS,
-          new Link("write.html", "Editor"),
           new Link("play.html", "Playground"),
+          MANUAL,
           new Link("languages.html", "Go and Rust"));
 
   /** Allows {@code file:} as well as {@code 'self'}, so that the site also works from disk. */
@@ -83,11 +86,12 @@ record Layout(Optional<String> repositoryUrl) {
    */
   String page(Type type, String address, String title, String content) {
     String root = rootOf(address);
-    String skipLink =
-        type == Type.EDITOR
-            ? "<a class=\"skip\" href=\"#code\">Skip to the editor</a>"
-            : "<a class=\"skip\" href=\"#main\">Skip to the content</a>";
-    String current = type == Type.LESSON ? LESSONS.address() : address;
+    String current =
+        switch (type) {
+          case LESSON -> LESSONS.address();
+          case MANUAL -> MANUAL.address();
+          default -> address;
+        };
     String navigation =
         NAVIGATION.stream()
             .map(link ->
@@ -106,7 +110,7 @@ record Layout(Optional<String> repositoryUrl) {
         Html.escape(title),
         root,
         type.bodyClass,
-        skipLink,
+        "<a class=\"skip\" href=\"#main\">Skip to the content</a>",
         navigation,
         content,
         repositoryLink,

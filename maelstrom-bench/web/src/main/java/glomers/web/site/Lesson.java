@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param path the Markdown file's path in the repository
  * @param summary the README's first sentence, in Markdown
  * @param concepts the terms that the lesson introduces
- * @param parts the parts of the challenge that the editor offers; empty beyond the course
+ * @param parts the parts of the challenge that the tutorial offers; empty beyond the course
  */
 record Lesson(
     int number, String title, String path, String summary, String concepts, List<Challenge> parts) {
@@ -70,14 +70,15 @@ record Lesson(
         .collect(Collectors.joining(" ", "data-challenges=\"", "\""));
   }
 
-  /** Returns a paragraph with a label and a small link to the editor for each part. */
+  /** Returns a paragraph with a label and a small link to the tutorial for each part. */
   String partLinks(String label, String root) {
     if (parts.isEmpty()) {
-      return "<p class=\"parts\"><span>Beyond the course</span></p>";
+      return "<p class=\"parts\"><span>Beyond the course</span>\n<a class=\"button\" href=\"%stutorial.html#raft\">Build it</a></p>"
+          .formatted(root);
     }
     return parts.stream()
         .map(part ->
-            "<a class=\"button part\" href=\"%swrite.html#%s\" data-challenges=\"%2$s\" title=\"%s\">%2$s</a>"
+            "<a class=\"button part\" href=\"%stutorial.html#%s\" data-challenges=\"%2$s\" title=\"%s\">%2$s</a>"
                 .formatted(root, part.id(), Html.escape(part.title())))
         .collect(
             Collectors.joining("\n", "<p class=\"parts\"><span>" + label + "</span>\n", "</p>"));

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
@@ -19,8 +18,6 @@ import org.commonmark.node.Node;
  * docs/web-site.md} lists, control the arrangement.
  */
 final class LessonPage {
-
-  private static final Pattern SECTION = Pattern.compile("<h2 id=\"([^\"]*)\">(.*?)</h2>");
 
   private static final String PAGE =
       """
@@ -128,8 +125,8 @@ final class LessonPage {
   }
 
   /**
-   * Collapses the section about the Java module and the README's exercise. The editor's challenges
-   * become the lesson's last exercise instead.
+   * Collapses the section about the Java module and the README's exercise. The tutorial's
+   * challenges become the lesson's last exercise instead.
    */
   private void foldEnding(Node solutionsHeading) {
     Node exerciseHeading = endOfSection(solutionsHeading).getNext();
@@ -185,7 +182,7 @@ final class LessonPage {
         lesson.parts().stream()
             .filter(part -> wanted.contains(part.id()))
             .map(part ->
-                "<a class=\"button main\" href=\"%swrite.html#%s\" data-challenges=\"%2$s\">Solve challenge %2$s</a>"
+                "<a class=\"button main\" href=\"%stutorial.html#%s\" data-challenges=\"%2$s\">Solve challenge %2$s</a>"
                     .formatted(root, part.id()))
             .collect(Collectors.joining("\n"));
     return html(EXERCISE.formatted(root, buttons));
@@ -193,13 +190,7 @@ final class LessonPage {
 
   /** Returns the list items of all lessons, with the sections of this lesson. */
   private String outline(String html) {
-    String sections =
-        SECTION
-            .matcher(html)
-            .results()
-            .map(section ->
-                "<li><a href=\"#%s\">%s</a></li>\n".formatted(section.group(1), section.group(2)))
-            .collect(Collectors.joining("", "<ul>\n", "</ul>"));
+    String sections = Markdown.sectionLinks(html);
     return course.stream()
         .map(other ->
             "<li><a href=\"%s\" %s%s><span class=\"ordinal\">%d</span> %s</a>%s</li>\n"

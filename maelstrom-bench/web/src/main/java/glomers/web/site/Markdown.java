@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
@@ -32,6 +33,8 @@ final class Markdown implements NodeRenderer {
       List.of(TablesExtension.create(), HeadingAnchorExtension.create());
 
   private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
+
+  private static final Pattern SECTION = Pattern.compile("<h2 id=\"([^\"]*)\">(.*?)</h2>");
 
   private final HtmlNodeRendererContext context;
   private final HtmlWriter html;
@@ -146,6 +149,17 @@ final class Markdown implements NodeRenderer {
     return block instanceof HtmlBlock html && html.getLiteral().startsWith("<!-- " + prefix)
         ? Optional.of(html.getLiteral().substring(5 + prefix.length()).replace("-->", "").strip())
         : Optional.empty();
+  }
+
+  /** Returns a list of links to the second-level headings of a rendered page. */
+  static String sectionLinks(String html) {
+    return SECTION
+        .matcher(html)
+        .results()
+        .map(section ->
+            "<li><a href=\"#%s\">%s</a></li>\n"
+                .formatted(section.group(1), section.group(2).replaceAll("</?a\\b[^>]*>", "")))
+        .collect(Collectors.joining("", "<ul>\n", "</ul>"));
   }
 
   /** Returns a block's text without its formatting. */

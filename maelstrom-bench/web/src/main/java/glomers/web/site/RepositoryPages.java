@@ -28,12 +28,21 @@ final class RepositoryPages {
   private final List<Lesson> course;
   private final Set<Path> published = new HashSet<>();
   private final Queue<Path> unwritten = new ArrayDeque<>();
+  private final SearchIndex searchIndex = new SearchIndex();
+  private final Manual manual;
 
-  RepositoryPages(SiteFolder site, Path repository, Layout layout, List<Lesson> course) {
+  RepositoryPages(SiteFolder site, Path repository, Layout layout, List<Lesson> course)
+      throws IOException {
     this.site = site;
     this.repository = repository;
     this.layout = layout;
     this.course = course;
+    this.manual = new Manual(Files.readString(repository.resolve(Manual.INDEX)), this::publish);
+  }
+
+  /** Adds the file with a path in the repository to the site, and returns its address. */
+  String publish(String path) {
+    return publish(repository.resolve(path).normalize());
   }
 
   /** Adds a file or folder to the site, and returns its address. */
@@ -72,7 +81,10 @@ final class RepositoryPages {
     return Optional.of(root + publish(file) + (parts.length > 1 ? "#" + parts[1] : ""));
   }
 
-  /** Writes the pages of all published files. Writing a page may publish further files. */
+  /**
+   * Writes the pages of all published files, and the search index. Writing a page may publish
+   * further files.
+   */
   void writeAll() throws IOException {
     while (!unwritten.isEmpty()) {
       Path file = unwritten.remove();
@@ -81,13 +93,14 @@ final class RepositoryPages {
         site.copy(file, address);
       } else if (Files.isDirectory(file)) {
         site.write(address, sourcePage(file, listing(file, Layout.rootOf(address))));
-      } else if (extension(file).equals("md")) {
+      } else if (extension(file).equals("md") && !pathOf(file).startsWith(Tutorial.FOLDER)) {
         site.write(address, markdownPage(file));
       } else {
         site.write(
             address, sourcePage(file, Markdown.code(extension(file), Files.readString(file))));
       }
     }
+    site.write("search-index.js", searchIndex.toScript());
   }
 
   private String address(Path file) {
@@ -110,15 +123,23 @@ final class RepositoryPages {
   private String markdownPage(Path file) throws IOException {
     String address = address(file);
     String text = Files.readString(file);
-    String title = text.lines().findFirst().orElse("").replaceFirst("^#+ ", "").replace("`", "");
+    String title =
+        text.lines()
+            .filter(line -> line.startsWith("#"))
+            .findFirst()
+            .orElse("")
+            .replaceFirst("^#+ ", "")
+            .replace("`", "");
     Function<String, Optional<String>> links = link -> resolve(file, Layout.rootOf(address), link);
-    return course.stream()
-        .filter(lesson -> lesson.address().equals(address))
-        .findFirst()
-        .map(lesson -> new LessonPage(lesson, course, links).toHtml(text))
-        .map(html -> layout.page(Layout.Type.LESSON, address, title, html))
-        .orElseGet(() ->
-            layout.textPage(Layout.Type.ARTICLE, address, title, Markdown.toHtml(text, links)));
+    Optional<Lesson> lesson =
+        course.stream().filter(candidate -> candidate.address().equals(address)).findFirst();
+    String html =
+        lesson.isPresent()
+            ? new LessonPage(lesson.get(), course, links).toHtml(text)
+            : manual.withSidebar(address, Markdown.toHtml(text, links));
+    searchIndex.add(address, title, html);
+    return layout.page(
+        lesson.isPresent() ? Layout.Type.LESSON : Layout.Type.MANUAL, address, title, html);
   }
 
   private String sourcePage(Path file, String html) {

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -40,6 +42,7 @@ public final class Site {
   static final String BUNDLES = "/glomers/web/bundles/";
 
   private static final String WRITE = "/glomers/web/write/";
+  private static final String TUTORIAL = "/glomers/web/tutorial/";
 
   private final SiteFolder site;
   private final Path repository;
@@ -77,12 +80,14 @@ public final class Site {
   private void writeAll() throws IOException {
     write(
         "site.css",
-        PageWriter.own("page.css", "header.css", "cluster.css")
-            + own("site.css", "prose.css", "lesson.css", "home.css"));
+        PageWriter.own("page.css", "header.css", "cluster.css", "raft.css")
+            + own("site.css", "prose.css", "lesson.css", "home.css", "manual.css"));
     write(
         "site.js",
-        PageWriter.own("elements.js", "kinds.js", "cluster.js", "worker.js")
-            + own("navigation.js", "progress.js", "lesson.js"));
+        String.join("\n", PageWriter.clusterScripts())
+            + PageWriter.own("worker.js")
+            + own("navigation.js", "progress.js", "manual.js", "lesson.js"));
+    write("search.js", resource(BUNDLES + "search.js"));
     write("icon.svg", own("icon.svg"));
     for (String font : List.of("inter", "jetbrains-mono", "source-serif-4")) {
       try (InputStream in = Site.class.getResourceAsStream(BUNDLES + font + ".woff2")) {
@@ -93,9 +98,8 @@ public final class Site {
     write(
         "index.html",
         layout.page(Layout.Type.HOME, "index.html", "A course in distributed systems", home));
-    ObjectNode lessons = lessons();
-    writePlayground(lessons);
-    writeEditor(lessons);
+    writePlayground(lessons());
+    writeTutorial();
     writeArticle("languages.html", "Use Go, Rust or another language", languages());
     writeArticle("notices.html", "Third-party notices", Notices.toHtml());
 
@@ -156,49 +160,60 @@ public final class Site {
 
   /** Concatenates resources of this package. */
   private static String own(String... names) {
-    StringBuilder text = new StringBuilder();
-    for (String name : names) {
-      text.append(resource("/glomers/web/site/" + name));
-    }
-    return text.toString();
+    return concatenate("/glomers/web/site/", names);
   }
 
-  /** The page on which a reader writes a node, with an editor that no other page needs. */
-  private void writeEditor(ObjectNode lessons) throws IOException {
+  private static String concatenate(String folder, String... names) {
+    return Stream.of(names)
+        .map(name -> resource(folder + name) + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /**
+   * Writes the tutorial's page, with the editor and the emulation of Node.js that only it needs.
+   */
+  private void writeTutorial() throws IOException {
     ObjectNode prelude = Json.object();
     for (String name : List.of("own", "clock", "chance")) {
       prelude.put(name, resource("/glomers/bench/lockstep/javascript/" + name + ".js"));
     }
-    write("write.css", resource(WRITE + "write.css"));
     write(
         "nodejs.js",
-        String.join(
-            "\n",
-            resource(BUNDLES + "parser.js"),
-            "const PRELUDE = " + Json.line(prelude) + ";",
-            resource(WRITE + "compile.js"),
-            resource(WRITE + "join.js"),
-            resource(WRITE + "inspect.js"),
-            resource(WRITE + "modules.js"),
-            resource(WRITE + "stdin.js"),
-            resource(WRITE + "missing-handler.js"),
-            resource(WRITE + "life.js")));
-    write(
-        "write.js",
-        String.join(
-            "\n",
-            resource(BUNDLES + "editor.js"),
-            resource(WRITE + "language.js"),
-            resource(WRITE + "challenges.js"),
-            EditorChallenges.script(),
-            resource(WRITE + "workspace.js"),
-            resource(WRITE + "sandbox.js"),
-            resource(WRITE + "check.js"),
-            resource(WRITE + "task-text.js"),
-            resource(WRITE + "write.js")));
+        concatenate(BUNDLES, "parser.js")
+            + ("const PRELUDE = " + Json.line(prelude) + ";\n")
+            + concatenate(
+                WRITE,
+                "compile.js",
+                "join.js",
+                "inspect.js",
+                "modules.js",
+                "stdin.js",
+                "missing-handler.js",
+                "life.js"));
     write("types.js", resource(BUNDLES + "types.js"));
-    String body = resource(WRITE + "write.html").replace("{{lessons}}", Html.script(lessons));
-    write("write.html", layout.page(Layout.Type.EDITOR, "write.html", "Editor", body));
+
+    write(
+        "screens.js",
+        Tutorial.script(Tutorial.read(repository.resolve(Tutorial.FOLDER), pages::publish)));
+    write("tutorial.css", resource(TUTORIAL + "tutorial.css"));
+    write(
+        "tutorial.js",
+        concatenate(BUNDLES, "editor.js")
+            + concatenate(WRITE, "language.js", "workspace.js", "sandbox.js", "check.js")
+            + concatenate(
+                TUTORIAL,
+                "helpers.js",
+                "contents.js",
+                "task.js",
+                "program.js",
+                "files.js",
+                "scenario.js",
+                "live.js",
+                "feedback.js",
+                "goal.js",
+                "main.js"));
+    String body = resource(TUTORIAL + "tutorial.html");
+    write("tutorial.html", layout.page(Layout.Type.TUTORIAL, "tutorial.html", "Tutorial", body));
     String frame = resource(WRITE + "frame.js");
     write("sandbox.html", SANDBOX.formatted(Html.hash(frame), frame));
   }

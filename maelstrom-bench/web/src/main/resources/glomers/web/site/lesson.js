@@ -13,7 +13,7 @@ const near = new IntersectionObserver(
         const cluster = new Cluster(target, { call, again });
         cluster.more = () => [
           again && target.dataset.look === "bad"
-            ? element("a", { href: `${ROOT}write.html#3c` }, "Fix it yourself")
+            ? element("a", { href: `${ROOT}tutorial.html#3c` }, "Fix it yourself")
             : element("a", { href: `${ROOT}play.html#${Address.of(cluster.run.view, cluster.run.future)}` }, "Open in the playground"),
         ];
         cluster.run.open(run);

@@ -1,8 +1,8 @@
 "use strict";
 
-/* Navigation within a page: the skip link, and the outline of a lesson. */
+/* Navigation within a page: the skip link, and the outline of a lesson or of the manual. */
 
-// The editor and the playground keep their state in the URL's fragment, so the skip link must not change it.
+// The tutorial and the playground keep their state in the URL's fragment, so the skip link must not change it.
 document.querySelector(".skip")?.addEventListener("click", (event) => {
   event.preventDefault();
   const { hash } = /** @type {HTMLAnchorElement} */ (event.currentTarget);

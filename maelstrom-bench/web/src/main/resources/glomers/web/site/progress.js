@@ -3,9 +3,9 @@
 /* Shows which challenges the reader has passed, and lets the home page continue where the reader stopped. */
 
 class CourseProgress {
-  /** The editor's workspace writes this key: the numbers of the passed challenges, separated by spaces. */
+  /** The tutorial's workspace writes this key: the numbers of the passed challenges, separated by spaces. */
   static #PASSED_KEY = "glomers passed";
-  /** The address of the lesson section or challenge that the reader saw last, relative to the home page. */
+  /** The address of the lesson section or screen that the reader saw last, relative to the home page. */
   static #BOOKMARK_KEY = "glomers-bookmark";
 
   /** Marks the links to passed challenges and lessons, and updates the home page. */
@@ -25,17 +25,17 @@ class CourseProgress {
     }
   }
 
-  /** Remembers the reader's position, if this page is a lesson or the editor. */
+  /** Remembers the reader's position, if this page is a lesson or the tutorial. */
   static saveBookmark() {
-    const lesson = document.querySelector(".outline [aria-current=page]")?.getAttribute("href")?.replace("../", "");
+    const lesson = document.querySelector(".lesson .outline [aria-current=page]")?.getAttribute("href")?.replace("../", "");
     const section = document.querySelector(".outline [aria-current=location]")?.getAttribute("href") ?? "";
-    const address = document.body.matches(".write") ? `write.html${location.hash}` : lesson && lesson + section;
+    const address = document.body.matches(".tutorial") ? `tutorial.html${location.hash}` : lesson && lesson + section;
     try {
       if (address) {
         localStorage.setItem(CourseProgress.#BOOKMARK_KEY, address);
       }
     } catch {
-      // Without storage, the home page starts at the first lesson.
+      // Without storage, the home page starts at the first screen.
     }
   }
 
@@ -46,35 +46,17 @@ class CourseProgress {
     document.querySelector("#total span")?.replaceChildren(`${count} of ${total} challenges passed`);
   }
 
+  /** Points the home page's main link to the lesson or the screen that the reader saw last. */
   static #drawContinueLink() {
+    // Earlier releases stored the address of the editor, which the tutorial has replaced.
+    const bookmark = CourseProgress.#read(CourseProgress.#BOOKMARK_KEY).replace(/^write\.html/, "tutorial.html");
+    const lesson = CourseProgress.#links(".card h3 a").find((link) => link.getAttribute("href") === bookmark.split("#")[0]);
+    const isBookmarked = lesson !== undefined || bookmark.startsWith("tutorial.html");
+    const hasStarted = isBookmarked || CourseProgress.#read(CourseProgress.#PASSED_KEY) !== "";
     const [link] = CourseProgress.#links("#continue");
-    const { href, label, card } = CourseProgress.#nextStop();
-    link.setAttribute("href", href);
-    link.textContent = label;
-    document.querySelectorAll(".card").forEach((other) => other.classList.toggle("current", other === card));
-  }
-
-  /**
-   * Returns the bookmark if it has unfinished work, and otherwise the next challenge that is not passed.
-   * @returns {{ href: string, label: string, card?: Element | null }}
-   */
-  static #nextStop() {
-    const bookmark = CourseProgress.#read(CourseProgress.#BOOKMARK_KEY);
-    const stops = CourseProgress.#links(".card a[data-challenges]");
-    /** @type {(stop: HTMLAnchorElement) => string} */
-    const addressOf = (stop) => stop.getAttribute("href") ?? "";
-    /** @type {(stop: HTMLAnchorElement) => boolean} */
-    const isStarted = (stop) => CourseProgress.#challengesOf(stop).some((number) => CourseProgress.#read(`glomers ${number}`) !== "");
-    const position = stops.findIndex((stop) => [bookmark, bookmark.split("#")[0]].includes(addressOf(stop)));
-    // Work from before the bookmark existed, or from an import, continues in the editor.
-    const start = position >= 0 ? position : stops.findLastIndex((stop) => stop.matches(".part") && isStarted(stop));
-    const stop = [...stops.slice(Math.max(start, 0)), ...stops].find((other) => !other.matches(".passed"));
-    if (!stop) {
-      return { href: "play.html", label: "Explore the playground" };
-    }
-    const verb = start < 0 && stop === stops[0] ? "Start with" : "Continue with";
-    const name = stop.matches(".part") ? `challenge ${stop.dataset.challenges}` : `lesson ${stop.dataset.title}`;
-    return { href: stop === stops[position] ? bookmark : addressOf(stop), label: `${verb} ${name}`, card: stop.closest(".card") };
+    link.setAttribute("href", isBookmarked ? bookmark : "tutorial.html");
+    link.textContent = lesson ? `Continue with lesson ${lesson.dataset.title}` : `${hasStarted ? "Continue" : "Start"} the tutorial`;
+    document.querySelectorAll(".card").forEach((card) => card.classList.toggle("current", card.contains(lesson ?? null)));
   }
 
   /** @type {(selector: string) => HTMLAnchorElement[]} */

@@ -2,56 +2,36 @@
 
 /* exported Check */
 
-/**
- * @typedef {Test & { seed: number }} Run the options and the seed of one simulated run
- * @typedef {Reply & { seed: number, bench: Bench }} Outcome the result of a run
- */
+/** @typedef {Reply & { seed: number, bench: Bench }} Outcome the result of a run */
 
-/**
- * Checks a program in two stages. A few small runs find most bugs within seconds. The full test then has the challenge's own
- * load, which can be a hundred times higher.
- */
+/** The workers that simulate runs of one program in parallel. */
 class Check {
   static #MAX_WORKERS = 4;
   /** The approximate share of a seed's time that is spent simulating rather than checking the history. */
   static #SIMULATION_SHARE = 0.8;
 
-  #test;
-  #benches;
+  #startBench;
+  /** @type {Bench[]} */
+  #benches = [];
 
-  /**
-   * @param {Challenge} test
-   * @param {() => Bench} startBench
-   */
-  constructor(test, startBench) {
-    this.#test = test;
-    this.#benches = Array.from({ length: Math.min(Check.#MAX_WORKERS, navigator.hardwareConcurrency ?? 2, Math.max(2, test.seeds)) }, startBench);
+  /** @param {() => Bench} startBench */
+  constructor(startBench) {
+    this.#startBench = startBench;
   }
 
   /**
-   * Runs the quick stage: first the quick runs of `maelstrom-bench 3c`, with the same seeds, and then the challenge's own test
-   * with a light load. A run with too few operations for a verdict does not count as a failure.
-   * @param {(share: number) => void} onProgress
-   * @returns {Promise<Outcome | undefined>} the first failure
+   * Returns whether a run keeps the check from passing. An exploratory run with too few operations for a verdict does not.
+   * @type {(outcome: Outcome) => boolean}
    */
-  async runQuick(onProgress) {
-    const runs = this.#test.quickRuns.map((run) => ({ ...run, isExploratory: true }));
-    return (await this.#sweep(runs, onProgress)).find(Check.#fails);
+  static fails = ({ isFailure, problem }) => Boolean(isFailure || problem);
+
+  /** Returns a worker, and starts it if there is none. */
+  firstBench() {
+    return (this.#benches[0] ??= this.#startBench());
   }
 
   /**
-   * Runs the challenge's own test. A valid run fails if it exceeds the challenge's limits.
-   * @param {(share: number) => void} onProgress
-   * @returns {Promise<{ failure?: Outcome, messagesPerOperation: number }>}
-   */
-  async runFull(onProgress) {
-    const { flags, limits, seeds } = this.#test;
-    const outcomes = await this.#sweep(Array.from({ length: seeds }, (_, index) => ({ flags, limits, seed: index + 1 })), onProgress);
-    return { failure: outcomes.find(Check.#fails), messagesPerOperation: Math.max(...outcomes.map((outcome) => outcome.messagesPerOperation ?? 0)) };
-  }
-
-  /**
-   * Ends the workers. A stage in progress never returns.
+   * Ends the workers. A sweep in progress never returns.
    * @param {Bench} [spared] a worker that keeps running
    */
   stop(spared) {
@@ -67,17 +47,18 @@ class Check {
     this.#benches = this.#benches.filter((bench) => bench !== released);
   }
 
-  /** @type {(outcome: Outcome) => boolean} */
-  static #fails = ({ isFailure, problem }) => Boolean(isFailure || problem);
-
   /**
    * Simulates runs in parallel until the first failing one in the list is known, so that the result does not depend on timing.
    * A worker whose run has failed takes no other, so it can shrink that run afterwards.
-   * @param {Run[]} runs
+   * @param {SeededRun[]} runs
+   * @param {string[]} ignored the kinds of failure that do not count
    * @param {(share: number) => void} onProgress
    * @returns {Promise<Outcome[]>} the outcomes up to that run
    */
-  #sweep(runs, onProgress) {
+  sweep(runs, ignored, onProgress) {
+    while (this.#benches.length < Math.min(Check.#MAX_WORKERS, navigator.hardwareConcurrency ?? 2, runs.length)) {
+      this.#benches.push(this.#startBench());
+    }
     /** @type {Outcome[]} */
     const outcomes = Array(runs.length).fill(undefined);
     const shares = Array(runs.length).fill(0);
@@ -89,16 +70,18 @@ class Check {
     let nextIndex = 0;
     return new Promise((resolve) =>
       this.#benches.forEach(async (bench) => {
-        while (nextIndex < runs.length && !outcomes.some((outcome) => outcome && Check.#fails(outcome))) {
+        while (nextIndex < runs.length && !outcomes.some((outcome) => outcome && Check.fails(outcome))) {
           const index = nextIndex++;
           const { flags, seed } = runs[index];
           const seconds = Number(parseFlags(flags)["--time-limit"]);
           bench.begin(runs[index]);
           bench.onProgress = (elapsed) => advance(index, Check.#SIMULATION_SHARE * Math.min(1, elapsed / seconds));
-          outcomes[index] = { ...(await bench.ask("check", seed)), seed, bench };
+          const reply = await bench.ask("check", seed);
+          const isIgnored = reply.kinds?.some((kind) => ignored.includes(kind));
+          outcomes[index] = { ...reply, isFailure: reply.isFailure && !isIgnored, seed, bench };
           bench.onProgress = () => {};
           advance(index, 1);
-          const first = outcomes.findIndex((outcome) => outcome === undefined || Check.#fails(outcome));
+          const first = outcomes.findIndex((outcome) => outcome === undefined || Check.fails(outcome));
           if (first < 0 || outcomes[first]) {
             resolve(first < 0 ? outcomes : outcomes.slice(0, first + 1));
           }

@@ -37,6 +37,9 @@ function nodejs(program, lineCount, prelude, parts) {
   /** A mistake that the program made, for the reader: `text` says how to fix it, and `lines` is the call stack, innermost first. */
   let advice;
 
+  // The helpers and the emulation would fill the default of 10 frames, and hide the line that sent a message.
+  Error.stackTraceLimit = 25;
+
   const framesIn = ({ stack }) => [...String(stack).matchAll(/([^\s(@]+):(\d+):\d+\)?$/gm)].map(([, script, line]) => ({ script, line: Number(line) }));
   /** TeaVM's WebAssembly runtime generates functions, whose frames have small line numbers too. */
   const ownScript = framesIn(new Error())[0]?.script;
@@ -487,6 +490,8 @@ function nodejs(program, lineCount, prelude, parts) {
   class Life {
     output = "";
     errors = "";
+    /** If the process is traced, the program's lines on the call stack of each message, one stack per line. */
+    callStacks = "";
     /** How it has ended, to stand behind its name. */
     end = "";
     wantsInput = false;
@@ -504,8 +509,16 @@ function nodejs(program, lineCount, prelude, parts) {
     #clock;
     #start;
     #startedNanos;
+    #scope;
+    #isTraced;
 
-    constructor(wallOffset, seed, pid) {
+    constructor(wallOffset, seed, pid, isTraced) {
+      this.#isTraced = isTraced;
+      // A traced run is the last of a request. Earlier runs probe the nodes, and may crash them in ways that this run does not.
+      if (isTraced && !life?.#isTraced) {
+        advice = endLine = undefined;
+        life = this;
+      }
       const bench = (this.bench = { now: 0, looks: 0, wait: () => refuse("busy waiting on the clock", "Wait with a timer instead.") });
       const scope = Object.fromEntries([...PASSED.split(","), ...names].map((name) => [name, parts.portableGlobal(name)]));
       REFUSED.forEach((name) => Object.defineProperty(scope, name, { get: () => refuse(name), configurable: true }));
@@ -567,7 +580,7 @@ function nodejs(program, lineCount, prelude, parts) {
         queueMicrotask: (action) => void (requireFunction("callback", action), jobs.push(() => this.#try(action))),
         setImmediate: (...words) => scope.setImmediate(...words), // until there is a clock
       });
-      scope.globalThis = scope.global = scope;
+      this.#scope = scope.globalThis = scope.global = scope;
 
       const writeSync = (fd, data, ...range) => {
         (fd === 1 || fd === 2) && range.length === 0 ? write(fd === 1 ? "output" : "errors")(data) : refuse(range.length > 0 ? "offsets in fs.writeSync" : "files");
@@ -676,7 +689,27 @@ function nodejs(program, lineCount, prelude, parts) {
       if (this.end === "") {
         stream === "output" && checkOutput(text, this.#lastInput);
         stream === "errors" && (advice ??= parts.adviseOnMissingHandler(text, this.#lastInput));
+        if (stream === "output" && this.#isTraced) {
+          const count = (this.output.slice(this.output.lastIndexOf("\n") + 1) + text).match(/\S.*\n/g)?.length ?? 0;
+          this.callStacks += `${linesIn(new Error())}\n`.repeat(count);
+        }
         this[stream] += text;
+      }
+    }
+
+    /** Returns what the program's global function `raftState` returns, as JSON, or "null" if there is none or it throws. */
+    raftState(now) {
+      const { looks } = this.bench;
+      life = this;
+      beganMillis = undefined;
+      Object.assign(this.bench, { now, looks: 0 });
+      try {
+        return JSON.stringify(this.#scope.raftState?.() ?? null);
+      } catch {
+        return "null";
+      } finally {
+        this.bench.looks = looks;
+        emptied = undefined;
       }
     }
 

@@ -20,7 +20,9 @@ function adviseOnMissingHandler(output, input) {
     const { src: sender, body: { type } } = messages.find(({ src, body }) =>
       reply ? src === reply.dest && body.msg_id === reply.body.in_reply_to : body.type === loggedType && body.msg_id === undefined,
     );
-    const text = `Your node has no handler for “${type}” messages yet. Add a function named ${type} to handlers.`;
+    const text = type.endsWith("_ok")
+      ? `A node received “${type}”, which replies to a message that was sent with send. To wait for a reply, send the request with rpc.`
+      : `Your node has no handler for “${type}” messages yet. Add a function named ${type} to handlers.`;
     // A run can succeed although a node rejects a message of another node, but not if it rejects those of its clients.
     return { text, lines: [], isMissingHandler: true, isFatal: sender.startsWith("c") };
   } catch {

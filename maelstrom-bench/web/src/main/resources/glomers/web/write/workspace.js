@@ -13,16 +13,17 @@
  * The reader's programs and progress. They live in `localStorage`, or in memory while the browser refuses to store them. A program
  * that is replaced by anything other than typing is kept as an earlier version.
  *
- * The keys are `glomers 3c` for a program (empty for the unchanged starter), `glomers passed` for the passed challenges separated
- * by spaces, `glomers versions 3c` for a JSON array of earlier versions, and `glomers running 3c` for the ID of the tab in which a
- * program is running.
+ * A program belongs to a screen, whose ID is called its number here: the screen that completes a challenge has that challenge's
+ * number. The keys are `glomers 3c` for a program (empty for the unchanged starting code), `glomers versions 3c` for a JSON array
+ * of earlier versions, and `glomers running 3c` for the ID of the tab in which a program is running. `glomers passed` lists the
+ * passed challenges and `glomers reached` the screens whose goals are reached, separated by spaces.
  */
 class Workspace {
   static #PREFIX = "glomers ";
   static #FORMAT = "gossip-glomers-workspace";
   static #MAX_VERSIONS = 20;
 
-  /** Is called when `isSaved` or `passed` may have changed. */
+  /** Is called when `isSaved`, `passed` or `reached` may have changed. */
   onStatus = () => {};
   /** @type {(number: string, wasKept: boolean) => void} Is called when another tab has changed a program. */
   onExternalChange = () => {};
@@ -39,7 +40,7 @@ class Workspace {
   #tabId = `${Workspace.#PREFIX}tab ${Math.random()}`;
   #numbers;
 
-  /** @param {string[]} numbers the numbers of all challenges */
+  /** @param {string[]} numbers the IDs of all screens */
   constructor(numbers) {
     this.#numbers = numbers;
     navigator.locks?.request(this.#tabId, () => new Promise(() => {})).catch(() => {});
@@ -71,8 +72,18 @@ class Workspace {
     this.#write("passed", [...new Set([...this.passed, ...numbers])].join(" "));
   }
 
+  /** The screens whose goals are reached. */
+  get reached() {
+    return this.#read("reached").split(" ").filter(Boolean);
+  }
+
+  /** @param {string[]} numbers */
+  markReached(numbers) {
+    this.#write("reached", [...new Set([...this.reached, ...numbers])].join(" "));
+  }
+
   /**
-   * Returns a challenge's program, or an empty string if the reader has none.
+   * Returns a screen's program, or an empty string if the reader has none.
    * @param {string} number
    */
   program(number) {
@@ -158,7 +169,7 @@ class Workspace {
   export() {
     const programs = Object.fromEntries(this.#numbers.map((number) => [number, this.program(number)]).filter(([, text]) => text !== ""));
     const versions = Object.fromEntries(this.#numbers.map((number) => [number, this.versions(number)]).filter(([, list]) => list.length > 0));
-    return JSON.stringify({ format: Workspace.#FORMAT, version: 1, passed: this.passed, programs, versions }, null, 2);
+    return JSON.stringify({ format: Workspace.#FORMAT, version: 1, passed: this.passed, reached: this.reached, programs, versions }, null, 2);
   }
 
   /**
@@ -192,6 +203,7 @@ class Workspace {
       this.save(number, text);
     }
     this.markPassed(this.#numbers.filter((number) => file.passed.includes(number)));
+    this.markReached(this.#numbers.filter((number) => Array.isArray(file.reached) && file.reached.includes(number)));
     return programs.length;
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the editor and its verdicts on a reader's program, in a real browser. */
 final class EditorTest {
 
-  private static final String FINISHED = "Challenge \\w+ passed|Full report|Not checked|limits";
+  private static final String FINISHED = "Goal reached|Full report|Not checked|limits";
 
   private static SiteBrowser site;
 
@@ -54,13 +54,13 @@ final class EditorTest {
 
   private void startCheck(String challenge, String name) throws IOException, InterruptedException {
     String program = Programs.read("programs.txt").get(name);
-    site.open("write.html#" + challenge);
+    site.open("tutorial.html#" + challenge);
     site.run(
         program.contains("const handlers")
             ? "editor.setValue(%s + HELPERS)"
             : "editor.setValue(%s)",
         program);
-    site.click("Check my node");
+    site.click("Check");
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ final class EditorTest {
       })
   void a_correct_program_with_less_common_features_passes(String name) throws Exception {
     startCheck(name.split(" ")[0], name);
-    assertThat(site.await("#judged", FINISHED)).contains("passed");
+    assertThat(site.await("#feedback", FINISHED)).contains("Goal reached");
   }
 
   @ParameterizedTest
@@ -90,42 +90,27 @@ final class EditorTest {
   void a_common_bug_gets_its_line_and_a_fix(String challenge, String name, String fix)
       throws Exception {
     startCheck(challenge, name);
-    assertThat(site.await("#judged", FINISHED))
-        .contains("Failed the quick check", "Line 4: ", fix)
+    assertThat(site.await("#feedback", FINISHED))
+        .contains("Goal not reached", "Line 4: ", fix)
         .doesNotContain("␊");
     assertThat(markedProblem()).contains(fix);
   }
 
   @ParameterizedTest
-  @CsvSource({"1, echo", "3a, topology", "4, (add|read)"})
-  void the_verdict_on_the_unchanged_starter_names_the_missing_handler(String challenge, String type)
-      throws Exception {
-    site.open("write.html#" + challenge);
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED))
-        .containsPattern("Add a function named " + type + " to handlers")
+  @CsvSource({"1, echo", "3a, topology", "3b, forward"})
+  void the_result_names_a_missing_handler(String screen, String type) throws Exception {
+    site.open("tutorial.html#" + screen);
+    site.run("editor.setValue(current.solution.replace(`  ${%s}(`, '  unused(') + HELPERS)", type);
+    site.click("Check");
+    assertThat(site.await("#feedback", FINISHED))
+        .contains("Add a function named " + type + " to handlers")
         .doesNotContain("crashed", "never-ok");
     assertThat(site.await("#own:not([aria-busy]) .verdict", "\\w")).doesNotContain("{", "␊");
   }
 
   @Test
-  void appending_to_a_log_without_compare_and_set_fails_the_quick_check() throws Exception {
-    String program = Programs.read("programs.txt").get("lin-kv log");
-    site.open("write.html#5b");
-    site.run(
-        "editor.setValue(%s + HELPERS)",
-        program.replace(
-            "'cas', key, from, to, create_if_not_exists: true", "'write', key, value: to"));
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED))
-        .contains("Failed the quick check", "Smallest failing run", "the same run passes")
-        .containsPattern("n\\d wrote \\[\\d+] to key \"log-\\d+\" in lin-kv .* had written")
-        .contains("was acknowledged at offset 0, but polls up to offset 0 lack it");
-  }
-
-  @Test
   void valid_javascript_is_changed_only_if_it_has_type_arguments() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     assertThat(
             List.of(
                 "const a = 1, b = 2; const [x, y] = [a<b, b>(a+5)];",
@@ -147,29 +132,21 @@ final class EditorTest {
   }
 
   @Test
-  void the_verdict_names_the_missing_handler_for_a_message_without_msg_id() throws Exception {
-    site.open("write.html#3b");
-    site.run("editor.setValue(FORWARDS_ONCE.replace('forward(', 'unused(') + HELPERS)");
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED)).contains("Add a function named forward");
-  }
-
-  @Test
   void the_verdict_omits_the_name_of_the_anomaly() throws Exception {
-    site.open("write.html#3a");
-    site.run("editor.setValue(FORWARDS_ONCE.replace('[...values]', '[]') + HELPERS)");
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED)).contains("Failed");
-    assertThat(site.text("#judged p")).startsWith("Value 1 is lost");
+    site.open("tutorial.html#3a");
+    site.run("editor.setValue(current.solution.replace('[...values]', '[]') + HELPERS)");
+    site.click("Check");
+    assertThat(site.await("#feedback", FINISHED)).contains("Goal not reached");
+    assertThat(site.text("#feedback p")).startsWith("Value 1 is lost");
   }
 
   @Test
   void a_message_storm_is_explained_in_an_open_report_because_it_cannot_be_replayed()
       throws Exception {
     startCheck("3b", "storm");
-    assertThat(site.await("#judged", FINISHED))
-        .contains("Message storm", "forward", "cannot replay this run");
-    assertThat(site.run("document.querySelector('#judged details').open")).isEqualTo("true");
+    assertThat(site.await("#feedback", FINISHED))
+        .contains("Message storm", "forward", "circulates forever", "cannot replay this run");
+    assertThat(site.run("document.querySelector('#feedback details').open")).isEqualTo("true");
   }
 
   @ParameterizedTest
@@ -183,7 +160,7 @@ final class EditorTest {
           """)
   void a_syntax_error_is_explained_without_loading_the_type_stripper(String line, String advice)
       throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("editor.setValue(%s)", "let a;\n" + line);
     assertThat(markedProblem()).contains(advice);
     assertThat(site.text(".wrong")).isEqualTo(line);
@@ -193,14 +170,14 @@ final class EditorTest {
   @ParameterizedTest
   @ValueSource(strings = {"function f() { await g(); }", "function f(a: number) { await g(); }"})
   void an_await_outside_an_async_function_is_explained(String program) throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("editor.setValue(%s)", program);
     assertThat(markedProblem()).contains("only in an async function");
   }
 
   @Test
   void typing_at_the_end_of_a_marked_line_keeps_the_line_break() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("editor.setValue(%s), editor.focus()", "f(a.)\ng();");
     markedProblem();
     site.run(
@@ -222,9 +199,9 @@ final class EditorTest {
           1  | function reply() {} rep                                    | reply
           1  | Math.ma                                                    | max
           """)
-  void completion_knows_the_challenge_and_the_program(
-      String challenge, String text, String expected) throws Exception {
-    site.open("write.html#" + challenge);
+  void completion_knows_the_screen_and_the_program(String challenge, String text, String expected)
+      throws Exception {
+    site.open("tutorial.html#" + challenge);
     site.run("editor.setValue('')");
     insert(text);
     assertThat(site.await("[role=option][aria-selected] .cm-completionLabel", "\\w"))
@@ -233,29 +210,29 @@ final class EditorTest {
 
   @Test
   void a_browser_without_webassembly_passes_a_challenge_too() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("delete globalThis.WebAssembly, void (compiledBench = undefined)");
     site.run("editor.setValue(%s + HELPERS)", Programs.read("programs.txt").get("1"));
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED)).contains("passed");
+    site.click("Check");
+    assertThat(site.await("#feedback", FINISHED)).contains("Goal reached");
     assertThat(site.run("compiledBench.then((text) => text.includes('wasmBytes'))"))
         .isEqualTo("false");
   }
 
   @Test
   void a_stack_trace_lists_only_the_lines_of_the_program() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("editor.setValue(%s)", "\n".repeat(20) + "missing();");
-    site.click("Check my node");
-    site.await("#judged", FINISHED);
-    assertThat(site.run("[...new Set(byId('judged').textContent.match(/node.js:\\d+/g))].join()"))
+    site.click("Check");
+    site.await("#feedback", FINISHED);
+    assertThat(site.run("[...new Set(byId('feedback').textContent.match(/node.js:\\d+/g))].join()"))
         .isEqualTo("node.js:21");
   }
 
   @Test
   void a_phone_shows_whole_lines_without_horizontal_scrolling() throws Exception {
     site.browser.emulate(390, 844, true, false);
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     assertThat(
             site.run(
                 "(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth)(byId('code').parentElement)"))
@@ -263,35 +240,29 @@ final class EditorTest {
   }
 
   @Test
-  void the_full_test_continues_while_the_reader_starts_the_next_challenge() throws Exception {
-    startCheck("2", "2");
-    site.await("#judged", "Passed the quick check");
-    site.click("Go to 3a");
-    site.await("#challenges", "2 ✓");
-    assertThat(site.text("#task")).startsWith("3a.");
-  }
-
-  @Test
-  void the_hint_for_a_lost_message_appears_beside_the_verdict_and_suggests_retries()
+  void the_full_test_shows_progress_and_continues_while_the_reader_opens_the_next_screen()
       throws Exception {
-    site.open("write.html#3c");
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED)).contains("Failed", "Smallest failing run");
-    site.click("Hint");
-    assertThat(site.text("#judged + #hints")).contains("retry");
+    site.open("tutorial.html#2");
+    site.run("editor.setValue(current.solution + HELPERS)");
+    site.click("Full test");
+    site.await("#feedback:has(progress)", "4 runs of 30 s on 3 nodes");
+    site.click("→");
+    site.await("#task h1", "Store values");
+    site.await("#screen-choice [value='2']", "✓");
+    assertThat(site.run("workspace.passed.join()")).isEqualTo("2");
   }
 
   @Test
   void an_error_that_stops_the_worker_is_shown() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("workerText = () => 'throw new Error(\"out of order\")'");
-    site.click("Check my node");
-    assertThat(site.await("#judged", FINISHED)).contains("Not checked", "out of order");
+    site.click("Check");
+    assertThat(site.await("#feedback", FINISHED)).contains("Not checked", "out of order");
   }
 
   @Test
   void a_worker_of_the_editor_cannot_reach_the_sites_own_server() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     String script =
         """
         onmessage = async () => {
@@ -309,11 +280,11 @@ final class EditorTest {
 
   @Test
   void task_code_and_check_button_fit_on_a_laptop_screen() throws Exception {
-    site.open("write.html#3c");
+    site.open("tutorial.html#3c");
     assertThat(
             site.run(
                 """
-                ["#task h1", "#task p", ".CodeMirror", "#judge"].every((selector) => {
+                ["#task h1", "#goal", ".CodeMirror", "#check"].every((selector) => {
                   const { top, bottom, right } = document.querySelector(selector).getBoundingClientRect();
                   return top >= 0 && bottom <= innerHeight && right <= innerWidth;
                 })
@@ -323,7 +294,7 @@ final class EditorTest {
 
   @Test
   void tab_indents_and_control_slash_comments() throws Exception {
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("editor.setValue('a();'), editor.focus()");
     String press =
         "byId('code').dispatchEvent(new KeyboardEvent('keydown', { cancelable: true, %s }))";
@@ -337,10 +308,10 @@ final class EditorTest {
   }
 
   @Test
-  void changes_to_the_helpers_carry_over_to_the_next_lesson() throws Exception {
-    site.open("write.html#1");
+  void changes_to_the_helpers_carry_over_to_the_next_chapter() throws Exception {
+    site.open("tutorial.html#1");
     site.run(
-        "editor.setValue('// echo only\\n' + editor.getValue().replace('= 1000', '= 250')), choose('2')");
+        "editor.setValue('// echo only\\n' + editor.getValue().replace('= 1000', '= 250')), openScreen(screenAt('2'))");
     assertThat(site.run("editor.getValue()"))
         .contains("function reply(", "function rpc(", "timeoutMillis = 250")
         .doesNotContain("echo only");

@@ -31,7 +31,7 @@ final class LostWorkTest {
   @BeforeEach
   void start() throws IOException, InterruptedException {
     site = new SiteBrowser(profile);
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
   }
 
   @AfterEach
@@ -59,7 +59,7 @@ final class LostWorkTest {
   void two_tabs_show_the_same_program_and_keep_what_each_typed() throws Exception {
     type("// first tab");
     String first = site.browser.openTab();
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     assertThat(program()).isEqualTo("// first tab");
     type("// second tab");
     site.browser.switchTo(first);
@@ -81,7 +81,7 @@ final class LostWorkTest {
     site.run(
         "void Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('denied', 'SecurityError'); } })");
     type("// mine");
-    site.run("choose('2'), choose('1')");
+    site.run("openScreen(screenAt('2')), openScreen(screenAt('1'))");
     assertThat(program()).isEqualTo("// mine");
     assertThat(site.run("byId('unsaved').hidden")).isEqualTo("false");
     assertThat(site.run("dispatchEvent(new Event('beforeunload', { cancelable: true }))"))
@@ -100,7 +100,7 @@ final class LostWorkTest {
         """);
     type("// mine, and longer than any gap that is left");
     assertThat(site.run("byId('unsaved').hidden")).isEqualTo("false");
-    site.run("localStorage.removeItem('filler 0'), choose('2')");
+    site.run("localStorage.removeItem('filler 0'), openScreen(screenAt('2'))");
     type("// next");
     assertThat(site.run("byId('unsaved').hidden")).isEqualTo("true");
     assertThat(site.run("localStorage.getItem('glomers 1')")).startsWith("// mine");
@@ -121,8 +121,8 @@ final class LostWorkTest {
   @Test
   void a_reset_keeps_the_program() throws Exception {
     type("// mine");
-    site.click("Reset to the starter");
-    site.open("write.html#1");
+    site.click("Start from our code");
+    site.open("tutorial.html#1");
     assertThat(program()).contains("const handlers");
     assertThat(restoreLatestVersion()).isEqualTo("// mine");
   }
@@ -143,8 +143,8 @@ final class LostWorkTest {
     site.await(".verdict", "ran out of memory");
     assertThat(program()).isEqualTo(greedy);
     type("\n" + Programs.read("programs.txt").get("1 labelled.js").replace("#!", "//"));
-    site.click("Check my node");
-    site.await("#judged", "Challenge 1 passed");
+    site.click("Check");
+    site.await("#feedback", "Goal reached");
   }
 
   @Test
@@ -154,10 +154,10 @@ final class LostWorkTest {
     site.run(
         "localStorage.setItem('glomers running 1', 'an ended tab'), workspace.setRunning = () => {}, ''");
     site.browser.openTab();
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.await("#notice", "did not finish");
     assertThat(program()).isEqualTo("process.stdin.resume();");
-    assertThat(site.run("playIt().then(() => bench === undefined)")).isEqualTo("true");
+    assertThat(site.run("playProgram().then(() => bench === undefined)")).isEqualTo("true");
     site.click("Run it anyway");
     site.await(".verdict", "init");
   }
@@ -167,7 +167,7 @@ final class LostWorkTest {
     site.await("#own:not([aria-busy]) .verdict", "\\w");
     site.run("workspace.setRunning('1', true), ''");
     site.browser.openTab();
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.await("#own:not([aria-busy]) .verdict", "\\w");
     assertThat(site.text("#notice")).isEmpty();
   }
@@ -191,14 +191,14 @@ final class LostWorkTest {
   }
 
   @Test
-  void undo_reverts_a_reset_but_never_brings_back_another_challenge() {
+  void undo_reverts_a_reset_but_never_brings_back_another_screen() {
     String undo =
         "byId('code').dispatchEvent(new KeyboardEvent('keydown', { key: 'z', keyCode: 90, ctrlKey: true }))";
     type("// mine");
-    site.click("Reset to the starter");
+    site.click("Start from our code");
     site.run(undo);
     assertThat(program()).isEqualTo("// mine");
-    String starter = site.run("choose('2'), editor.getValue()");
+    String starter = site.run("openScreen(screenAt('2')), editor.getValue()");
     site.run(undo);
     assertThat(program()).isEqualTo(starter);
   }
@@ -206,11 +206,12 @@ final class LostWorkTest {
   @Test
   void an_export_restores_all_programs_and_progress_in_another_browser() throws Exception {
     type("// echo");
-    site.run("workspace.markPassed(['1']), choose('3c')");
+    site.run(
+        "workspace.markPassed(['1']), workspace.markReached(['same-id']), openScreen(screenAt('3c'))");
     type("// broadcast");
     String export = site.run("workspace.export()");
     site.run("localStorage.clear()");
-    site.open("write.html#3c");
+    site.open("tutorial.html#3c");
     type("// newer");
 
     site.run(CHOOSE_FILE, "import", "work.json", export.substring(1), "1");
@@ -219,18 +220,8 @@ final class LostWorkTest {
 
     site.run(CHOOSE_FILE, "import", "work.json", export, "1");
     assertThat(program()).isEqualTo("// broadcast");
-    assertThat(site.text("#challenges")).contains("1 ✓");
+    assertThat(site.run("workspace.passed + ' ' + workspace.reached")).isEqualTo("1 same-id");
     assertThat(restoreLatestVersion()).isEqualTo("// newer");
-    assertThat(site.run("choose('1'), editor.getValue()")).isEqualTo("// echo");
-  }
-
-  @Test
-  void programs_and_progress_that_the_first_release_stored_still_open() throws Exception {
-    site.run(
-        "Object.assign(localStorage, { 'glomers passed': '1 2', 'glomers 3a': '// old', 'glomers 3b': '' })");
-    site.open("write.html");
-    assertThat(site.text("#task")).startsWith("3a.");
-    assertThat(program()).isEqualTo("// old");
-    assertThat(site.run("choose('3b'), editor.getValue()")).isEqualTo("// old");
+    assertThat(site.run("openScreen(screenAt('1')), editor.getValue()")).isEqualTo("// echo");
   }
 }

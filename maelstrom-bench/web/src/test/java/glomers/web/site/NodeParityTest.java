@@ -52,7 +52,7 @@ final class NodeParityTest {
   @BeforeAll
   static void start(@TempDir Path profile) throws IOException, InterruptedException {
     site = new SiteBrowser(profile);
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("void (() => {\n" + Programs.text("parity.js").replace("%", "%%") + "})()");
   }
 

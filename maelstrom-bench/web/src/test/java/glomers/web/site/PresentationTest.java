@@ -30,6 +30,15 @@ final class PresentationTest {
         .filter((block) => block.scrollWidth > block.clientWidth).length
       """;
 
+  private static final String COVERED_LABELS =
+      """
+      [...document.querySelectorAll(".message")].flatMap((message) =>
+        [...document.querySelectorAll(".message, .node, .node > span, .service")].filter((other) => {
+          const [a, b] = [message, other].map((part) => part.getBoundingClientRect());
+          return other !== message && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+        }).map((other) => `${message.textContent} covers ${other.textContent}`)).join("; ")
+      """;
+
   @TempDir Path profile;
 
   private SiteBrowser site;
@@ -47,7 +56,14 @@ final class PresentationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"index.html", "unique-ids/index.html", "write.html#3c", "play.html"})
+  @ValueSource(
+      strings = {
+        "index.html",
+        "unique-ids/index.html",
+        "tutorial.html#3c",
+        "tutorial.html#commit",
+        "play.html"
+      })
   void a_page_is_accessible_and_fits_a_light_laptop_and_a_dark_phone(String page)
       throws IOException, InterruptedException {
     for (int width : new int[] {1366, 390}) {
@@ -78,22 +94,63 @@ final class PresentationTest {
   }
 
   @Test
-  void the_first_link_skips_to_the_editor_and_keeps_the_challenge() throws InterruptedException {
-    site.open("write.html#3c");
+  void the_first_link_skips_to_the_content_and_keeps_the_screen() throws InterruptedException {
+    site.open("tutorial.html#3c");
     site.run("document.querySelector('a').click()");
-    assertThat(site.run("document.activeElement.id + location.hash")).isEqualTo("code#3c");
+    assertThat(site.run("document.activeElement.id + location.hash")).isEqualTo("main#3c");
   }
 
   @Test
-  void the_replay_buttons_stay_in_view_after_a_failed_check() throws InterruptedException {
+  void the_buttons_of_a_long_replay_stay_in_view() throws Exception {
     // A screen of 1366 by 768 pixels leaves about 650 for the page.
     site.browser.emulate(1366, 650, false, false);
-    site.open("write.html#3c");
-    site.click("Check my node");
-    site.await("#judged", "Smallest");
-    site.click("Hint");
+    var tutorial = new TutorialPage(site);
+    tutorial.open("5b");
+    tutorial.check();
+    tutorial.awaitReplay();
     String bottom = "document.querySelector('#own .controls').getBoundingClientRect().bottom";
     assertThat(Double.parseDouble(site.run(bottom + " + scrollY"))).isLessThan(650);
+  }
+
+  /** Also takes the README's pictures, and writes them to the folder {@code target}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"light", "dark"})
+  void a_replay_is_accessible(String scheme) throws Exception {
+    site.browser.emulate(1280, 760, false, scheme.equals("dark"));
+    var tutorial = new TutorialPage(site);
+    tutorial.open("3c");
+    tutorial.check();
+    tutorial.awaitReplay();
+    site.await(".cm-line.sender", "forward");
+    site.browser.evaluate(Files.readString(AXE));
+    assertThat(site.run(VIOLATIONS)).isEmpty();
+    Files.write(Path.of("target/tutorial-" + scheme + ".png"), site.browser.viewportScreenshot());
+  }
+
+  @Test
+  void the_manual_and_its_search_results_are_accessible_on_a_phone() throws Exception {
+    site.browser.emulate(390, 768, true, false);
+    site.open("maelstrom-bench/docs/play.html");
+    site.browser.page().fill("#search", "partition");
+    site.await("#search-results", "artition");
+    site.browser.evaluate(Files.readString(AXE));
+    assertThat(site.run(VIOLATIONS)).isEmpty();
+    assertThat(site.run("document.documentElement.scrollWidth")).isEqualTo("390");
+  }
+
+  @Test
+  void on_a_phone_the_check_button_is_in_view_and_no_message_covers_a_label() throws Exception {
+    site.browser.emulate(390, 664, true, false);
+    var tutorial = new TutorialPage(site);
+    for (String screen : new String[] {"4", "5b", "3d", "vote"}) {
+      tutorial.open(screen);
+      site.run(
+          "new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+      assertThat(tutorial.page().locator("#own .message").count()).isGreaterThan(1);
+      assertThat(site.run(COVERED_LABELS)).as("on screen %s", screen).isEmpty();
+      assertThat(site.run("byId('check').getBoundingClientRect().bottom <= innerHeight"))
+          .isEqualTo("true");
+    }
   }
 
   @Test

@@ -2,27 +2,29 @@ package glomers.web.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.web.Programs;
+import com.microsoft.playwright.Locator;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the editor's replay of failed checks, in a real browser. */
+/** Tests the tutorial's replay of failed checks, in a real browser. */
 final class ReplayTest {
 
-  private static final String SHARED = "shared";
-
   private static SiteBrowser site;
+  private static TutorialPage tutorial;
 
   @BeforeAll
   static void start(@TempDir Path profile) throws IOException, InterruptedException {
     site = new SiteBrowser(profile);
+    tutorial = new TutorialPage(site);
   }
 
   @AfterAll
@@ -32,74 +34,94 @@ final class ReplayTest {
     }
   }
 
-  static Stream<String> bugs() throws IOException {
-    return Programs.read("bugs.txt").keySet().stream().filter(name -> !name.equals(SHARED));
-  }
-
-  private static void open(String challenge, String code) throws IOException, InterruptedException {
-    site.open("write.html#" + challenge);
-    edit(code);
-  }
-
-  private static void edit(String code) throws IOException {
-    String shared = Programs.read("bugs.txt").get(SHARED);
-    site.run("editor.setValue(BEGINNING + HELPERS + %s)", shared + "\n" + code);
-  }
-
-  /** Checks a buggy program, and returns the verdict once the replay is ready. */
+  /** Checks a buggy program, and returns the result once the replay is ready. */
   private static String check(String bug) throws IOException, InterruptedException {
-    open(bug.split(" ")[0], Programs.read("bugs.txt").get(bug));
-    site.click("Check my node");
-    assertThat(site.await("#judged", "Full report|Challenge \\w+ passed|Not checked"))
-        .contains("Select Next in the cluster");
-    site.await("#own .verdict", "step through the recorded run");
-    return site.run("byId('judged').textContent");
+    tutorial.writeBug(bug);
+    String result = tutorial.check();
+    assertThat(result).contains("The cluster replays it");
+    tutorial.awaitReplay();
+    return result;
   }
 
-  /** Selects Next until the run ends, and returns what the cluster said before the last step. */
-  private static String stepToTheEnd() throws InterruptedException {
-    StringBuilder said = new StringBuilder();
-    for (awaitIdle(); site.run("run.future.length > 0").equals("true"); awaitIdle()) {
-      said.append(site.text("#own")).append(site.text("#problem"));
-      site.click("Next →");
-    }
-    return said.toString();
-  }
-
-  private static void awaitIdle() throws InterruptedException {
-    while (site.run("run.isBusy").equals("true")) {
-      Thread.sleep(20);
+  private static void stepToTheEnd() throws InterruptedException {
+    while (tutorial.hasNextMove()) {
+      tutorial.next();
     }
   }
 
   @ParameterizedTest
-  @MethodSource("bugs")
-  void the_replay_ends_in_the_failure_that_was_reported(String bug) throws Exception {
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          # bug | the event that is the cause | the code that sent its message
+          3c loss a message is retried only once | forward 1 | await rpc(peer, body)
+          4 stale-read a stale read | read sum | await rpc('seq-kv', body)
+          5b race a failed cas is ignored | send \\d+ to key | type: 'send_ok'
+          6b loss+divergence the last write to arrive wins | replicate | type: 'replicate', writes
+          """)
+  void each_event_changes_the_picture_and_the_cause_is_drawn_with_its_line_of_code(
+      String bug, String cause, String code) throws Exception {
     String reported = check(bug);
-    assertThat(stepToTheEnd()).doesNotContain("crashed", "timed out", " will ");
+    Locator picture = tutorial.page().locator("#own .picture");
+    assertThat(site.text("#own li.current.cause")).containsPattern(cause).contains("cause");
+    Locator arrow = picture.locator("g.current.cause path").first();
+    assertThat(arrow.isVisible()).isTrue();
+    assertThat(arrow.boundingBox().y - picture.boundingBox().y)
+        .as("the arrow's position within the picture")
+        .isBetween(0.0, picture.boundingBox().height);
+    assertThat(site.await(".cm-line.sender", "\\S")).contains(code);
+
+    site.run("run.goTo(0)");
+    Set<String> pictures = new HashSet<>();
+    for (int event = 0; ; event++) {
+      assertThat(pictures.add(Base64.getEncoder().encodeToString(picture.screenshot())))
+          .as("event %d has a picture of its own", event)
+          .isTrue();
+      if (!tutorial.hasNextMove()) {
+        break;
+      }
+      tutorial.next();
+    }
+    assertThat(pictures).hasSizeGreaterThan(4);
     assertThat(site.run("figure.dataset.look")).isEqualTo("bad");
-    assertThat(site.run("run.view.verdict.reason")).isNotEmpty();
     assertThat(reported)
-        .contains(site.run("run.view.verdict.reason"), site.run("run.view.verdict.cause"));
+        .containsIgnoringCase(site.run("run.view.verdict.reason"))
+        .contains(site.run("run.view.verdict.cause"));
+  }
+
+  @Test
+  void a_dropped_message_has_a_cross_and_the_same_name_in_the_cluster_the_diagram_and_the_cause()
+      throws Exception {
+    assertThat(check("3c loss a message is sent only once")).contains("sent “forward 1”");
+    assertThat(site.text("#own li.cause")).contains("forward 1", "dropped by partition");
+    assertThat(tutorial.page().locator("#own g.cause .cross").count()).isEqualTo(1);
+
+    site.click("Play it by hand");
+    site.await("#own .board", "n0");
+    tutorial.awaitCluster();
+    tutorial.next();
+    assertThat(site.text("#own .arrive")).isEqualTo("forward 1");
+    assertThat(site.text("#so-far li.current")).contains("forward 1", "in flight");
+    assertThat(tutorial.page().locator("#beside :is(.cross, .missed)").count()).isZero();
   }
 
   @Test
   void a_fixed_program_replays_the_same_run_and_passes() throws Exception {
-    String bug = "4 a stale read";
-    check(bug);
-    stepToTheEnd();
-    assertThat(site.text("#own .service")).containsPattern("seq-kv\\s+sum = \\d");
-
-    edit(Programs.read("bugs.txt").get(bug).replace("seq-kv", "lin-kv"));
-    site.await("#own .service", "lin-kv");
+    check("4 stale-read a stale read");
+    site.run("editor.setValue(editor.getValue().replaceAll('seq-kv', 'lin-kv'))");
+    site.await("#own .diagram", "lin-kv");
+    tutorial.awaitCluster();
     stepToTheEnd();
     assertThat(site.text("#own .verdict")).contains("The recorded run passes");
   }
 
   @Test
   void our_solution_plays_the_key_of_the_recorded_run() throws Exception {
-    check("5b a failed cas that is ignored");
-    String link = site.run("sameRunIn('lin-kv')").replace("/|", "");
+    check("5b race a failed cas is ignored");
+    tutorial.page().dispatchEvent("#same-run", "pointerdown");
+    String link = tutorial.page().getAttribute("#same-run", "href").replace("/|", "");
     site.open(link.replace("{", "%7B").replace("}", "%7D"));
     site.await("#cluster .verdict", "\\d");
     assertThat(site.run("run.view.logKey === run.view.asked[0].input.key && run.view.logKey"))
@@ -108,19 +130,8 @@ final class ReplayTest {
 
   @Test
   void the_cluster_predicts_the_sum_that_the_simulation_ends_with() throws Exception {
-    open("4", Programs.read("bugs.txt").get("4 a write without cas"));
-    site.await("#own:not([aria-busy]) .verdict", "The counter is 0");
-    awaitIdle();
-    site.click("Next →");
-    assertThat(site.await("#own .verdict", "converge")).contains("converge to 1");
-  }
-
-  @Test
-  void a_phone_shows_the_check_button_on_the_first_screen() throws Exception {
-    site.browser.emulate(390, 664, true, false);
-    site.open("write.html#5b");
-    String isVisible = site.run("byId('judge').getBoundingClientRect().bottom <= innerHeight");
-    site.browser.emulate(1366, 650, false, false);
-    assertThat(isVisible).isEqualTo("true");
+    tutorial.open("lost-update");
+    tutorial.next();
+    assertThat(site.text("#own .verdict")).contains("converge to 1");
   }
 }

@@ -97,6 +97,17 @@ final class SiteBrowser implements AutoCloseable {
     }
   }
 
+  /** Waits until a JavaScript expression is true. */
+  void awaitTrue(String condition) throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!browser.evaluate(condition).asBoolean(false)) {
+      if (System.nanoTime() - deadline > 0) {
+        fail("%s never became true. The page shows: %s".formatted(condition, text("main")));
+      }
+      Thread.sleep(20);
+    }
+  }
+
   /** Clicks the first button or link with a label. */
   void click(String label) {
     run(

@@ -106,31 +106,31 @@ final class SiteTest {
   }
 
   private String check() throws InterruptedException {
-    browser.evaluate("tell(number, ''), byId('judge').click()");
-    return await("judged", "Full report|Challenge 1 passed|Not checked");
+    browser.evaluate("setFeedback(current, ''), byId('check').click()");
+    return await("feedback", "Goal (not )?reached|Not checked");
   }
 
   @Test
-  void a_fixed_program_passes_and_is_restored_on_the_next_visit() throws InterruptedException {
-    browser.open(SITE.resolve("write.html"));
-    assertThat(check()).contains("Failed the quick check", "no handler");
+  void a_reached_goal_and_its_program_are_restored_on_the_next_visit() throws InterruptedException {
+    browser.open(SITE.resolve("tutorial.html"));
+    assertThat(check()).contains("Goal not reached", "did not reply to init");
     browser.evaluate(
         """
         editor.setValue(editor.getValue().replace("  init(request) {", `
-          echo: request => reply(request, { type: "echo_ok", echo: request.body.echo }),
           init(request) {
-            console.error("got", request.body.type);`))
+            console.error("got", request.body.type);
+            reply(request, { type: "init_ok" });`))
         """);
-    assertThat(check()).contains("1 passed");
-    browser.evaluate("byId('transcript').open = true");
+    assertThat(check()).contains("Goal reached");
     assertThat(await("lines", "init_ok")).contains("n0 → ", "n0 # got init", "n0 ← ");
     assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isEqualTo(390);
 
     browser.open(SITE.resolve("index.html"));
-    browser.open(SITE.resolve("write.html"));
-    assertThat(await("task", "\\w")).startsWith("2. Unique IDs");
-    assertThat(await("challenges", "\\w")).startsWith("1 ✓2");
-    assertThat(browser.evaluate("choose('1'), editor.getValue()").asString()).contains("echo_ok");
+    browser.open(SITE.resolve("tutorial.html"));
+    assertThat(await("task", "\\w")).contains("Reply to a client");
+    assertThat(await("screen-choice", "\\w")).startsWith("1. Start a node ✓2.");
+    assertThat(browser.evaluate("openScreen(SCREENS[0]), editor.getValue()").asString())
+        .contains("console.error(\"got\"");
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -195,13 +195,10 @@ final class SiteTest {
   @ParameterizedTest
   @CsvSource({
     // passed challenges, last page visited, expected link, expected label
-    "'', play.html, echo/index.html, Start with lesson 1: Echo",
-    "1, write.html#1, unique-ids/index.html, Continue with lesson 2: Unique IDs",
-    "1 2 3a, write.html#3a, write.html#3b, Continue with challenge 3b",
-    "1, write.html#5b, write.html#5b, Continue with challenge 5b",
-    "'', g-counter/index.html, g-counter/index.html, Continue with lesson 4: G-counter",
-    "1 6c, write.html#6c, unique-ids/index.html, Continue with lesson 2: Unique IDs",
-    "1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c, play.html, play.html, Explore the playground"
+    "'', play.html, tutorial.html, Start the tutorial",
+    "1 2 3a, play.html, tutorial.html, Continue the tutorial",
+    "1, tutorial.html#gossip, tutorial.html#gossip, Continue the tutorial",
+    "'', g-counter/index.html, g-counter/index.html, Continue with lesson 4: G-counter"
   })
   void the_home_page_shows_progress_and_continues_where_the_reader_stopped(
       String passed, String lastPage, String link, String label) throws InterruptedException {

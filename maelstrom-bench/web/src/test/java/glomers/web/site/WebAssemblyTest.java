@@ -23,7 +23,8 @@ final class WebAssemblyTest {
       """
       (async (challenge, program, compiled) => {
         const worker = new Bench(workerText(program + HELPERS, compiled), () => {});
-        const { flags, limits, lesson } = CHALLENGES[challenge];
+        const { flags, limits } = screenAt(challenge).test;
+        const lesson = parseFlags(flags)["--workload"];
         worker.begin({ flags: flags.replace(/--rate \\d+/, "--rate 20"), limits });
         const play = (choices) => worker.ask("play", JSON.stringify(
           { program: lesson, step: "", nodeCount: 0, hasDisk: false, choices, chosenIn: "", wish: "save", tried: 0 }));
@@ -40,7 +41,7 @@ final class WebAssemblyTest {
   @BeforeAll
   static void start(@TempDir Path profile) throws IOException, InterruptedException {
     site = new SiteBrowser(profile);
-    site.open("write.html#1");
+    site.open("tutorial.html#1");
     site.run("Promise.all([load('java.js'), load('java-wasm.js')]).then(() => '')");
   }
 

@@ -11,12 +11,11 @@ import glomers.bench.runner.Limits;
 import glomers.bench.suite.Challenge;
 import glomers.bench.suite.Course;
 import glomers.bench.text.PlainText;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Gives the editor's challenges their titles and runs, as {@link Course} defines them. */
-final class EditorChallenges {
+/** Describes a challenge's runs for the tutorial's page, as {@link Course} defines them. */
+final class ChallengeTests {
 
   /** The number of runs with a light load that follow the quick runs of the command line. */
   private static final int LIGHT_SEEDS = 4;
@@ -28,21 +27,13 @@ final class EditorChallenges {
 
   private static final int MAX_SMALL_CLUSTER = 5;
 
-  private EditorChallenges() {}
+  private ChallengeTests() {}
 
-  /** Returns a script that completes the entries of {@code challenges.js}. */
-  static String script() {
-    return Course.ALL.stream()
-        .map(challenge ->
-            "Object.assign(CHALLENGES[\"%s\"], %s);\n".formatted(challenge.id(), entry(challenge)))
-        .collect(Collectors.joining());
-  }
-
-  private static String entry(Challenge challenge) {
+  /** Returns the course's own test: its flags, its limits and the number of seeds. */
+  static ObjectNode full(Challenge challenge) {
     ObjectNode entry =
         Json.object()
-            .put("title", challenge.title())
-            .put("lesson", challenge.workload())
+            .put("challenge", challenge.id())
             .put("seeds", challenge.editorRuns())
             .put("flags", text(challenge.hardest()));
     if (!challenge.limits().equals(Limits.NONE)) {
@@ -53,7 +44,15 @@ final class EditorChallenges {
                   .map(limit -> limit.getKey() + " " + Flags.text(limit.getValue())),
               " "));
     }
-    ArrayNode runs = entry.putArray("quickRuns");
+    return entry;
+  }
+
+  /**
+   * Returns the quick runs of the command line with their seeds, and then a few runs with a light
+   * load. They may have too few operations for a verdict, which is not a failure.
+   */
+  static ArrayNode quick(Challenge challenge) {
+    ArrayNode runs = Json.array();
     challenge
         .quickRuns(Settings.NONE)
         .forEach(run -> runs.add(Json.object().put("flags", text(run)).put("seed", runs.size())));
@@ -66,7 +65,8 @@ final class EditorChallenges {
           .put("flags", text(challenge.shortened(Settings.NONE, light)))
           .put("seed", seed);
     }
-    return Json.line(entry);
+    runs.forEach(run -> ((ObjectNode) run).put("isExploratory", true));
+    return runs;
   }
 
   private static String text(Settings settings) {

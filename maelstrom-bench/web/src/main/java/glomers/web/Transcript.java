@@ -1,0 +1,102 @@
+package glomers.web;
+
+import glomers.bench.history.Operation;
+import glomers.bench.json.Json;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.node.Guest;
+import glomers.bench.run.Plan;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunRecord;
+import glomers.bench.run.SeedTest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What the nodes of the learner's program received, sent and logged in a run, and which lines of
+ * the program sent each message. Recording call stacks is slow, so it takes a separate simulation.
+ */
+final class Transcript implements ScriptGuest.Tap {
+
+  /** The page shows only this many lines from the end of a transcript. */
+  private static final int MAX_LINES = 200;
+
+  /** The page gets the call stacks of this many messages from the start of a run. */
+  private static final int MAX_MESSAGES = 20_000;
+
+  private final long endNanos;
+  private final List<String> lines = new ArrayList<>();
+
+  /** The call stack of each message, by sender and in the order of sending. */
+  private final Map<String, Queue<String>> callStacks = new HashMap<>();
+
+  private Transcript(long endNanos) {
+    this.endNanos = endNanos;
+  }
+
+  /**
+   * Returns the {@code transcript} up to the last move or up to a failure, and the {@code senders}:
+   * JSON with the call stacks of the {@code messages} by ID, and of the replies to the {@code
+   * operations} by index.
+   */
+  static Map<String, String> of(Plan plan, RunRecord record) {
+    var transcript =
+        new Transcript(
+            record.failure().isPresent() ? Long.MAX_VALUE : record.beganNanos() + plan.endNanos());
+    SeedTest.of(plan, new ScriptGuest.Program(transcript)).run(RunObserver.NONE);
+    List<String> all = transcript.lines;
+    return Map.of(
+        "transcript",
+        String.join("\n", all.subList(Math.max(0, all.size() - MAX_LINES), all.size())),
+        "senders",
+        Json.line(transcript.senders(record)));
+  }
+
+  @Override
+  public void accept(Guest.World world, String sign, String text) {
+    String node = world.output().name();
+    if (sign.equals(CALL_STACKS)) {
+      text.lines().forEach(callStacks.computeIfAbsent(node, _ -> new ArrayDeque<>())::add);
+    } else if (world.loop().nowNanos() <= endNanos) {
+      text.lines().forEach(line -> lines.add(node + " " + sign + " " + line));
+    }
+  }
+
+  /**
+   * Pairs each node's messages with its call stacks. Message IDs ascend in the order of sending.
+   */
+  private ObjectNode senders(RunRecord record) {
+    ObjectNode senders = Json.object();
+    ObjectNode messages = senders.putObject("messages");
+    Map<String, String> replies = new HashMap<>();
+    List<TracedMessage> sent =
+        record.messages().stream()
+            .filter(message -> !message.isCopy() && callStacks.containsKey(message.src()))
+            .sorted(Comparator.comparingLong(TracedMessage::id))
+            .limit(MAX_MESSAGES)
+            .toList();
+    for (TracedMessage message : sent) {
+      if (callStacks.get(message.src()).poll() instanceof String stack) {
+        messages.put(Long.toString(message.id()), stack);
+        if (message.involvesClient()) {
+          replies.put(message.src() + " " + message.endNanos(), stack);
+        }
+      }
+    }
+
+    // An operation completes at the moment at which its reply arrives.
+    ObjectNode operations = senders.putObject("operations");
+    for (Operation operation : record.history()) {
+      if (replies.get(operation.node() + " " + operation.completedNanos())
+          instanceof String stack) {
+        operations.put(Integer.toString(operation.index()), stack);
+      }
+    }
+    return senders;
+  }
+}

@@ -1,0 +1,74 @@
+package glomers.web.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the manual's sidebar and search in a real browser, which opens the pages from disk. */
+final class ManualTest {
+
+  private static SiteBrowser site;
+
+  @BeforeAll
+  static void start(@TempDir Path profile) throws IOException, InterruptedException {
+    site = new SiteBrowser(profile);
+  }
+
+  @AfterAll
+  static void close() {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  private static Page open(String address) throws InterruptedException {
+    site.browser.open(SiteBrowser.SITE.resolve(address));
+    return site.browser.page();
+  }
+
+  @Test
+  void the_sidebar_lists_every_page_of_the_manual_and_the_sections_of_the_open_one()
+      throws Exception {
+    open("maelstrom-bench/docs/faults.html");
+    List<String> pages;
+    try (Stream<Path> files = Files.list(Path.of("../docs"))) {
+      pages =
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> name.endsWith(".md"))
+              .map(name -> "/docs/" + name.replace(".md", ".html"))
+              .toList();
+    }
+    assertThat(site.run("[...document.querySelectorAll('.sidebar a')].join()")).contains(pages);
+    assertThat(site.text(".sidebar li:has([aria-current=page])"))
+        .containsSubsequence("Injecting faults", "Clocks", "Stale reads");
+  }
+
+  @Test
+  void the_search_finds_sections_of_the_manual_and_the_lessons_without_a_server() throws Exception {
+    Page page = open("maelstrom-bench/index.html");
+    site.browser.key("/");
+    page.keyboard().type("quorum intersecton");
+    assertThat(site.await("#search-results", "intersection")).contains("Raft");
+
+    page.fill("#search", "stale read");
+    site.await("#search-results b", "Stale reads");
+
+    page.fill("#search", "<zyzzyva>");
+    site.await("#search-status", "No section matches “<zyzzyva>”");
+
+    page.fill("#search", "adaptive faul");
+    site.browser.key("Enter");
+    page.waitForURL("**/docs/faults.html#adaptive-faults");
+    assertThat(site.browser.complaints()).isEmpty();
+  }
+}

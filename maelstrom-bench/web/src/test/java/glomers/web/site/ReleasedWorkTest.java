@@ -1,0 +1,88 @@
+package glomers.web.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.json.Json;
+import glomers.bench.suite.Course;
+import glomers.web.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Tests that the tutorial opens what readers stored with the editor that preceded it. That editor,
+ * at commit 90c95b9c, wrote both JSON files.
+ */
+final class ReleasedWorkTest {
+
+  private static final String EXPORT = "released-export.json";
+
+  private static SiteBrowser site;
+  private static TutorialPage tutorial;
+
+  @BeforeAll
+  static void start(@TempDir Path profile) throws IOException, InterruptedException {
+    site = new SiteBrowser(profile);
+    tutorial = new TutorialPage(site);
+  }
+
+  @AfterAll
+  static void close() {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  @BeforeEach
+  void forgetEarlierVisits() throws InterruptedException {
+    site.browser.open(site.address("languages.html"));
+    site.run("localStorage.clear(), ''");
+  }
+
+  private static void assertAllWorkOpens() throws IOException, InterruptedException {
+    JsonNode work = Json.parse(Programs.text(EXPORT));
+    for (String challenge : Course.challenges()) {
+      site.run("openScreen(screenAt(%s))", challenge);
+      assertThat(site.run("editor.getValue()"))
+          .isEqualTo(work.path("programs").path(challenge).asString());
+    }
+    JsonNode exported = Json.parse(site.run("workspace.export()"));
+    for (String part : new String[] {"format", "version", "passed", "programs", "versions"}) {
+      assertThat(exported.path(part)).as(part).isEqualTo(work.path(part));
+    }
+    assertThat(site.run("SCREENS.filter(isReached).map(({ id }) => id).join()"))
+        .isEqualTo("1,2,3a");
+    tutorial.open("1");
+    assertThat(tutorial.check()).startsWith("Goal reached");
+  }
+
+  @Test
+  void stored_programs_versions_and_progress_open_whole_at_the_released_addresses()
+      throws Exception {
+    site.run(
+        "void Object.assign(localStorage, JSON.parse(%s))", Programs.text("released-storage.json"));
+    site.open("index.html");
+    assertThat(site.text("#total")).contains("3 of 14");
+    assertThat(site.run("byId('continue').getAttribute('href')")).isEqualTo("tutorial.html#3c");
+
+    for (String[] link : new String[][] {{"", "3b"}, {"#5b", "5b"}, {"#6", "6a"}}) {
+      site.open("write.html" + link[0]);
+      site.await(".CodeMirror", "My program for " + link[1]);
+      assertThat(tutorial.page().url()).endsWith("/tutorial.html#" + link[1]);
+    }
+    assertAllWorkOpens();
+  }
+
+  @Test
+  void an_export_is_imported_whole() throws Exception {
+    tutorial.open("init");
+    tutorial.page().setInputFiles("#import", Path.of("src/test/resources/glomers/web", EXPORT));
+    site.await("#notice", "Imported 14 programs");
+    assertAllWorkOpens();
+  }
+}

@@ -1,0 +1,184 @@
+package glomers.web.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the tutorial's screens in a real browser. */
+final class TutorialTest {
+
+  private static SiteBrowser site;
+  private static TutorialPage tutorial;
+
+  @BeforeAll
+  static void start(@TempDir Path profile) throws IOException, InterruptedException {
+    site = new SiteBrowser(profile);
+    tutorial = new TutorialPage(site);
+  }
+
+  @AfterAll
+  static void close() {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  @BeforeEach
+  void forgetEarlierVisits() throws InterruptedException {
+    site.browser.open(site.address("languages.html"));
+    site.run("localStorage.clear(), ''");
+  }
+
+  @TestFactory
+  Stream<DynamicTest> each_screen_starts_short_of_its_goal_and_its_solution_reaches_it()
+      throws InterruptedException {
+    tutorial.open("init");
+    String[] ids = site.run("SCREENS.map(({ id }) => id).join(' ')").split(" ");
+    assertThat(ids).hasSizeGreaterThanOrEqualTo(30);
+    return Stream.of(ids).map(id -> dynamicTest(id, () -> solve(id)));
+  }
+
+  private static void solve(String id) throws InterruptedException {
+    tutorial.open(id);
+    boolean isPlayed = site.run("isPlayed(current)").equals("true");
+    if (isPlayed) {
+      site.await("#feedback", "Not reached yet");
+      tutorial.page().click("#solve");
+      site.await("#feedback", "Select Next in the cluster");
+      while (tutorial.hasNextMove()) {
+        tutorial.next();
+      }
+    } else {
+      assertThat(tutorial.check()).containsPattern("^(Goal not reached|Correct, but over)");
+      assertThat(site.text("#feedback .hint")).as("the hint for the starting code").isNotEmpty();
+      tutorial.page().click("#solve");
+      assertThat(tutorial.page().locator("#diff .cm-changedLine").count()).isPositive();
+      tutorial.page().click("#use-solution");
+      tutorial.check();
+    }
+    assertThat(site.text("#feedback")).startsWith("Goal reached");
+    assertThat(site.text("#screen-choice :checked")).endsWith("✓");
+    assertThat(site.browser.complaints()).isEmpty();
+  }
+
+  @TestFactory
+  Stream<DynamicTest> a_typical_wrong_solution_gets_the_hint_for_its_cause() throws IOException {
+    return TutorialPage.bugs().stream()
+        .map(bug ->
+            dynamicTest(
+                bug,
+                () -> {
+                  tutorial.writeBug(bug);
+                  String result = tutorial.check();
+                  assertThat(
+                          site.run(
+                              "document.querySelector('#feedback.bad .hint')?.dataset.kind ?? ''"))
+                      .as(result)
+                      .isEqualTo(bug.split(" ")[1]);
+                }));
+  }
+
+  @Test
+  void a_screen_continues_the_readers_program_once_the_previous_goal_is_reached() throws Exception {
+    tutorial.open("init");
+    tutorial.write("// mine\n" + site.run("current.solution").replace("#!", "//"));
+    tutorial.open("1");
+    assertThat(site.run("editor.getValue()")).doesNotContain("// mine").contains("init_ok");
+
+    tutorial.open("init");
+    tutorial.check();
+    tutorial.page().click("#feedback a");
+    site.await("#task h1", "Reply to a client");
+    assertThat(site.run("editor.getValue()")).startsWith("// mine").contains("echo(request)");
+    assertThat(site.run("document.activeElement.id")).isEqualTo("task");
+    site.click("Start from our code");
+    assertThat(site.run("editor.getValue()")).doesNotContain("// mine").contains("echo(request)");
+  }
+
+  @Test
+  void a_played_screen_runs_our_program_and_the_next_screen_continues_the_readers()
+      throws Exception {
+    tutorial.open("3b");
+    tutorial.write(site.run("current.solution") + "// mine\n");
+    site.run("workspace.markReached(['3b'])");
+    tutorial.open("drop-a-message");
+    assertThat(site.run("editor.getValue()")).doesNotContain("// mine");
+    tutorial.page().click("[data-message='n0:n2.0'] .lose");
+    tutorial.awaitCluster();
+    assertThat(site.text("#feedback")).as("the goal is about n1").startsWith("Not reached yet");
+    tutorial.page().click("[data-message='n0:n1.0'] .lose");
+    site.await("#feedback", "Goal reached");
+    tutorial.open("3c");
+    assertThat(site.run("editor.getValue()")).contains("// mine", "function sendReliably");
+  }
+
+  @Test
+  void the_solution_is_a_diff_against_the_readers_code() throws Exception {
+    tutorial.open("2");
+    tutorial.write(site.run("current.solution").replace("`${nodeId}-${count++}`", "myAttempt()"));
+    tutorial.page().click("#solve");
+    assertThat(tutorial.page().locator("#diff .cm-deletedLine").allInnerTexts())
+        .containsExactly("    const id = myAttempt();");
+    assertThat(tutorial.page().locator("#diff .cm-changedLine").allInnerTexts())
+        .containsExactly("    const id = `${nodeId}-${count++}`;");
+    tutorial.page().click("#solve");
+    assertThat(site.run("editor.getValue()")).contains("myAttempt()");
+  }
+
+  @Test
+  void a_played_screen_can_be_solved_with_the_keyboard() throws Exception {
+    tutorial.open("crash-a-node");
+    for (String action : new String[] {"Crash it", "Restart it"}) {
+      tabTo("n2");
+      site.browser.key("Enter");
+      tabTo(action);
+      site.browser.key("Enter");
+      tutorial.awaitCluster();
+    }
+    assertThat(site.text("#feedback")).startsWith("Goal reached");
+  }
+
+  private static void tabTo(String label) {
+    String isThere =
+        "document.activeElement.matches('button') && document.activeElement.textContent.startsWith(%s)";
+    for (int presses = 0; !site.run(isThere, label).equals("true"); presses++) {
+      assertThat(presses).as("presses of Tab to reach %s", label).isLessThan(60);
+      if (site.run("document.activeElement.id").equals("code")) {
+        site.browser.key("Escape");
+      }
+      site.browser.key("Tab");
+    }
+  }
+
+  @Test
+  void raft_nodes_show_their_roles_timers_and_logs() throws Exception {
+    tutorial.open("lose-a-write");
+    assertThat(site.text("#own .node.leader")).contains("n1", "term 1");
+    assertThat(tutorial.page().locator("#own .node.follower .timer").count()).isEqualTo(2);
+    assertThat(tutorial.page().locator("#own .node.leader .timer").count()).isZero();
+    String used =
+        "parseFloat(document.querySelector('[data-node=n2] circle').style.strokeDashoffset)";
+    double before = Double.parseDouble(site.run(used));
+    tutorial.next();
+    assertThat(Double.parseDouble(site.run(used)))
+        .as("the share of the timeout")
+        .isGreaterThan(before);
+
+    site.run("run.go([...run.view.choices, ...readMoves('cut~n2/ask~n1~write~[1,7]/all/all')])");
+    assertThat(tutorial.page().locator("#own .raft tbody tr").allTextContents())
+        .satisfiesExactly(
+            row -> assertThat(row).matches("n0follower1\\d+ ms0T1write 7"),
+            row -> assertThat(row).isEqualTo("n1leader1–1T1write 7, committed"),
+            row -> assertThat(row).matches("n2follower1\\d+ ms0"));
+  }
+}
