@@ -49,6 +49,9 @@ final class PageData {
   /** Above this many messages, only those near the focus time keep their bodies. */
   private static final int MAX_BODIES = 120_000;
 
+  /** Only this many messages near the focus time are named as in a trace. Others show their body. */
+  private static final int MAX_NAMES = 20_000;
+
   /** The timeline keeps at most this many lines of STDERR, near the focus time. */
   private static final int MAX_TIMED_LOG_LINES = 100_000;
 
@@ -246,6 +249,7 @@ final class PageData {
                 "isCopy", TracedMessage::isCopy));
     long before = all.stream().takeWhile(message -> message.sentNanos() < focusNanos).count();
     long first = Math.max(0, Math.min(before - MAX_BODIES / 2, all.size() - MAX_BODIES));
+    long firstNamed = Math.max(0, Math.min(before - MAX_NAMES / 2, all.size() - MAX_NAMES));
     List<Object> types = new ArrayList<>();
     List<Object> names = new ArrayList<>();
     List<Object> bodies = new ArrayList<>();
@@ -255,7 +259,8 @@ final class PageData {
       JsonNode body = JsonSummary.body(message.json());
       boolean hasRoom = bodies.size() >= first && bodies.size() < first + MAX_BODIES;
       types.add(JsonSummary.type(body));
-      names.add(hasRoom ? MessageText.of(body) : JsonSummary.type(body));
+      boolean isNamed = names.size() >= firstNamed && names.size() < firstNamed + MAX_NAMES;
+      names.add(isNamed ? MessageText.of(body) : "");
       bodies.add(hasRoom ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "");
       labels.add(hasRoom ? idLabel(body) : "");
     }

@@ -212,7 +212,7 @@ class Messages {
   isFound(message) {
     const { src, dest, body, sentNanos } = message;
     const { query } = this.filter;
-    const line = () => `${Format.moment(sentNanos)} ${src} → ${dest} ${message.name} ${this.fate(message)}`;
+    const line = () => `${Format.moment(sentNanos)} ${src} → ${dest} ${this.what(message)} ${this.fate(message)}`;
     return body.includes(query) || line().includes(query);
   }
 
@@ -289,7 +289,8 @@ class Messages {
 
   /** Adds a message: to the last line, if that says the same to others. */
   add(message, lines) {
-    const { body, src, dest, sentNanos, fate, isCopy, name: what } = message;
+    const { body, src, dest, sentNanos, fate, isCopy } = message;
+    const what = this.what(message);
     const way = wayOf(dest, [message]);
     const last = lines.at(-1);
     if (last?.state === fate && last.who === src && last.what === what && !isCopy && !message.isResent && !last.ways.some(({ to }) => to === dest)) {
@@ -310,6 +311,10 @@ class Messages {
       ways: [way],
       body: body || "This report does not include the message body.",
     });
+  }
+
+  what({ name, type, body }) {
+    return name || `${type} ${body}`;
   }
 
   fate({ dest, sentNanos, endNanos, fate, isCopy, isResent, idLabel }) {

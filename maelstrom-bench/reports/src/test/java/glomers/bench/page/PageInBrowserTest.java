@@ -315,11 +315,11 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.large(directory, 2_000, 5));
-    assertThat(searched("\"value\":1234}")).contains("2 events", "value:1234");
-    assertThat(searched("replicate entries:[key:5,value:1234]")).contains("2 events");
+    assertThat(searched("\"value\":1234}")).contains("2 events", "value=1234");
+    assertThat(searched("replicate entries=[{key=\"5\" value=1234}]")).contains("2 events");
     open(Pages.withTextEverywhere(directory, "hello"));
     assertThat(searched("dropped")).contains("1 event;", "n1 → n0");
-    assertThat(searched("n0 → n1 hello value:hello")).contains("1 event;", "arrived after");
+    assertThat(searched("n0 → n1 hello hello")).contains("1 event;", "arrived after");
   }
 
   @Test

@@ -3,6 +3,7 @@ package glomers.bench.play;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.page.Browser;
@@ -152,6 +153,32 @@ final class PlayPageTest {
   }
 
   @Test
+  void a_recorded_run_is_drawn_as_a_sequence_diagram_until_the_player_leaves_it()
+      throws InterruptedException {
+    List<String> arguments = List.of("--step", "flood");
+    Game flood =
+        new Game(
+            ProgramSource.of(
+                Nodes.programOf(BroadcastProgram::main, arguments.toArray(String[]::new))),
+            TestOptions.defaults("broadcast", 3),
+            arguments);
+    Choice ask = Choice.ask("n0", new Requests(flood.after(List.of()).plan()).next().getFirst());
+    Choice drop = Choice.about(Choice.Act.LOSE, flood.after(List.of(ask)).flying().getFirst().name());
+    String recording = Recording.encode(flood.after(List.of(ask, drop)).plan(), "");
+
+    after("run.go([], [], { recording: %s })".formatted(Json.line(recording)));
+    assertThat(browser.page().isVisible(".board")).isFalse();
+    click(".diagram li.cause");
+    assertThat(text(".diagram li.current")).contains("forward 1", "lost", "cause");
+    assertThat(browser.page().isVisible(".diagram g.current .cross")).isTrue();
+
+    click(".leave");
+    assertThat(browser.page().isVisible(".board")).isTrue();
+    assertThat(text("#upcoming")).contains("broadcast 1", "drop");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void the_url_encodes_the_run() throws InterruptedException {
     click(".call");
     click("[data-message='n0:n2.0'] .lose");
@@ -265,8 +292,8 @@ final class PlayPageTest {
   void the_timeline_shows_all_client_requests_and_counts_its_hidden_lines()
       throws InterruptedException {
     goToStep("gossip");
-    after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
     for (int i = 0; i < 6; i++) {
+      after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
       click(".wait");
       click(".all");
     }
