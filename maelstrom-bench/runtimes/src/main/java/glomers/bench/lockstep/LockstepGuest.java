@@ -178,7 +178,7 @@ final class LockstepGuest extends StreamGuest {
         case 'l' -> answer(pauseNanos(readText(length)));
         case 'r' ->
             throw new Unsupported(
-                "The bench cannot simulate %s in lockstep: %s %s"
+                "Cannot simulate %s in lockstep: %s %s"
                     .formatted(program, world.output().name(), readText(length)),
                 ALTERNATIVES);
         default -> {

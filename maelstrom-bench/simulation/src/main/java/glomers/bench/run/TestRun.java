@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -77,6 +78,7 @@ public final class TestRun {
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
   Map<String, String> waiting = Map.of();
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
+  final List<RunRecord.Violation> violations = new ArrayList<>();
   private OptionalDouble busyPart = OptionalDouble.empty();
   private Optional<RunRecord.Failure> failure = Optional.empty();
 
@@ -88,6 +90,7 @@ public final class TestRun {
   /** When the clients stop invoking operations. */
   long endNanos;
 
+  private boolean isFinalPhaseSkipped;
   private int completed;
   private int failures;
   private long messages;
@@ -123,7 +126,12 @@ public final class TestRun {
     if (plan.filter(Plan::hasAdaptiveDrops).isPresent()) {
       network.attributeLossesToPartitions();
     }
-    Services.attachAll(network, decisions);
+    // For processes too, the plans of earlier releases number all requests to seq-kv together.
+    boolean hasJointLags =
+        plan.stream()
+            .flatMap(one -> one.named(Set.of(Decisions.Kind.LAG)).stream())
+            .anyMatch(name -> name.subject().equals("seq-kv"));
+    Services.attachAll(network, decisions, !test.isSimulated() && !hasJointLags);
     this.workload = Workloads.create(options);
     network.observe(observer);
     network.observe(journal);
@@ -143,7 +151,7 @@ public final class TestRun {
     try {
       loop.run();
       adaptive.ifPresent(AdaptiveNemesis::end);
-      busyPart = busyPart.isPresent() ? busyPart : loop.busyPart();
+      busyPart = higher(busyPart, loop.busyPart());
       if (failure.isEmpty()) {
         cluster.checkAllAreUp(); // a node may have crashed after its last reply
       }
@@ -172,9 +180,13 @@ public final class TestRun {
         busyPart,
         isRecorded ? Optional.of(plan()) : test.plan(),
         cluster.logs(beganNanos),
-        List.of(),
+        List.copyOf(violations),
         blockedThreads,
         unresolved);
+  }
+
+  private static OptionalDouble higher(OptionalDouble one, OptionalDouble other) {
+    return one.orElse(-1) >= other.orElse(-1) ? one : other;
   }
 
   /**
@@ -267,8 +279,14 @@ public final class TestRun {
     }
   }
 
+  /** Lets the run end with its main phase. The recorded plan has no final phase either. */
+  public void skipFinalPhase() {
+    isFinalPhaseSkipped = true;
+  }
+
   /** Ends the main phase, and starts the final phase if there is one. */
   void mainPhaseDone() {
+    observer.mainPhaseEnds();
     Optional<FinalPhase> finalPhase =
         hasFinalPhase()
             ? workload
@@ -277,7 +295,8 @@ public final class TestRun {
             : Optional.empty();
     boolean requiresRecovery =
         hasFinalPhase() && options.load().recoveryDeadlineSeconds().isPresent();
-    if (finalPhase.isEmpty() && !requiresRecovery) {
+    boolean hasLateRetries = hasFinalPhase() && options.adversity().lateRetries() > 0;
+    if (finalPhase.isEmpty() && !requiresRecovery && !hasLateRetries) {
       nemesis.end();
       loop.stop();
       return;
@@ -288,10 +307,23 @@ public final class TestRun {
       network.statistics().endCounting();
     }
     endFaults();
+    Runnable finish = () -> startFinalPhase(finalPhase, requiresRecovery);
+    if (hasLateRetries) {
+      // A retry may be the first attempt to take effect, so a second recovery time follows.
+      loop.after(recoveryNanos(), () -> new LateRetries(this, finish).start(clients.recent()));
+    } else {
+      finish.run();
+    }
+  }
+
+  /** Performs the final reads after the recovery time, and ends the run. */
+  private void startFinalPhase(Optional<FinalPhase> finalPhase, boolean requiresRecovery) {
     if (!requiresRecovery) {
-      loop.after(
-          recoveryNanos(),
-          () -> readFinally(finalPhase.get(), clients.forFinalPhase(), loop::stop));
+      finalPhase.ifPresentOrElse(
+          reads ->
+              loop.after(
+                  recoveryNanos(), () -> readFinally(reads, clients.forFinalPhase(), loop::stop)),
+          loop::stop);
       return;
     }
     RecoveryPhase recovery = new RecoveryPhase(this, clients.forFinalPhase());
@@ -343,7 +375,7 @@ public final class TestRun {
   }
 
   private boolean hasFinalPhase() {
-    return test.plan().map(Plan::hasFinalPhase).orElse(true);
+    return !isFinalPhaseSkipped && test.plan().map(Plan::hasFinalPhase).orElse(true);
   }
 
   /** Returns the time since the clients started, or 0 before then. */
