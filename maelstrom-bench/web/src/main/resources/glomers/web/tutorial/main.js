@@ -10,7 +10,8 @@ function openScreen(screen) {
   history.replaceState(null, "", `#${screen.id}`);
   document.title = `${screen.title} · Tutorial · Gossip Glomers`;
   document.body.classList.toggle("played", isPlayed(screen));
-  byId("full-test").title = describeTest(screen.test);
+  // Outside the course's challenges, a screen without runs has a program that is too incomplete for the full test.
+  Object.assign(byId("full-test"), { title: describeTest(screen.test), hidden: !screen.test.challenge && screen.runs.length === 0 });
   notify();
   waitingFiles.clear();
   drawTask(screen);

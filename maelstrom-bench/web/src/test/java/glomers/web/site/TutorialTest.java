@@ -161,6 +161,14 @@ final class TutorialTest {
   }
 
   @Test
+  void the_full_test_is_offered_only_for_a_complete_raft() throws Exception {
+    tutorial.open("heartbeats");
+    assertThat(tutorial.page().isVisible("#full-test")).isFalse();
+    tutorial.open("election-restriction");
+    assertThat(tutorial.page().isVisible("#full-test")).isTrue();
+  }
+
+  @Test
   void raft_nodes_show_their_roles_timers_and_logs() throws Exception {
     tutorial.open("lose-a-write");
     assertThat(site.text("#own .node.leader")).contains("n1", "term 1");
