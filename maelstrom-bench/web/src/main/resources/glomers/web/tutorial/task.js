@@ -80,7 +80,7 @@ function drawTask(screen) {
     element("p", { class: "eyebrow" }, `${chapter.title} · ${chapterScreens.indexOf(screen) + 1} of ${chapterScreens.length}`),
     element("h1", {}, title),
     rendered("text", text),
-    examples,
+    messages.length > 0 ? examples : "",
     taskLinks(screen),
     element("div", { id: "goal" }, element("h2", {}, "Goal"), rendered("", goal)),
   );
