@@ -10,9 +10,15 @@ const feedbacks = new Map();
 function drawFeedback() {
   const { look = "", children = [] } = feedbacks.get(current) ?? {};
   const box = byId("feedback");
+  const { top, bottom } = box.getBoundingClientRect();
+  const isAwaited = box.className === "running" && top < innerHeight && bottom > 0;
   box.hidden = children.length === 0;
   box.className = look;
   redraw(box, children.filter(Boolean));
+  // A result is taller than the progress bar, so on a phone its hint would be out of view.
+  if (isAwaited) {
+    box.scrollIntoView({ block: "nearest" });
+  }
   byId("goal").classList.toggle("reached", isReached(current));
   byId("goal").querySelector("h2")?.replaceChildren(isReached(current) ? "Goal ✓" : "Goal");
 }

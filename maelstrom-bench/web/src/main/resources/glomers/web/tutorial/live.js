@@ -212,7 +212,8 @@ function useBench(worker, text) {
  */
 async function adoptBench(worker, text, shown) {
   useBench(worker, text);
-  isFollowingRun = true;
+  // The last message of a script's moves is rarely the cause, so the editor stays at the reader's code.
+  isFollowingRun = !Array.isArray(shown);
   if (Array.isArray(shown)) {
     await run.go(shown, [], clusterSettings(current));
   } else if (await run.go([], [], { ...clusterSettings(current), ...shown })) {

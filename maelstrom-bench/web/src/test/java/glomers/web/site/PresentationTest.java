@@ -151,6 +151,10 @@ final class PresentationTest {
       assertThat(site.run("byId('check').getBoundingClientRect().bottom <= innerHeight"))
           .isEqualTo("true");
     }
+    tutorial.check();
+    assertThat(tutorial.page().locator("#feedback .hint").boundingBox())
+        .as("the hint is above the toolbar")
+        .matches(hint -> hint.y + hint.height <= tutorial.page().locator("#toolbar").boundingBox().y);
   }
 
   @Test
