@@ -49,7 +49,9 @@ final class PageData {
   /** Above this many messages, only those near the focus time keep their bodies. */
   private static final int MAX_BODIES = 120_000;
 
-  /** Only this many messages near the focus time are named as in a trace. Others show their body. */
+  /**
+   * Only this many messages near the focus time are named as in a trace. Others show their body.
+   */
   private static final int MAX_NAMES = 20_000;
 
   /** The timeline keeps at most this many lines of STDERR, near the focus time. */

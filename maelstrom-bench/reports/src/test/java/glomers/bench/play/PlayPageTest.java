@@ -163,7 +163,8 @@ final class PlayPageTest {
             TestOptions.defaults("broadcast", 3),
             arguments);
     Choice ask = Choice.ask("n0", new Requests(flood.after(List.of()).plan()).next().getFirst());
-    Choice drop = Choice.about(Choice.Act.LOSE, flood.after(List.of(ask)).flying().getFirst().name());
+    Choice drop =
+        Choice.about(Choice.Act.LOSE, flood.after(List.of(ask)).flying().getFirst().name());
     String recording = Recording.encode(flood.after(List.of(ask, drop)).plan(), "");
 
     after("run.go([], [], { recording: %s })".formatted(Json.line(recording)));

@@ -154,7 +154,8 @@ final class PresentationTest {
     tutorial.check();
     assertThat(tutorial.page().locator("#feedback .hint").boundingBox())
         .as("the hint is above the toolbar")
-        .matches(hint -> hint.y + hint.height <= tutorial.page().locator("#toolbar").boundingBox().y);
+        .matches(
+            hint -> hint.y + hint.height <= tutorial.page().locator("#toolbar").boundingBox().y);
   }
 
   @Test
