@@ -260,7 +260,7 @@ async function checkGoal() {
   } else if (expects.length > 0) {
     attempt.fail("Goal not reached", ...describeFailure(screen, `None of the ${runs.length} runs has a wrong result.`, ["no-failure"]));
   } else {
-    const result = runs.length > 0 ? `The checker found no violation in ${Format.plural(runs.length, "run")}.` : "Your program passes the scenario. The cluster shows its end: select ← to go back.";
+    const result = runs.length > 0 ? `The checker found no violation in ${Format.plural(runs.length, "run")}.` : "Your program passes the scenario. The cluster shows how it ends.";
     const offer = screen.id === test.challenge && !workspace.passed.includes(screen.id) ? ` To pass challenge ${screen.id} of the course, select Full test.` : "";
     reach(paragraph(result, describeCost(outcomes.filter((_, index) => runs[index].limits)), offer));
   }
