@@ -7,6 +7,7 @@ import glomers.bench.checker.SetChecker;
 import glomers.bench.checker.SetChecker.StableValue;
 import glomers.bench.exchange.UserText;
 import glomers.bench.explain.MessageLog;
+import glomers.bench.explain.MessageText;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
@@ -48,6 +49,11 @@ final class PageData {
 
   /** Above this many messages, only those near the focus time keep their bodies. */
   private static final int MAX_BODIES = 120_000;
+
+  /**
+   * Only this many messages near the focus time are named as in a trace. Others show their body.
+   */
+  private static final int MAX_NAMES = 20_000;
 
   /** The timeline keeps at most this many lines of STDERR, near the focus time. */
   private static final int MAX_TIMED_LOG_LINES = 100_000;
@@ -247,7 +253,9 @@ final class PageData {
                 "isCopy", TracedMessage::isCopy));
     long before = all.stream().takeWhile(message -> message.sentNanos() < focusNanos).count();
     long first = Math.max(0, Math.min(before - MAX_BODIES / 2, all.size() - MAX_BODIES));
+    long firstNamed = Math.max(0, Math.min(before - MAX_NAMES / 2, all.size() - MAX_NAMES));
     List<Object> types = new ArrayList<>();
+    List<Object> names = new ArrayList<>();
     List<Object> bodies = new ArrayList<>();
     List<Object> labels = new ArrayList<>();
     Set<Long> resends = MessageLog.resends(all);
@@ -255,11 +263,13 @@ final class PageData {
       JsonNode body = JsonSummary.body(message.json());
       boolean hasRoom = bodies.size() >= first && bodies.size() < first + MAX_BODIES;
       types.add(JsonSummary.type(body));
+      boolean isNamed = names.size() >= firstNamed && names.size() < firstNamed + MAX_NAMES;
+      names.add(isNamed ? MessageText.of(body) : "");
       bodies.add(hasRoom ? UserText.cut(body.toString(), MAX_BODY_CHARS) : "");
       labels.add(hasRoom ? idLabel(body) : "");
     }
     columns.put("isResent", all.stream().<Object>map(one -> resends.contains(one.id())).toList());
-    columns.putAll(Map.of("type", types, "body", bodies, "idLabel", labels));
+    columns.putAll(Map.of("type", types, "name", names, "body", bodies, "idLabel", labels));
     return columns;
   }
 

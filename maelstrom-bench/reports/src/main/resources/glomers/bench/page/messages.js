@@ -42,7 +42,7 @@ class Messages {
     this.status = element("p", { class: "quiet", role: "status" });
     this.drawing = element("div", {});
     this.section.append(
-      element("p", {}, "Time runs downward. Expand a line to read its message. Red arrows are messages that never arrived, and dots are lines of STDERR."),
+      element("p", {}, "Time runs downward. Expand a line to read its message. A red cross marks a dropped message, and dots are lines of STDERR."),
       this.filters(),
       this.kinds(),
       this.types(),
@@ -289,9 +289,9 @@ class Messages {
 
   /** Adds a message: to the last line, if that says the same to others. */
   add(message, lines) {
-    const { body, src, dest, sentNanos, endNanos, fate, isCopy } = message;
+    const { body, src, dest, sentNanos, fate, isCopy } = message;
     const what = this.what(message);
-    const way = { to: dest, isMissed: isMissed(message), endNanos };
+    const way = wayOf(dest, [message]);
     const last = lines.at(-1);
     if (last?.state === fate && last.who === src && last.what === what && !isCopy && !message.isResent && !last.ways.some(({ to }) => to === dest)) {
       last.ways.push(way);
@@ -313,10 +313,8 @@ class Messages {
     });
   }
 
-  what({ type, body }) {
-    // Numbers of requests and of nodes' lives tell nobody anything.
-    const fields = body.replace(/"type":"[^"]*",?|,?"(msg_id|in_reply_to)":\d+|["{}]|@\w+/g, "").replace(/^,/, "");
-    return `${type} ${fields}`;
+  what({ name, type, body }) {
+    return name || `${type} ${body}`;
   }
 
   fate({ dest, sentNanos, endNanos, fate, isCopy, isResent, idLabel }) {

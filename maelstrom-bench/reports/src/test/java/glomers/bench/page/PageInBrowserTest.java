@@ -273,6 +273,20 @@ final class PageInBrowserTest {
   }
 
   @Test
+  void only_a_dropped_message_is_crossed_out_and_not_one_that_is_still_in_flight()
+      throws IOException, InterruptedException {
+    onDesktop();
+    open(Pages.withTextEverywhere(directory, "hello"));
+    browser.page().getByText("client messages").click();
+    browser.page().locator("#messages .flying").waitFor();
+    assertThat(browser.page().locator("#messages .cross").count()).isEqualTo(1);
+    assertThat(browser.page().locator("#messages li.amiss:has(details)").allInnerTexts())
+        .singleElement()
+        .asString()
+        .contains("n1 → n0", "hello hello", "dropped by partition");
+  }
+
+  @Test
   void a_message_can_be_expanded_by_mouse_touch_and_keyboard()
       throws IOException, InterruptedException {
     for (boolean isPhone : new boolean[] {false, true}) {
@@ -301,11 +315,11 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.large(directory, 2_000, 5));
-    assertThat(searched("\"value\":1234}")).contains("2 events", "value:1234");
-    assertThat(searched("replicate entries:[key:5,value:1234]")).contains("2 events");
+    assertThat(searched("\"value\":1234}")).contains("2 events", "value=1234");
+    assertThat(searched("replicate entries=[{key=\"5\" value=1234}]")).contains("2 events");
     open(Pages.withTextEverywhere(directory, "hello"));
     assertThat(searched("dropped")).contains("1 event;", "n1 → n0");
-    assertThat(searched("n0 → n1 hello value:hello")).contains("1 event;", "arrived after");
+    assertThat(searched("n0 → n1 hello hello")).contains("1 event;", "arrived after");
   }
 
   @Test
