@@ -105,8 +105,7 @@ record ChoiceLine(
           tokens.find() && text.substring(end, tokens.start()).matches("\\h*"),
           "has an unclosed quote");
       String token = tokens.group();
-      // Released files contain unquoted arguments such as #1.
-      if (token.matches(columns.getLast().contains("--") ? "#+" : "#.*")) {
+      if (token.matches(expectsValue(columns) ? "#+" : "#.*")) {
         break;
       }
       require(
@@ -120,6 +119,17 @@ record ChoiceLine(
 
     columns.removeIf(List::isEmpty);
     return columns;
+  }
+
+  /**
+   * Returns whether the next word is a path or an argument of the node. Released files contain such
+   * words unquoted even if they begin with #, so only a # by itself begins a comment there.
+   */
+  private static boolean expectsValue(List<List<String>> columns) {
+    List<String> column = columns.getLast();
+    return column.isEmpty()
+        ? columns.stream().filter(words -> !words.isEmpty()).count() == 1
+        : column.contains("--") || column.getLast().matches("--store|--nodes-file");
   }
 
   private static String unquoted(String word) {

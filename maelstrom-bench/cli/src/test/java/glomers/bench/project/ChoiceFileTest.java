@@ -108,6 +108,14 @@ final class ChoiceFileTest {
     assertThat(choose("3c | 'my node.py' #it's mine").options()).isEmpty();
   }
 
+  @Test
+  void an_unquoted_path_that_a_released_version_saved_is_not_a_comment() {
+    Path program = repository.write("#3-broadcast.py", "");
+    Choice choice = choose("3c | #3-broadcast.py --store #runs --simulate #mine\n#3d | old.py");
+    assertThat(choice.program().path()).isEqualTo(program);
+    assertThat(choice.options()).containsExactly("--store", "#runs", "--simulate");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"| 3c | 'my node.py' |", "'3C' | 'my node.py'"})
   void saving_replaces_the_line_of_the_challenge_however_it_is_written(String line) {
