@@ -42,6 +42,8 @@ final class SourceTree {
 
   private static final Pattern JVM_PACKAGE = Pattern.compile("/src/main/(java|kotlin|scala)/");
 
+  private static final Pattern RUN_FOLDER = Pattern.compile("\\d{8}T\\d{6}");
+
   private static final Pattern COMMENT = Pattern.compile("^\\s*(//|/?\\*|-- |[#%;])");
 
   private SourceTree() {}
@@ -93,7 +95,8 @@ final class SourceTree {
   }
 
   private static boolean holdsSources(Path directory) {
-    boolean isStore = Files.isSymbolicLink(directory.resolve("latest"));
+    // Skip the runs but not their store, which may also be a package of the learner.
+    boolean isRun = RUN_FOLDER.matcher(directory.getFileName().toString()).lookingAt();
     // Skip Maelstrom's demo nodes, because many learners unpack Maelstrom into their repository.
     boolean isMaelstrom =
         (directory.endsWith("demo") || directory.endsWith("doc"))
@@ -103,7 +106,7 @@ final class SourceTree {
             && Files.exists(directory.resolveSibling("tsconfig.json"));
     return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
         && !SKIPPED.contains(directory.getFileName().toString())
-        && !isStore
+        && !isRun
         && !isMaelstrom
         && !isCompiledTypeScript;
   }

@@ -194,6 +194,17 @@ final class CourseCommandTest {
   }
 
   @Test
+  void a_check_that_saves_no_run_repairs_the_gitignore_of_an_earlier_release() throws IOException {
+    solve("1", "Echo.java");
+    Path rules = Files.createDirectory(repository.resolve("store")).resolve(".gitignore");
+    Files.writeString(rules, "*\n");
+
+    assertThat(run("1 --no-quick --time-limit 1").status()).isZero();
+
+    assertThat(Files.readAllLines(rules)).contains("/latest").doesNotContain("*");
+  }
+
+  @Test
   void limits_apply_to_the_scenario_but_not_to_quick_runs() throws IOException {
     solve("3d", "Broadcast.java");
 
@@ -265,7 +276,7 @@ final class CourseCommandTest {
     BenchCli bench = run("1");
     assertThat(bench.out())
         .containsSubsequence("simulated in", "usage: node CHALLENGE", "needs arguments");
-    assertThat(repository.resolve("store/.gitignore")).hasContent("*");
+    assertThat(repository.resolve("store/.gitignore")).exists();
   }
 
   @Test

@@ -245,6 +245,17 @@ final class ProjectTest {
   }
 
   @Test
+  void the_watcher_detects_a_change_to_a_package_that_shares_its_folder_with_the_runs()
+      throws IOException {
+    repository.link("store/latest", Path.of("echo/20260101T120000.000"));
+    SourceWatcher watcher = repository.open("").watch(Optional.empty());
+    repository.write("store/echo/20260101T120000.000/page.js", "");
+    assertThat(watcher.hasChanged()).isFalse();
+    repository.write("store/store.go", "package store");
+    assertThat(watcher.hasChanged()).isTrue();
+  }
+
+  @Test
   void the_watcher_ignores_the_unchanged_output_of_a_recorded_build() {
     repository.write(ChoiceFile.NAME, "1 | build: tsc | run: node echo.js\n");
     Path output = repository.write("echo.js", "compiled");

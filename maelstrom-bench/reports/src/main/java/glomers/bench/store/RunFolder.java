@@ -76,11 +76,9 @@ public record RunFolder(Path path) {
    * @throws IOException if it cannot be created
    */
   public static RunFolder create(Path store, String workload) throws IOException {
-    boolean isNew = !Files.exists(store);
+
     Path parent = Files.createDirectories(store.resolve(workload));
-    if (isNew) {
-      Files.writeString(store.resolve(".gitignore"), "*\n"); // keeps runs out of git status
-    }
+    IgnoreFile.prepare(store);
     Path folder = createNew(parent, LocalDateTime.now().format(TIME));
     RunFolder made = at(folder);
     link(parent.resolve("latest"), folder.getFileName());

@@ -10,6 +10,7 @@ import glomers.bench.launch.Programs;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Project;
+import glomers.bench.store.IgnoreFile;
 import glomers.bench.suite.Challenge;
 import glomers.bench.suite.Course;
 import glomers.bench.terminal.CommandText;
@@ -79,6 +80,7 @@ public final class CourseCommand extends Subcommand {
   public Integer call() throws IOException {
     List<Challenge> challenges = Course.select(selector());
     validate(challenges.size() == 1);
+    flags.store().ifPresent(IgnoreFile::repair); // a check that passes saves no run
     Builder builder =
         new Builder(
             Programs.cacheFolder().resolve("programs"), line -> terminal.progress("  " + line));

@@ -1,0 +1,60 @@
+package glomers.bench.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The {@code .gitignore} of a store. It lists only what the bench writes, because a learner may
+ * keep a package named {@code store} in the same folder.
+ */
+public final class IgnoreFile {
+
+  private static final String NAME = ".gitignore";
+
+  private static final String RULES =
+      """
+      # The runs of maelstrom-bench. Git still sees every other file in this folder.
+      /.gitignore
+      /current
+      /latest
+      /*/latest
+      /*/[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9]*/
+      """;
+
+  /** Earlier releases wrote this rule, which hides the learner's own files too. */
+  private static final String RELEASED_RULES = "*\n";
+
+  private IgnoreFile() {}
+
+  /** Writes the file before a store's first run. A file that the user deletes stays deleted. */
+  static void prepare(Path store) throws IOException {
+    boolean hasRuns = Files.isSymbolicLink(store.resolve("latest"));
+    if (Files.exists(store.resolve(NAME))) {
+      repair(store);
+    } else if (!hasRuns && !isRepository(store)) {
+      Files.writeString(store.resolve(NAME), RULES);
+    }
+  }
+
+  /** Replaces the file that an earlier release wrote, and leaves any other file unchanged. */
+  public static void repair(Path store) {
+    Path file = store.resolve(NAME);
+    try {
+      if (file.toFile().length() == RELEASED_RULES.length()
+          && Files.readString(file).equals(RELEASED_RULES)
+          && !isRepository(store)) {
+        Files.writeString(file, RULES);
+      }
+    } catch (IOException e) {
+      System.err.printf(
+          "%s may hide your own files from Git, and the bench cannot replace it (%s). Delete it.%n",
+          file, e);
+    }
+  }
+
+  /** Returns whether a folder is the root of a repository, whose rules belong to the user. */
+  private static boolean isRepository(Path folder) {
+    return Files.exists(folder.resolve(".git"));
+  }
+}
