@@ -147,8 +147,8 @@ final class LearnerProgram {
 
   /**
    * Shrinks a seed's failing run, and returns its cause, its report, and the request that opens it
-   * in the live cluster. A run that cannot be shrunk, such as a message storm, is explained as it
-   * is, and has no {@code size}.
+   * in the live cluster. A run that cannot be shrunk is explained as it is, and has no {@code
+   * size}.
    */
   String shrink(long seed) {
     Result.Failure failure = run(seed, Runner.Listener.NONE).failures().getFirst();
