@@ -19,6 +19,7 @@
     <module>simulation</module>
     <module>runtimes</module>
     <module>reports</module>
+    <module>programs</module>
     <module>cli</module>
   </modules>
 

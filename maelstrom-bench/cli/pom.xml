@@ -48,6 +48,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-programs</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -61,6 +66,13 @@
     <dependency>
       <groupId>glomers</groupId>
       <artifactId>maelstrom-reports</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-programs</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -121,6 +121,28 @@ class ArchitectureTest {
     slices().matching("glomers.bench.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
+  @Test
+  void launching_only_reads_the_description_of_a_built_program() {
+    noClasses()
+        .that()
+        .resideInAPackage(below("bench.launch"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(below("bench.project"))
+        .check(CLASSES);
+  }
+
+  @Test
+  void finding_building_and_launching_do_not_depend_on_the_command_line() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(below("bench.project"), below("bench.launch"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(below("bench.cli"), below("bench.terminal"), "picocli..")
+        .check(CLASSES);
+  }
+
   private static void checkDeterministic(String... packages) {
     noClasses()
         .that()

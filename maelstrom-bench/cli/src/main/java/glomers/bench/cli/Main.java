@@ -17,6 +17,7 @@ import glomers.bench.cli.stored.MergeCommand;
 import glomers.bench.cli.stored.PlayCommand;
 import glomers.bench.cli.stored.ReportCommand;
 import glomers.bench.cli.stored.ServeCommand;
+import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
 import glomers.bench.project.ProjectException;
 import glomers.bench.suite.Course;
@@ -150,6 +151,7 @@ public final class Main implements Runnable {
         .setExecutionExceptionHandler((e, unused, parsed) -> {
           if (e instanceof UsageException
               || e instanceof ProjectException
+              || e instanceof LaunchException
               || e instanceof Guest.Unsupported) {
             ShutdownHook.blockIfTerminating();
             err.println(e.getMessage());

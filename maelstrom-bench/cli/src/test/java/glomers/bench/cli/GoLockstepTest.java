@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.json.Json;
 import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.node.Guest;
 import glomers.bench.project.Builder;
-import glomers.bench.project.GoSource;
+import glomers.bench.project.NamedFile;
+import glomers.bench.project.Target;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -244,9 +246,9 @@ final class GoLockstepTest {
         Files.writeString(
             folder.resolve("node.go"), "package main\n\nimport \"C\"\n\nfunc main() {}\n");
     assertThatThrownBy(() ->
-            new GoSource(source)
-                .buildForLockstep(new Builder(folder.resolve("cache"), _ -> {}), folder))
-        .isInstanceOf(GoSource.NoLockstep.class)
+            NamedFile.describe(
+                source, new Builder(folder.resolve("cache"), _ -> {}), Target.SIMULATION))
+        .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContaining("uses cgo");
   }
 

@@ -60,7 +60,7 @@ final class SwarmTest {
 
   @Test
   void the_command_line_of_a_configuration_parses_to_the_same_test_options() throws IOException {
-    var program = new TestedProgram(Path.of(swarm().replaceFirst(".* ", "")), new NodeOptions());
+    var program = new TestedProgram(Path.of(swarm().replaceFirst(".* ", "")), NodeOptions.DEFAULTS);
     var space =
         new SearchSpace(
             ProgramSource.of(new HubProgram()),

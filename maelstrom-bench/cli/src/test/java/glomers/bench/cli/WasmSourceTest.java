@@ -3,9 +3,9 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.cli.options.Programs;
+import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.NodeOptions;
-import glomers.bench.launch.Programs;
-import glomers.bench.project.Builder;
 import glomers.bench.project.WasmSource;
 import glomers.bench.run.SeedTest;
 import glomers.bench.search.SeedRun;
@@ -186,7 +186,7 @@ final class WasmSourceTest {
         }
         """;
     Path node = Files.writeString(folder.resolve("node.go"), source);
-    Path module = WasmSource.GO.compile(node, new Builder(folder.resolve("cache"), _ -> {}));
+    Path module = ((BuiltProgram.WebAssembly) WasmSource.GO.build(node).simulation()).module();
     for (Path program : List.of(node, module)) {
       assertThat(BenchCli.run(OPTIONS + program).out()).contains(" exited with status 3 ");
     }
@@ -240,7 +240,7 @@ final class WasmSourceTest {
           go func() { <-interrupts; os.Exit(1) }()
         }
         """);
-    SeedTest replay = Programs.replay(Programs.plan(RELEASED_PLAN), project, new NodeOptions());
+    SeedTest replay = Programs.replay(Programs.plan(RELEASED_PLAN), project, NodeOptions.DEFAULTS);
     assertThat(replay.program()).isInstanceOf(WasmProgram.class);
     assertThat(SeedRun.recorded(replay).verdict().reasons())
         .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));

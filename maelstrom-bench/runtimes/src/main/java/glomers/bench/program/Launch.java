@@ -2,6 +2,8 @@ package glomers.bench.program;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,12 @@ import java.util.stream.Collectors;
  */
 public record Launch(
     Path file, List<String> command, Optional<Path> directory, Map<String, String> environment) {
+
+  public Launch {
+    command = List.copyOf(command);
+    // The order of Map.copyOf differs between JVMs, and a traced node can see that order.
+    environment = Collections.unmodifiableMap(new HashMap<>(environment));
+  }
 
   /** Describes a file that starts by itself, or that the given words start. */
   public static Launch of(Path file, String... interpreter) {

@@ -6,7 +6,6 @@ import static glomers.bench.terminal.UsageException.requirePositive;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
-import glomers.bench.launch.Programs;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Project;
@@ -81,9 +80,7 @@ public final class CourseCommand extends Subcommand {
     List<Challenge> challenges = Course.select(selector());
     validate(challenges.size() == 1);
     flags.store().ifPresent(IgnoreFile::repair); // a check that passes saves no run
-    Builder builder =
-        new Builder(
-            Programs.cacheFolder().resolve("programs"), line -> terminal.progress("  " + line));
+    Builder builder = Builder.inUserCache(line -> terminal.progress("  " + line));
     Project project = new Project(directory.toAbsolutePath(), builder);
     if (save) {
       save(project, challenges);

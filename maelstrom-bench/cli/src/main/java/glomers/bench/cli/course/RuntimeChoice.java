@@ -2,42 +2,45 @@ package glomers.bench.cli.course;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.cli.options.TestFlags;
-import glomers.bench.launch.GoSimulation;
+import glomers.bench.cli.options.TestedProgram;
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.BuiltProgram.GoLockstep;
+import glomers.bench.launch.LaunchException;
+import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
-import glomers.bench.launch.Programs;
+import glomers.bench.launch.Tracing;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.project.Builder;
-import glomers.bench.project.GoSource;
 import glomers.bench.project.Program;
+import glomers.bench.project.Target;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
-import java.io.IOException;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Builds a solution and chooses how its nodes run: in a simulation if possible, and otherwise as
- * processes. It keeps {@code --bin} set to the file that reproduces a run of the chosen runtime.
+ * processes.
  */
 final class RuntimeChoice {
 
   private final Program program;
-  private final TestFlags flags;
+  private final List<String> arguments;
+  private final NodeOptions node;
   private final boolean needsSimulation;
   private final Builder builder;
   private final Terminal terminal;
   private final Consumer<String> notices;
 
-  /** The file that starts the program as a process; null until it is needed. */
-  private Path executable;
+  /** The build that the check is using; null before the first build. */
+  private BuiltProgram built;
 
   /**
    * Creates the choice.
@@ -47,45 +50,48 @@ final class RuntimeChoice {
    */
   RuntimeChoice(
       Program program,
-      TestFlags flags,
+      List<String> arguments,
+      NodeOptions node,
       boolean needsSimulation,
       Builder builder,
       Terminal terminal,
       Consumer<String> notices) {
     this.program = program;
-    this.flags = flags;
+    this.arguments = arguments;
+    this.node = node;
     this.needsSimulation = needsSimulation;
     this.builder = builder;
     this.terminal = terminal;
     this.notices = notices;
   }
 
-  /** Builds the program, except in Go, whose build depends on the runtime. */
-  void prepare() {
-    flags.bin =
-        program
-            .goSource()
-            .map(GoSource::path)
-            .orElseGet(() -> program.simulatedDirectly().orElse(executable()));
+  List<String> arguments() {
+    return arguments;
+  }
+
+  /** Returns the program that reproduces a run of the chosen runtime. */
+  TestedProgram tested() {
+    return TestedProgram.of(launcher());
   }
 
   /** Prefers tracing for a search in Go, because tracing finds more races than lockstep. */
-  void prepareSearch() {
-    if (program.goSource().isPresent() && Programs.canTrace()) {
-      flags.bin = executable();
-    }
+  NodeLauncher forSearch() {
+    return isInLockstep() && Tracing.isAvailable() ? build(Target.TRACING) : launcher();
   }
 
-  private Path executable() {
-    if (executable == null) {
-      try (var _ = new StageProgress(terminal, "build", "running")) {
-        executable =
-            needsSimulation && !TracedProgram.isSupported() && program.compilesToWebAssembly()
-                ? program.buildWebAssembly(builder)
-                : program.build(builder);
-      }
+  private boolean isInLockstep() {
+    return built.simulation() instanceof GoLockstep;
+  }
+
+  private NodeLauncher launcher() {
+    return new NodeLauncher(built, arguments, node);
+  }
+
+  private NodeLauncher build(Target target) {
+    try (var _ = new StageProgress(terminal, "build", "running")) {
+      built = program.build(builder, target);
     }
-    return executable;
+    return launcher();
   }
 
   /**
@@ -93,19 +99,16 @@ final class RuntimeChoice {
    * again with tracing, or with processes on a system without tracing.
    */
   Result simulateIfPossible(Function<ProgramSource, Result> check) {
-    NodeOptions node = flags.nodeOptions;
-    if (program.goSource().isEmpty()) {
-      return check.apply(load());
-    }
-    if (node.trace || node.preemption == PreemptionPolicy.ALWAYS && Programs.canTrace()) {
-      return check.apply(loadExecutable());
+    Target target = preferredTarget();
+    if (target == Target.TRACING || !program.hasLockstepBuild()) {
+      return check.apply(load(target));
     }
     try {
-      return check.apply(loadInLockstep());
+      return check.apply(build(target).simulate());
     } catch (Guest.Unsupported refusal) {
-      if (Programs.canTrace()) {
+      if (Tracing.isAvailable()) {
         notices.accept("  " + refusal.reason() + ", so the bench traces the executable.");
-        return check.apply(loadExecutable());
+        return check.apply(load(Target.TRACING));
       }
       if (needsSimulation) {
         throw refusal;
@@ -114,33 +117,43 @@ final class RuntimeChoice {
     }
   }
 
-  private ProgramSource loadInLockstep() {
-    var simulation = new GoSimulation(program.goSource().orElseThrow(), flags.nodeOptions);
-    try (var _ = new StageProgress(terminal, "build", "running")) {
-      return needsSimulation && !TracedProgram.isSupported()
-          ? simulation.inLockstepOrAsWebAssembly(builder)
-          : simulation.inLockstep(builder);
+  private Target preferredTarget() {
+    boolean alwaysPreempts = node.preemption() == PreemptionPolicy.ALWAYS;
+    if (node.traces() || alwaysPreempts && program.hasLockstepBuild() && Tracing.isAvailable()) {
+      return Target.TRACING;
     }
-  }
-
-  private ProgramSource loadExecutable() {
-    flags.bin = executable();
-    return load();
+    return needsSimulation && !TracedProgram.isSupported()
+        ? Target.SIMULATION_WITHOUT_TRACING
+        : Target.SIMULATION;
   }
 
   /** Loads the program for simulation if possible, and otherwise as processes. */
-  private ProgramSource load() {
+  private ProgramSource load(Target target) {
     try {
-      return Programs.load(flags.bin, flags.arguments, flags.nodeOptions);
-    } catch (Guest.Unsupported | UsageException e) {
+      return build(target).simulate();
+    } catch (Guest.Unsupported | LaunchException e) {
       if (needsSimulation) {
         throw e;
       }
-      Programs.requireProcessesAreOnlyWay(e);
-      return fallBack(
-          e instanceof Guest.Unsupported refusal ? refusal.reason() : e.getMessage(),
-          howToSimulate());
+      return fallBackWithoutTracing(e);
     }
+  }
+
+  /**
+   * Runs a program that the simulator has refused as processes, but only if this machine has no
+   * tracing. Processes can change the user's files, so elsewhere the user must ask for them.
+   */
+  private ProgramSource fallBackWithoutTracing(RuntimeException problem) {
+    String reason =
+        problem instanceof Guest.Unsupported refusal ? refusal.reason() : problem.getMessage();
+    if (!Tracing.isAvailable()) {
+      return fallBack(reason, howToSimulate());
+    }
+    throw problem instanceof Guest.Unsupported
+        ? new UsageException(
+            "%s. To run the nodes as processes, which can change your files, add --processes.",
+            reason)
+        : problem;
   }
 
   /** Lets a check switch to processes after it has begun, unless the user has ruled them out. */
@@ -156,11 +169,10 @@ final class RuntimeChoice {
 
     @Override
     public ProgramSource afterRefusal(Guest.Unsupported refusal) {
-      if (GoSource.at(flags.bin).isPresent()) {
+      if (isInLockstep()) {
         throw refusal; // the check starts again
       }
-      Programs.requireProcessesAreOnlyWay(refusal);
-      return fallBack(refusal.reason(), howToSimulate());
+      return fallBackWithoutTracing(refusal);
     }
   }
 
@@ -175,12 +187,8 @@ final class RuntimeChoice {
   }
 
   ProgramSource processes() {
-    flags.bin = executable();
-    try {
-      return Programs.processes(flags.bin);
-    } catch (IOException e) {
-      throw new UsageException("Cannot run %s: %s.", flags.bin, e.getMessage());
-    }
+    boolean isBuilt = built != null && built.process().isPresent();
+    return (isBuilt ? launcher() : build(Target.PROCESSES)).processes();
   }
 
   /** Returns the advice for a program that the simulator has refused on this machine. */

@@ -14,6 +14,9 @@ import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.engine.Clock;
+import glomers.bench.launch.LaunchException;
+import glomers.bench.launch.NodeLauncher;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.network.Packet;
 import glomers.bench.node.Guest;
@@ -73,8 +76,7 @@ final class SolutionCheck {
   /**
    * A program with its options.
    *
-   * @param flags the options from the choice file and the command line, with the program's
-   *     arguments
+   * @param flags the options from the choice file and the command line
    * @param given those of the options that describe a run
    */
   private record Solution(TestFlags flags, Settings given, RuntimeChoice runtime) {}
@@ -149,7 +151,7 @@ final class SolutionCheck {
           "  next          the course may tolerate this. Processes have no budget: "
               + command.commandAsProcesses(challenge.id()));
     }
-    if (solution.flags.arguments.isEmpty()
+    if (solution.runtime.arguments().isEmpty()
         && failure.run().map(SeedRun::record).filter(SolutionCheck::mayNeedArguments).isPresent()) {
       remarks.add(
           "  If the program needs arguments, add them after --, and record them with --save.");
@@ -166,7 +168,7 @@ final class SolutionCheck {
   }
 
   private FailureOutput output(Solution solution) {
-    return new FailureOutput(terminal, solution.flags.program(), solution.flags.store());
+    return new FailureOutput(terminal, solution.runtime.tested(), solution.flags.store());
   }
 
   private String nextSteps(Challenge challenge, boolean isSimulated) {
@@ -186,7 +188,7 @@ final class SolutionCheck {
 
   /** Searches with the challenge's faults and consistency model. */
   private int search(Challenge challenge, Solution solution) {
-    solution.runtime.prepareSearch();
+    NodeLauncher launcher = solution.runtime.forSearch();
     terminal.println("");
     boolean isStrict = solution.given.get(Setting.RULES).orElse(RuleSet.ALL) == RuleSet.ALL;
     terminal.println(
@@ -204,7 +206,10 @@ final class SolutionCheck {
             new ShardFlags());
     Validity validity =
         search.perform(
-            terminal, solution.flags, challenge.searchSettings().overriddenBy(solution.given));
+            terminal,
+            solution.flags,
+            challenge.searchSettings().overriddenBy(solution.given),
+            () -> launcher);
     return Subcommand.exitStatusOfMany(validity);
   }
 
@@ -258,7 +263,7 @@ final class SolutionCheck {
       solution = prepare(challenge, choice);
       run = new ChallengeRun(challenge, terminal, solution.flags, false);
       result = check(challenge, solution, run);
-    } catch (ProjectException | UsageException | Guest.Unsupported e) {
+    } catch (ProjectException | UsageException | LaunchException | Guest.Unsupported e) {
       if (printedOnce.add(e.getMessage())) {
         session.errors().println(e.getMessage());
       }
@@ -310,7 +315,7 @@ final class SolutionCheck {
             choice.reason().isEmpty() ? "" : ", " + choice.reason()));
   }
 
-  /** Combines the recorded options with those of the command line, and builds the program. */
+  /** Combines the recorded options with those of the command line. */
   private Solution prepare(Challenge challenge, Choice choice) {
     TestFlags flags;
     try {
@@ -328,22 +333,19 @@ final class SolutionCheck {
     Settings given = flags.given().overriddenBy(command.flags.given());
     // By default, a scenario with limits has only the first seed, which does not preempt threads.
     boolean hasOtherSeeds = command.flags.seed != null || command.flags.runs != null;
-    if (!challenge.limits().equals(Limits.NONE)
-        && hasOtherSeeds
-        && !command.deep
-        && !flags.isGiven("--preempt")) {
-      flags.nodeOptions.preemption = PreemptionPolicy.NEVER; // it would distort the latencies
-    }
+    boolean hasPreemption = flags.isGiven("--preempt") || command.flags.isGiven("--preempt");
     flags.overrideWith(command.flags);
-    flags.arguments =
+    NodeOptions node = flags.nodeOptions();
+    if (!challenge.limits().equals(Limits.NONE) && hasOtherSeeds && !command.deep && !hasPreemption) {
+      node = node.withPreemption(PreemptionPolicy.NEVER); // it would distort the latencies
+    }
+    List<String> arguments =
         command.nodeArguments().isEmpty() ? choice.arguments() : command.nodeArguments();
+    TestFlags.validateArguments(arguments);
     boolean needsSimulation = command.deep || flags.simulate && !command.processes;
     var runtime =
         new RuntimeChoice(
-            choice.program(), flags, needsSimulation, builder, terminal, this::printOnce);
-    runtime.prepare();
-    flags.simulate = true;
-    flags.validate();
+            choice.program(), arguments, node, needsSimulation, builder, terminal, this::printOnce);
     return new Solution(flags, given, runtime);
   }
 
@@ -370,7 +372,7 @@ final class SolutionCheck {
             new SeedTest(
                 TestFlags.resolve(settings, program.clock() == Clock.VIRTUAL).withSeed(seed),
                 program,
-                flags.arguments);
+                solution.runtime.arguments());
     List<Series> stages = new ArrayList<>();
     challenge
         .scenarios()

@@ -14,11 +14,11 @@ import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
 import glomers.bench.launch.NodeOptions;
-import glomers.bench.launch.Programs;
 import glomers.bench.network.Services;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.project.NamedFile;
 import glomers.bench.run.NodeFaults;
 import glomers.bench.runner.Policy;
 import glomers.bench.terminal.UsageException;
@@ -114,7 +114,7 @@ public final class TestFlags {
 
   @Spec CommandSpec spec;
 
-  @Mixin public NodeOptions nodeOptions = new NodeOptions();
+  @Mixin NodeFlags nodeFlags = new NodeFlags();
 
   @Option(names = "--store", paramLabel = "DIR", defaultValue = "store")
   public Path store;
@@ -170,8 +170,12 @@ public final class TestFlags {
             shrinkSeconds == null ? Policy.defaultShrinkSeconds(clock) : shrinkSeconds);
   }
 
+  public NodeOptions nodeOptions() {
+    return nodeFlags.options();
+  }
+
   public TestedProgram program() {
-    return new TestedProgram(bin, nodeOptions);
+    return new TestedProgram(bin, nodeOptions());
   }
 
   public boolean isGiven(String name) {
@@ -204,8 +208,8 @@ public final class TestFlags {
         : given.with(NODES, nodes(given));
   }
 
-  /** Checks the program, and the options that do not belong to {@link TestOptions}. */
-  public void validate() {
+  /** Rejects a mistyped option that has ended up among a node's arguments. */
+  public static void validateArguments(List<String> arguments) {
     // One command on the course's website contains an en dash instead of two hyphens. Maelstrom
     // silently treats such an option as an argument of the node.
     for (String argument : arguments) {
@@ -213,11 +217,16 @@ public final class TestFlags {
           !argument.matches("(?s)[–—−‐‑].*"),
           "'" + argument + "' begins with a typographic dash. Replace it with two hyphens.");
     }
+  }
+
+  /** Checks the program, and the options that do not belong to {@link TestOptions}. */
+  public void validate() {
+    validateArguments(arguments);
     require(bin != null, "--bin is missing. Set it to the node's program.");
     if (simulate) {
-      Programs.requireExists(bin);
+      NamedFile.requireExists(bin);
     } else {
-      Programs.requireRunnable(bin);
+      NamedFile.requireRunnable(bin);
     }
     requirePositive("--test-count", testCount);
     requirePositive("--runs", runs);

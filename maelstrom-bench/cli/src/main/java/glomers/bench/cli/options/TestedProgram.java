@@ -3,6 +3,7 @@ package glomers.bench.cli.options;
 import static glomers.bench.options.Setting.SEED;
 import static glomers.bench.options.Setting.WORKLOAD;
 
+import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.options.Settings;
 import glomers.bench.run.SeedTest;
@@ -19,6 +20,19 @@ import java.util.stream.Stream;
  * @param node the node options, which neither a test nor a plan records
  */
 public record TestedProgram(Path bin, NodeOptions node) {
+
+  /** Returns the program whose nodes a launcher starts. */
+  public static TestedProgram of(NodeLauncher launcher) {
+    return new TestedProgram(launcher.program().file(), launcher.options());
+  }
+
+  /** Returns the command that replays a plan. */
+  public String replayCommand(String subcommand, String plan) {
+    List<String> words =
+        new ArrayList<>(List.of(subcommand, "--bin", bin.toString(), "--plan", plan));
+    words.addAll(node.words());
+    return CommandText.of(words);
+  }
 
   /** Returns the {@code test} command of a run, with additional options. */
   public String testCommand(SeedTest test, String... more) {

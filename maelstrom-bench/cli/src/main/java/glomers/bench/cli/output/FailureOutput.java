@@ -158,7 +158,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   private Optional<List<String>> save(Shrunk shrunk, Path original) {
     Path folder = original.resolve("shrunk");
     String plan = folder.resolve(RunFolder.PLAN).toString();
-    String command = program.node().replayCommand("test", program.bin(), plan);
+    String command = program.replayCommand("test", plan);
     try {
       new RunFiles().keep(folder, command, shrunk.run(), shrunk.plan(), shrunk.takenAway());
     } catch (IOException e) {
@@ -167,8 +167,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     }
     List<String> lines = new ArrayList<>(closing(Optional.of(folder), command));
     if (shrunk.plan().clock() == Clock.VIRTUAL) {
-      lines.addFirst(
-          "  play          " + program.node().replayCommand("play", program.bin(), plan));
+      lines.addFirst("  play          " + program.replayCommand("play", plan));
     }
     return Optional.of(lines);
   }

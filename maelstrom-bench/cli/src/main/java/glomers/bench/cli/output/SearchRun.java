@@ -8,8 +8,8 @@ import static glomers.bench.options.Setting.NODE_COUNT;
 
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.TestFlags;
-import glomers.bench.launch.Programs;
-import glomers.bench.node.ProgramSource;
+import glomers.bench.cli.options.TestedProgram;
+import glomers.bench.launch.NodeLauncher;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.run.Validity;
@@ -24,6 +24,7 @@ import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A search as the user has specified it, for {@code swarm} and for a challenge's {@code --deep}.
@@ -55,14 +56,20 @@ public record SearchRun(
    * Performs the search, and prints its verdict and its failures.
    *
    * @param given the options that all runs share
+   * @param build builds the program, after the options have been validated
    */
-  public Validity perform(Terminal terminal, TestFlags flags, Settings given) {
+  public Validity perform(
+      Terminal terminal, TestFlags flags, Settings given, Supplier<NodeLauncher> build) {
     boolean isCounted = runs.isPresent() || seconds.isEmpty() && sharding.areGiven();
     int maxSeeds = runs.orElse(isCounted ? DEFAULT_RUNS : Integer.MAX_VALUE);
     int maxSeconds = seconds.orElse(isCounted ? Integer.MAX_VALUE : DEFAULT_SECONDS);
     boolean isComplete = seconds.isEmpty() && isCounted;
     long firstSeed = flags.seedOrNew();
-    SearchSpace space = space(flags, given);
+    Settings fixed = validated(given);
+    // Keep the nodes' files, because fsync is simulated only then. The search kills nodes only if
+    // it sees them call fsync.
+    NodeLauncher launcher = given.has(NEMESIS) ? build.get() : build.get().keepingFiles();
+    var space = new SearchSpace(launcher.simulate(), fixed, launcher.arguments());
     Probe probe = mode == SwarmSchedule.Mode.BROAD ? Probe.NONE : space.probe();
     Policy policy =
         Policy.SWEEP
@@ -71,7 +78,8 @@ public record SearchRun(
 
     var output =
         new SweepOutput(terminal, name(space, firstSeed, isComplete ? " --runs " + maxSeeds : ""));
-    output.expect(space.workload(), isComplete ? maxSeeds : 0, Limits.NONE, flags.program());
+    output.expect(
+        space.workload(), isComplete ? maxSeeds : 0, Limits.NONE, TestedProgram.of(launcher));
     output.announce(
         "random configurations of %s, starting at seed %d%s"
             .formatted(
@@ -107,8 +115,8 @@ public record SearchRun(
             String.join(" ", space.givenArguments()));
   }
 
-  /** Validates the given options, and loads the program. */
-  private static SearchSpace space(TestFlags flags, Settings given) {
+  /** Validates the given options, and returns the options that are fixed for every seed. */
+  private static Settings validated(Settings given) {
     // Each seed generates the node names.
     Settings fixed =
         given.get(NODES).map(names -> given.withDefault(NODE_COUNT, names.size())).orElse(given);
@@ -118,15 +126,6 @@ public record SearchRun(
     TestFlags.resolve(
         given.has(NODES) ? example : example.withDefault(NODE_COUNT, Math.clamp(nodesDown, 5, 999)),
         true);
-    // Keep the nodes' files, because fsync is simulated only then. The search kills nodes only if
-    // it sees them call fsync.
-    boolean wasGiven = flags.nodeOptions.keepFiles;
-    flags.nodeOptions.keepFiles |= !given.has(NEMESIS);
-    ProgramSource program = Programs.load(flags.bin, flags.arguments, flags.nodeOptions);
-    if (program.program().isPresent()) {
-      flags.nodeOptions.keepFiles =
-          wasGiven; // the option does not apply to an in-process Java node
-    }
-    return new SearchSpace(program, fixed, flags.arguments);
+    return fixed;
   }
 }

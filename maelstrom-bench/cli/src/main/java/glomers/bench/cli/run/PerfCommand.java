@@ -5,11 +5,11 @@ import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
-import glomers.bench.launch.Programs;
 import glomers.bench.launch.TemporaryFolder;
 import glomers.bench.perf.EmptyJvm;
 import glomers.bench.perf.Measurements;
 import glomers.bench.perf.Measurements.Program;
+import glomers.bench.project.NamedFile;
 import glomers.bench.run.Validity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,10 +50,10 @@ public final class PerfCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Programs.requireExecutable(bin);
+    NamedFile.requireExecutable(bin);
     require(
         nodes > 0 && messages > 0 && runs > 0, "--nodes, --messages and --runs must be positive.");
-    beside.forEach(Programs::requireExecutable);
+    beside.forEach(NamedFile::requireExecutable);
     List<Program> programs = new ArrayList<>(List.of(emptyJvm(), echoNode(bin)));
     programs.add(
         new Program("java -jar " + bin.getFileName(), false, JAVA, "-jar", bin.toString()));

@@ -2,12 +2,12 @@ package glomers.bench.cli.run;
 
 import static glomers.bench.terminal.UsageException.requirePositive;
 
+import glomers.bench.cli.options.NodeFlags;
+import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.FailureOutput;
-import glomers.bench.launch.NodeOptions;
-import glomers.bench.launch.Programs;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
@@ -42,7 +42,7 @@ public final class ShrinkCommand extends Subcommand {
   @Option(names = "--shrink-seconds", paramLabel = "SECONDS")
   Integer shrinkSeconds;
 
-  @Mixin NodeOptions node = new NodeOptions();
+  @Mixin NodeFlags node = new NodeFlags();
 
   public ShrinkCommand(Session session) {
     super(session);
@@ -51,7 +51,8 @@ public final class ShrinkCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     requirePositive("--shrink-seconds", shrinkSeconds);
-    SeedTest test = Programs.replay(Programs.plan(folder.resolve(RunFolder.PLAN)), bin, node);
+    SeedTest test =
+        Programs.replay(Programs.plan(folder.resolve(RunFolder.PLAN)), bin, node.options());
     int usual = test.isSimulated() ? Policy.DEFAULT_SHRINK_SECONDS : PROCESS_SECONDS;
     Policy policy =
         Policy.CHECK.shrinkingFor(OptionalInt.of(shrinkSeconds == null ? usual : shrinkSeconds));
@@ -64,7 +65,8 @@ public final class ShrinkCommand extends Subcommand {
               policy,
               Runner.Listener.NONE);
     }
-    var output = new FailureOutput(terminal, new TestedProgram(bin, node), Optional.empty());
+    var output =
+        new FailureOutput(terminal, new TestedProgram(bin, node.options()), Optional.empty());
     boolean isShrunk =
         result.failures().stream().anyMatch(failure -> output.shrinkStored(failure, folder));
 

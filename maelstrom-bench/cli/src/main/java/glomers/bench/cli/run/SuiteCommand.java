@@ -4,6 +4,7 @@ import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.cli.options.ParseErrors;
+import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
@@ -12,7 +13,7 @@ import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.cli.stored.LimitsCommand;
 import glomers.bench.exchange.UserText;
 import glomers.bench.flag.Flags;
-import glomers.bench.launch.Programs;
+import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.options.TestOptions;
@@ -157,9 +158,9 @@ public final class SuiteCommand extends Subcommand {
       TestOptions options = flags.read(seed);
       return new SeedTest(
           options,
-          Programs.load(flags.bin, flags.arguments, flags.nodeOptions, loaded),
+          Programs.forSimulation(flags.bin, flags.arguments, flags.nodeOptions()).simulate(loaded),
           flags.arguments);
-    } catch (UsageException | Guest.Unsupported e) {
+    } catch (UsageException | LaunchException | Guest.Unsupported e) {
       throw wrong(scenario, e.getMessage());
     }
   }

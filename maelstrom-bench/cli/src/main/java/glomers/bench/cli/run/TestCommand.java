@@ -5,6 +5,7 @@ import static glomers.bench.options.Setting.WORKLOAD;
 import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
@@ -16,7 +17,6 @@ import glomers.bench.cli.output.RunWatch;
 import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
-import glomers.bench.launch.Programs;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
@@ -75,7 +75,7 @@ public final class TestCommand extends Subcommand {
       require(flags.bin != null, "--plan needs --bin, the node's program.");
       Plan stored = Programs.plan(flags.plan);
       Plan plan = flags.arguments.isEmpty() ? stored : stored.withArguments(flags.arguments);
-      SeedTest test = Programs.replay(plan, flags.bin, flags.nodeOptions);
+      SeedTest test = Programs.replay(plan, flags.bin, flags.nodeOptions());
       return replaying.areGiven()
           ? Replay.run(test, replaying, terminal, session.arguments())
           : run(test, CommandText.of(session.arguments())).exitStatus();
@@ -112,7 +112,7 @@ public final class TestCommand extends Subcommand {
   private SeedTest test(TestOptions options) throws IOException {
     ProgramSource program =
         flags.simulate
-            ? Programs.load(flags.bin, flags.arguments, flags.nodeOptions)
+            ? Programs.load(flags.bin, flags.arguments, flags.nodeOptions())
             : Programs.processes(flags.bin);
     return new SeedTest(options, program, flags.arguments);
   }

@@ -2,11 +2,11 @@ package glomers.bench.cli.run;
 
 import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SweepOutput;
-import glomers.bench.launch.Programs;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
@@ -66,7 +66,8 @@ public final class TradeOffCommand extends Subcommand {
     for (String value : values) {
       List<String> arguments =
           Stream.concat(flags.arguments.stream(), Stream.of(option, value)).toList();
-      ProgramSource program = Programs.load(flags.bin, arguments, flags.nodeOptions, loaded);
+      ProgramSource program =
+          Programs.forSimulation(flags.bin, arguments, flags.nodeOptions()).simulate(loaded);
       program.diagnostic().filter(_ -> series.isEmpty()).ifPresent(this::print);
       series.add(
           Series.ofSeeds(

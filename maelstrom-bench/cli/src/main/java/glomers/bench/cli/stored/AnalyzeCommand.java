@@ -5,6 +5,7 @@ import static glomers.bench.terminal.UsageException.require;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.launch.LaunchException;
 import glomers.bench.options.TestOptions;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
@@ -72,7 +73,7 @@ public final class AnalyzeCommand extends Subcommand {
           TestFlags.parse(words.subList(words.indexOf("test") + 1, words.size()), true);
       return Optional.of(
           TestFlags.resolve(flags.given(), true).withSeed(run.results().path("seed").asLong(0)));
-    } catch (ParameterException | UsageException e) {
+    } catch (ParameterException | UsageException | LaunchException e) {
       return Optional.empty();
     }
   }

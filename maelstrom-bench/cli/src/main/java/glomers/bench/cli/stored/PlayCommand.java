@@ -2,16 +2,18 @@ package glomers.bench.cli.stored;
 
 import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.cli.options.NodeFlags;
+import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.RunFiles;
-import glomers.bench.launch.NodeOptions;
-import glomers.bench.launch.Programs;
 import glomers.bench.options.TestOptions;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.play.PlayServer;
+import glomers.bench.project.NamedFile;
 import glomers.bench.run.Plan;
 import glomers.bench.search.SeedRun;
 import glomers.bench.store.RunFolder;
@@ -73,7 +75,7 @@ public final class PlayCommand extends Subcommand {
       paramLabel = "NUM")
   int port = 8080;
 
-  @Mixin NodeOptions node = new NodeOptions();
+  @Mixin NodeFlags node = new NodeFlags();
 
   @Parameters(paramLabel = "ARG", arity = "0..*")
   List<String> arguments = new ArrayList<>();
@@ -115,7 +117,7 @@ public final class PlayCommand extends Subcommand {
   }
 
   private Playable playable(Path file, String name, Optional<Plan> opened) {
-    Programs.requireExists(file);
+    NamedFile.requireExists(file);
     TestFlags.requireWorkload(name);
     TestOptions options = TestOptions.defaults(name, nodeCount).withSeed(1);
     Optional<Plan> own = opened.filter(one -> one.options().workload().equals(name));
@@ -124,8 +126,8 @@ public final class PlayCommand extends Subcommand {
         own.map(one -> options.withNodes(one.options().nodes())).orElse(options),
         List.copyOf(arguments),
         commandLine ->
-            own.map(one -> Programs.loadFor(one, file, commandLine, node))
-                .orElseGet(() -> Programs.load(file, commandLine, node)),
+            own.map(one -> Programs.loadFor(one, file, commandLine, node.options()))
+                .orElseGet(() -> Programs.load(file, commandLine, node.options())),
         (played, run) -> keep(file, played, run));
   }
 
@@ -133,7 +135,7 @@ public final class PlayCommand extends Subcommand {
     try {
       RunFolder folder = RunFolder.create(store, played.options().workload());
       String saved = folder.path().resolve(RunFolder.PLAN).toString();
-      String command = node.replayCommand("test", file, saved);
+      String command = new TestedProgram(file, node.options()).replayCommand("test", saved);
       new RunFiles().keep(folder.path(), command, run, played, List.of());
       Map<String, String> kept = new LinkedHashMap<>();
       kept.put("Open the report", "/" + store.relativize(folder.path()) + "/");

@@ -1,2 +1,0 @@
-/** Turns the file that a user names into a program that the bench can simulate or start. */
-package glomers.bench.launch;

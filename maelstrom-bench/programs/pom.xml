@@ -1,0 +1,51 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>glomers</groupId>
+    <artifactId>maelstrom-bench-modules</artifactId>
+    <version>1.0.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>maelstrom-programs</artifactId>
+  <name>Maelstrom programs</name>
+  <description>Turns a learner's repository into nodes that the bench can run.</description>
+
+  <properties>
+    <!-- Many tests wait for a compiler. -->
+    <tests.perCore>3</tests.perCore>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-runtimes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-reports</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The tests of the command line use the temporary repositories too. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,184 @@
+package glomers.bench.project;
+
+import glomers.bench.json.Json;
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.BuiltProgram.WebAssembly;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A binary or example target of a Cargo package.
+ *
+ * @param directory the package's directory
+ * @param targetKind {@code bin} or {@code example}
+ * @param main the file with the {@code main} function
+ * @param features the features that the target requires
+ */
+record CargoProgram(
+    Path directory, String targetKind, String name, Path main, List<String> features)
+    implements Program {
+
+  private static final String INSTALLATION = "https://rustup.rs";
+
+  private static final Pattern THREADS =
+      Pattern.compile(
+          "\\bspawn\\s*\\(|\\bthread::(scope|Builder)|name = \"(tokio|async-std|smol|rayon|actix|threadpool|timer)\"");
+
+  /**
+   * Asks Cargo for the targets of the manifests among the given files.
+   *
+   * @param problems receives the error for each manifest that Cargo cannot read
+   */
+  static List<Program> findAll(List<Path> files, Builder builder, List<ProjectException> problems) {
+    List<Program> programs = new ArrayList<>();
+    Set<Path> described = new HashSet<>();
+    List<Path> manifests =
+        files.stream()
+            .filter(file -> file.endsWith("Cargo.toml"))
+            .sorted(Comparator.comparingInt(Path::getNameCount))
+            .toList();
+    for (Path manifest : manifests) {
+      if (described.contains(manifest)) {
+        continue; // a workspace member that Cargo has already described
+      }
+      try {
+        List<String> command = List.of("cargo", "metadata", "--no-deps", "--format-version=1");
+        JsonNode metadata =
+            Json.parse(builder.run(manifest.getParent(), command, Map.of(), INSTALLATION));
+        for (JsonNode member : metadata.path("packages")) {
+          Path path = Path.of(member.path("manifest_path").asString());
+          if (described.add(path)) {
+            programs.addAll(targets(path.getParent(), member));
+          }
+        }
+      } catch (ProjectException e) {
+        problems.add(e);
+      }
+    }
+    return programs;
+  }
+
+  private static List<Program> targets(Path directory, JsonNode member) {
+    List<Program> programs = new ArrayList<>();
+    for (JsonNode target : member.path("targets")) {
+      String kind = target.path("kind").path(0).asString();
+      if (kind.equals("bin") || kind.equals("example")) {
+        Path main = Path.of(target.path("src_path").asString()).normalize();
+        List<String> features =
+            target.path("required-features").valueStream().map(JsonNode::asString).toList();
+        programs.add(
+            new CargoProgram(directory, kind, target.path("name").asString(), main, features));
+      }
+    }
+    return programs;
+  }
+
+  private boolean isDefaultBinary() {
+    return main.equals(directory.resolve("src/main.rs"));
+  }
+
+  @Override
+  public Path path() {
+    return isDefaultBinary() ? directory : main;
+  }
+
+  @Override
+  public String kind() {
+    return "Rust";
+  }
+
+  @Override
+  public Optional<String> declaredName() {
+    return Optional.of(name);
+  }
+
+  @Override
+  public List<Path> sources() {
+    return main.endsWith("main.rs") ? modulesIn(main.getParent()) : List.of(main);
+  }
+
+  @Override
+  public List<Path> librarySources() {
+    return modulesIn(directory.resolve("src"));
+  }
+
+  private static List<Path> modulesIn(Path directory) {
+    return SourceTree.files(directory).stream()
+        .filter(file -> file.toString().endsWith(".rs"))
+        .filter(file -> !file.startsWith(directory.resolve("bin")))
+        .toList();
+  }
+
+  /** Builds with the debug profile, whose symbols let the simulator find races. */
+  @Override
+  public BuiltProgram build(Builder builder, Target target) {
+    if (target == Target.SIMULATION_WITHOUT_TRACING) {
+      Path module = buildWebAssembly(builder);
+      return BuiltProgram.simulatedOnly(module, new WebAssembly(module));
+    }
+    return Staleness.recordBuild(
+        this, BuiltProgram.executable(compile(builder, List.of())), builder);
+  }
+
+  /** Looks for threads in the workspace's sources, and for libraries that start threads. */
+  @Override
+  public boolean suitsWebAssembly() {
+    Path workspace =
+        SourceTree.nearestFile(directory, List.of("Cargo.lock"))
+            .map(Path::getParent)
+            .orElse(directory);
+    return Stream.concat(
+            Stream.of(workspace.resolve("Cargo.lock")),
+            SourceTree.files(workspace).stream().filter(file -> file.toString().endsWith(".rs")))
+        .noneMatch(file -> SourceTree.hasCode(file, THREADS));
+  }
+
+  private Path buildWebAssembly(Builder builder) {
+    try {
+      return buildForWasi(builder);
+    } catch (ProjectException e) {
+      throw new ProjectException(
+          "%s\nOn this system, simulation needs WebAssembly (rustup target add wasm32-wasip1), which has no threads and no tokio. To run the nodes as processes, leave out --simulate and --deep.",
+          e.getMessage());
+    }
+  }
+
+  Path buildForWasi(Builder builder) {
+    return compile(builder, List.of("--release", "--target", wasiTarget(directory, builder)));
+  }
+
+  /** Returns the installed Rust target for WASI preview 1, preferring the newer name. */
+  static String wasiTarget(Path directory, Builder builder) {
+    List<String> command = List.of("rustc", "--print", "sysroot");
+    Path targets = Path.of(builder.run(directory, command, Map.of(), INSTALLATION), "lib/rustlib");
+    boolean isOld = Files.isDirectory(targets.resolve("wasm32-wasi"));
+    boolean isNew = Files.isDirectory(targets.resolve("wasm32-wasip1"));
+    return isOld && !isNew ? "wasm32-wasi" : "wasm32-wasip1";
+  }
+
+  private Path compile(Builder builder, List<String> options) {
+    List<String> command = new ArrayList<>(List.of("cargo", "build", "--" + targetKind, name));
+    command.add("--message-format=json-render-diagnostics");
+    features.forEach(feature -> command.add("--features=" + feature));
+    command.addAll(options);
+    return builder
+        .run(directory, command, Map.of(), INSTALLATION)
+        .lines()
+        .filter(line -> line.startsWith("{"))
+        .map(line -> Json.parse(line).path("executable"))
+        .filter(JsonNode::isString)
+        .map(executable -> Path.of(executable.stringValue()))
+        .findFirst()
+        .orElseThrow(() -> new ProjectException("Cargo built no executable for %s.", main));
+  }
+}

@@ -1,0 +1,202 @@
+package glomers.bench.project;
+
+import glomers.bench.json.Json;
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.BuiltProgram.GoLockstep;
+import glomers.bench.launch.TemporaryFolder;
+import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.node.Guest;
+import glomers.bench.program.Launch;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Builds a Go program with the {@link GoOverlay}, using the toolchain that {@code go build} would
+ * use for it. All output goes to the cache.
+ */
+final class GoLockstepBuild {
+
+  private static final Pattern VERSION = Pattern.compile("go1\\.(\\d+)\\b");
+  private static final Pattern TAGS = Pattern.compile("(?:^|\\s)--?tags=(\\S+)");
+
+  private static final String CGO_PACKAGES =
+      "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
+
+  private final GoProgram program;
+  private final Path name;
+  private final Builder builder;
+  private final String version;
+  private final Path installedRoot;
+  private final Path moduleCache;
+  private final String userFlags;
+
+  /** Prepares the build of a program that messages and reproduce lines call by the given name. */
+  GoLockstepBuild(GoProgram program, Path name, Builder builder) {
+    this.name = name;
+    this.program = program;
+    this.builder = builder;
+    List<String> query = List.of("go", "env", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS");
+    String[] values = (program.runGo(builder, query, Map.of()) + "\n\n\n").split("\n", -1);
+    version = values[0];
+    installedRoot = Path.of(values[1]);
+    moduleCache = Path.of(values[2]);
+    userFlags = values[3];
+  }
+
+  /**
+   * Builds the program, and describes how to start its supervisor.
+   *
+   * @throws ProjectException if the program does not compile
+   * @throws Guest.Unsupported if only the ordinary build can succeed
+   */
+  BuiltProgram build() {
+    var overlay = new GoOverlay(supportedMinor());
+    Path folder = builder.directoryFor(installedRoot + version + overlay.definition());
+    Path executable = Path.of(builder.output(program.path()) + "-lockstep");
+    try {
+      requireNoCgo();
+      Path root = overlayableRoot(folder);
+      List<String> options =
+          List.of("-tags", tags(), "-overlay", writeOverlay(overlay, root, folder).toString());
+      program.runGo(
+          builder, goBuild(root, executable, options, program.targets()), variables(root));
+      // A later build must not replace the executable while its nodes run.
+      Path copy =
+          Files.copy(executable, TemporaryFolder.create().resolve(executable.getFileName()));
+      List<String> command = List.of(supervisor(root).toString(), copy.toString());
+      return BuiltProgram.simulatedOnly(
+          name, new GoLockstep(new Launch(name, command, Optional.empty(), Map.of())));
+    } catch (IOException | ProjectException e) {
+      requireCompiles();
+      throw refusal(
+          "it does not build with the bench's changes to Go (%s)"
+              .formatted(String.join(" ", e.getMessage().lines().limit(3).toList())));
+    }
+  }
+
+  private Guest.Unsupported refusal(String reason) {
+    return new Guest.Unsupported("Cannot simulate %s in lockstep: %s".formatted(name, reason));
+  }
+
+  /** Reports the program's own errors, without the bench's changes to Go. */
+  private void requireCompiles() {
+    try {
+      program.compile(builder);
+    } catch (ProjectException e) {
+      throw new ProjectException("%s does not compile. %s", name, e.getMessage());
+    }
+  }
+
+  private int supportedMinor() {
+    Matcher number = VERSION.matcher(version);
+    int minor = number.lookingAt() ? Integer.parseInt(number.group(1)) : 0;
+    if (minor < GoOverlay.OLDEST_MINOR || minor > GoOverlay.NEWEST_MINOR) {
+      throw refusal(
+          "that needs Go 1.%d to 1.%d, and this is %s"
+              .formatted(GoOverlay.OLDEST_MINOR, GoOverlay.NEWEST_MINOR, version));
+    }
+    return minor;
+  }
+
+  /**
+   * Rejects C code, whose threads and clocks the overlay cannot control. Building without cgo is
+   * not enough, because some libraries then compile to a stub that fails at run time.
+   */
+  private void requireNoCgo() {
+    List<String> command =
+        new ArrayList<>(List.of("go", "list", "-e", "-deps", "-f", CGO_PACKAGES));
+    command.addAll(program.targets());
+    Optional<String> user = program.runGo(builder, command, Map.of()).strip().lines().findFirst();
+    if (user.isPresent()) {
+      throw refusal("the package " + user.get() + " uses cgo");
+    }
+  }
+
+  /**
+   * Returns the Go installation under a name that accepts an overlay. Go rejects overlays in the
+   * module cache, which is where {@code GOTOOLCHAIN} downloads a toolchain to.
+   */
+  private Path overlayableRoot(Path folder) throws IOException {
+    if (!installedRoot.startsWith(moduleCache)) {
+      return installedRoot;
+    }
+    Path link = Files.createDirectories(folder).resolve("goroot");
+    try {
+      return Files.createSymbolicLink(link, installedRoot);
+    } catch (FileAlreadyExistsException e) {
+      return link;
+    }
+  }
+
+  /** Returns the overlay's index, which is written last so that it is never incomplete. */
+  private Path writeOverlay(GoOverlay overlay, Path root, Path folder) throws IOException {
+    Path index = folder.resolve(root.equals(installedRoot) ? "overlay.json" : "linked.json");
+    if (Files.exists(index)) {
+      return index;
+    }
+    Map<String, String> replacements = new TreeMap<>();
+    overlay
+        .apply(root)
+        .forEach((file, text) ->
+            replacements.put(
+                root.resolve("src").resolve(file).toString(),
+                write(folder.resolve(file), text).toString()));
+    return write(index, Json.tree(Map.of("Replace", replacements)).toString());
+  }
+
+  private Path supervisor(Path root) {
+    String source = GoOverlay.supervisor();
+    Path folder = builder.directoryFor(source);
+    Path executable = folder.resolve("supervisor");
+    if (!Files.exists(executable)) {
+      write(folder.resolve("supervisor.go"), source);
+      // Another check must not start a half-written executable.
+      Path draft = folder.resolve("draft-" + ProcessHandle.current().pid());
+      Map<String, String> variables = variables(root);
+      // The settings of the user's module do not apply to this program.
+      variables.putAll(Map.of("GO111MODULE", "off", "GOFLAGS", "-buildvcs=false"));
+      List<String> command = goBuild(root, draft, List.of(), List.of("supervisor.go"));
+      builder.run(folder, command, variables, GoProgram.INSTALLATION);
+      draft.toFile().renameTo(executable.toFile());
+    }
+    return executable;
+  }
+
+  private List<String> goBuild(Path root, Path output, List<String> options, List<String> targets) {
+    String go = root.equals(installedRoot) ? "go" : root.resolve("bin/go").toString();
+    // The overlay tells the program's own files from libraries by their absolute paths.
+    List<String> start =
+        List.of(go, "build", "-buildvcs=false", "-trimpath=false", "-o", output.toString());
+    return Stream.of(start, options, targets).flatMap(List::stream).toList();
+  }
+
+  private Map<String, String> variables(Path root) {
+    Map<String, String> variables = new HashMap<>(Map.of("CGO_ENABLED", "0"));
+    if (!root.equals(installedRoot)) {
+      variables.putAll(Map.of("GOROOT", root.toString(), "GOTOOLCHAIN", "local"));
+    }
+    return variables;
+  }
+
+  /** Returns the build tags. They include those in {@code GOFLAGS}, which the option overrides. */
+  private String tags() {
+    Matcher given = TAGS.matcher(userFlags);
+    return given.find() ? "faketime," + given.group(1) : "faketime";
+  }
+
+  private Path write(Path file, String text) {
+    return builder.write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,152 @@
+package glomers.bench.project;
+
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.BuiltProgram.InProcess;
+import glomers.bench.launch.NodeLauncher;
+import glomers.bench.program.Launch;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+
+/** Inspects, writes and starts jars. */
+final class Jars {
+
+  /** The home directory of the Java that runs the bench. */
+  static final Path OWN_JAVA_HOME = Path.of(System.getProperty("java.home"));
+
+  /** These options suit one of many small processes, and keep the JVM's messages off STDOUT. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:-UsePerfData",
+          "-XX:+DisplayVMOutputToStderr");
+
+  private static final String CORE = "glomers/core/";
+
+  private Jars() {}
+
+  /** Returns whether a file opens as a jar. An executable jar begins as a script does. */
+  static boolean isJar(Path file) {
+    try (var _ = new JarFile(file.toFile())) {
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns the main class that the manifest of a jar or of a class folder names. */
+  static Optional<String> mainClass(Path program) {
+    try {
+      return Optional.ofNullable(manifest(program))
+          .map(manifest -> manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Manifest manifest(Path program) throws IOException {
+    if (Files.isDirectory(program)) {
+      try (InputStream in = Files.newInputStream(program.resolve(JarFile.MANIFEST_NAME))) {
+        return new Manifest(in);
+      }
+    }
+    try (JarFile jar = new JarFile(program.toFile())) {
+      return jar.getManifest();
+    }
+  }
+
+  /**
+   * Returns whether a jar holds a program that is not built on {@code maelstrom-core}, and must
+   * therefore run in a JVM of its own.
+   */
+  private static boolean needsOwnJvm(Path file) throws IOException {
+    Optional<String> main = mainClass(file).map(name -> name.replace('.', '/') + ".class");
+    if (main.isEmpty() || Files.isDirectory(file)) {
+      return false;
+    }
+    try (var classPath = new URLClassLoader(new URL[] {file.toUri().toURL()}, null)) {
+      return classPath.findResource(main.get()) != null
+          && classPath.findResource(CORE + "runtime/Nodes.class") == null
+          && !refersToCore(file);
+    }
+  }
+
+  private static boolean refersToCore(Path file) throws IOException {
+    try (JarFile jar = new JarFile(file.toFile())) {
+      for (JarEntry entry : jar.stream().filter(it -> it.getName().endsWith(".class")).toList()) {
+        byte[] bytes = jar.getInputStream(entry).readAllBytes();
+        if (new String(bytes, StandardCharsets.ISO_8859_1).contains(CORE + "runtime/")) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  /** Describes a jar, or a class folder with a manifest. */
+  static BuiltProgram describe(Path file, Target target) {
+    Launch launch = launch(SourceTree.real(file));
+    try {
+      if (target.isOrdinaryProcess() || needsOwnJvm(file)) {
+        return BuiltProgram.traced(file, launch, false);
+      }
+    } catch (IOException e) {
+      throw NodeLauncher.cannotSimulate(file, e.getMessage());
+    }
+    String main =
+        mainClass(file)
+            .orElseThrow(
+                () -> NodeLauncher.cannotSimulate(file, "its manifest names no Main-Class"));
+    return new BuiltProgram(
+        file, Optional.of(launch).filter(_ -> !Files.isDirectory(file)), new InProcess(file, main));
+  }
+
+  /** Describes how to start a jar: by its own launcher if it has one, or on the bench's Java. */
+  private static Launch launch(Path jar) {
+    return Script.startsItself(jar)
+        ? Launch.of(jar)
+        : launch(jar, OWN_JAVA_HOME, List.of("-jar", jar.toString()));
+  }
+
+  static Launch launch(Path file, Path javaHome, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(javaHome.resolve("bin/java").toString()));
+    command.addAll(JVM_OPTIONS);
+    command.addAll(arguments);
+    return new Launch(file, command, Optional.empty(), Map.of());
+  }
+
+  /** Returns a jar without classes, whose manifest refers to a class path. */
+  static byte[] referringTo(List<Path> classPath, String mainClass) {
+    Manifest manifest = new Manifest();
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    attributes.put(Attributes.Name.MAIN_CLASS, mainClass);
+    attributes.put(
+        Attributes.Name.CLASS_PATH,
+        classPath.stream().map(it -> it.toUri().toString()).collect(Collectors.joining(" ")));
+    var bytes = new ByteArrayOutputStream();
+    try {
+      new JarOutputStream(bytes, manifest).close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+}

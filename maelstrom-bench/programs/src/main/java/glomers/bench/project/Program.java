@@ -1,0 +1,48 @@
+package glomers.bench.project;
+
+import glomers.bench.launch.BuiltProgram;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A node program in a learner's repository. */
+public sealed interface Program
+    permits GoProgram, CargoProgram, JvmProgram, FileProgram, RecordedProgram, UnbuiltProgram {
+
+  /** Returns the absolute path of the directory or file by which a user selects this program. */
+  Path path();
+
+  /** Returns the kind of program, such as "Go". */
+  String kind();
+
+  /**
+   * Builds the program with its language's own tools.
+   *
+   * @throws ProjectException with the compiler's messages, if the build fails
+   * @throws glomers.bench.node.Guest.Unsupported if the program cannot be built for the target
+   */
+  BuiltProgram build(Builder builder, Target target);
+
+  /** Returns whether simulation needs a build of its own, for lockstep, which cannot be traced. */
+  default boolean hasLockstepBuild() {
+    return false;
+  }
+
+  /** Returns whether the program is expected to work as WebAssembly, which has no threads. */
+  default boolean suitsWebAssembly() {
+    return false;
+  }
+
+  /** Returns the source files that belong to this program alone. */
+  List<Path> sources();
+
+  /** Returns the source files that the program may share with other programs. */
+  default List<Path> librarySources() {
+    return List.of();
+  }
+
+  /** Returns the name that a manifest gives the program, in addition to its path. */
+  default Optional<String> declaredName() {
+    return Optional.empty();
+  }
+}

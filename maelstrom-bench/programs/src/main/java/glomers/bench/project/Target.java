@@ -1,0 +1,21 @@
+package glomers.bench.project;
+
+/** The use for which a program is built. Most programs have one build that serves all of them. */
+public enum Target {
+  /** Running as processes. */
+  PROCESSES,
+
+  /** Simulation at the system call level. */
+  TRACING,
+
+  /** The fastest simulation. Building fails for a Go program that cannot run in lockstep. */
+  SIMULATION,
+
+  /** Like {@link #SIMULATION}, but with WebAssembly for Go and Rust in place of tracing. */
+  SIMULATION_WITHOUT_TRACING;
+
+  /** Returns whether the node runs as the process that Maelstrom would start. */
+  boolean isOrdinaryProcess() {
+    return this == PROCESSES || this == TRACING;
+  }
+}

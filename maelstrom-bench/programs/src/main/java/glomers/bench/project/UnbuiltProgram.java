@@ -1,0 +1,94 @@
+package glomers.bench.project;
+
+import glomers.bench.launch.BuiltProgram;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A program in a language that the bench does not build by itself. It competes with the other
+ * candidates, so that the bench asks for its commands instead of checking some other program.
+ *
+ * @param path the source file with the entry point
+ */
+record UnbuiltProgram(Path path, List<Path> librarySources) implements Program {
+
+  private record Language(String name, String usualBuild) {}
+
+  private static final Map<String, Language> LANGUAGES =
+      Map.ofEntries(
+          Map.entry("c", new Language("C", "make")),
+          Map.entry("cc", new Language("C++", "make")),
+          Map.entry("cpp", new Language("C++", "make")),
+          Map.entry("clj", new Language("Clojure", "lein uberjar")),
+          Map.entry("cs", new Language("C#", "dotnet build")),
+          Map.entry("erl", new Language("Erlang", "rebar3 escriptize")),
+          Map.entry("ex", new Language("Elixir", "mix escript.build")),
+          Map.entry("fs", new Language("F#", "dotnet build")),
+          Map.entry("hs", new Language("Haskell", "cabal build")),
+          Map.entry("kt", new Language("Kotlin", "make")),
+          Map.entry("ml", new Language("OCaml", "dune build")),
+          Map.entry("scala", new Language("Scala", "sbt assembly")),
+          Map.entry("swift", new Language("Swift", "swift build")),
+          Map.entry("zig", new Language("Zig", "zig build")));
+
+  private static final Pattern MAIN =
+      Pattern.compile(
+          "\\b[mM]ain\\s*(\\(|::|=|\\[)|@main\\b|EntryPoint|extends \\w*App|^let \\(\\) =");
+
+  static boolean isSource(Path file) {
+    return LANGUAGES.containsKey(SourceTree.extension(file));
+  }
+
+  /** Returns whether a source file is neither a script nor part of a Maven or Gradle module. */
+  static boolean needsCommands(Path file) {
+    return isSource(file) && Script.shebang(file).isEmpty() && JvmProgram.moduleOf(file).isEmpty();
+  }
+
+  /** Finds the entry points in the languages of which at least one file uses the protocol. */
+  static List<Program> findAll(List<Path> files) {
+    List<Path> sources = files.stream().filter(UnbuiltProgram::needsCommands).toList();
+    Set<Path> speakers =
+        sources.stream().filter(SourceTree::mentionsProtocol).collect(Collectors.toSet());
+    List<Path> mains = sources.stream().filter(UnbuiltProgram::isEntryPoint).toList();
+    return mains.stream()
+        .map(main ->
+            new UnbuiltProgram(
+                main,
+                sources.stream()
+                    .filter(file -> SourceTree.extension(file).equals(SourceTree.extension(main)))
+                    .filter(file -> file.equals(main) || !mains.contains(file))
+                    .toList()))
+        .filter(program -> program.librarySources.stream().anyMatch(speakers::contains))
+        .map(Program.class::cast)
+        .toList();
+  }
+
+  private static boolean isEntryPoint(Path file) {
+    return SourceTree.stem(file).matches("Program|[mM]ain") || SourceTree.hasCode(file, MAIN);
+  }
+
+  private Language language() {
+    return LANGUAGES.get(SourceTree.extension(path));
+  }
+
+  @Override
+  public String kind() {
+    return language().name;
+  }
+
+  @Override
+  public BuiltProgram build(Builder builder, Target target) {
+    throw new ProjectException(
+        "The bench does not know how to build %s programs. %s",
+        kind(), ChoiceFile.adviceOnCommands(language().usualBuild));
+  }
+
+  @Override
+  public List<Path> sources() {
+    return List.of(path);
+  }
+}
