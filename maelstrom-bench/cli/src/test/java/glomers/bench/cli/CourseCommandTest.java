@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.project.Repository;
 import glomers.bench.suite.Challenge;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
@@ -202,6 +203,15 @@ final class CourseCommandTest {
     assertThat(run("1 --no-quick --time-limit 1").status()).isZero();
 
     assertThat(Files.readAllLines(rules)).contains("/latest").doesNotContain("*");
+  }
+
+  @Test
+  @Tag("thorough")
+  void a_node_that_lacks_a_module_gets_the_remedy() throws IOException {
+    Repository.assumeInstalled("python3");
+    Files.writeString(repository.resolve("echo.py"), "import no_such_wire\nprint('echo_ok')\n");
+    assertThat(run("1 --no-shrink").out())
+        .contains("The module no_such_wire is missing", "PYTHONPATH");
   }
 
   @Test

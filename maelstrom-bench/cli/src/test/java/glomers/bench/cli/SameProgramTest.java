@@ -55,9 +55,12 @@ final class SameProgramTest {
         <modelVersion>4.0.0</modelVersion>
         <groupId>example</groupId> <artifactId>%s</artifactId> <version>1</version>
         <properties>
-          <maven.compiler.source>17</maven.compiler.source>
-          <maven.compiler.target>17</maven.compiler.target>
+          <maven.compiler.release>%d</maven.compiler.release>
+          <maven.compiler.enablePreview>true</maven.compiler.enablePreview>
         </properties>
+        <build><plugins><plugin>
+          <artifactId>maven-compiler-plugin</artifactId> <version>3.16.0</version>
+        </plugin></plugins></build>
         %s
       </project>
       """;
@@ -81,6 +84,16 @@ final class SameProgramTest {
             from .words import word
             sys.exit('[%s %s %s]' % (os.path.basename(sys.prefix), word, ','.join(sys.argv[1:])))
             """);
+      }
+    },
+    PYTHON_WITH_MODULE_IN_ROOT("python3", ".venv") {
+      @Override
+      void write(Repository repository) throws Exception {
+        PYTHON.write(repository);
+        Path root = repository.root();
+        Files.move(root.resolve("nodes/words.py"), root.resolve("words.py"));
+        String node = Files.readString(root.resolve("nodes/echo.py"));
+        repository.write("nodes/echo.py", node.replace(".words", "words"));
       }
     },
     NODE_JS("node26", "v26") {
@@ -142,15 +155,16 @@ final class SameProgramTest {
         String modules = "<modules><module>node</module><module>library</module></modules>";
         String dependency =
             "<groupId>example</groupId><artifactId>library</artifactId><version>1</version>";
-        repository.write("pom.xml", POM.formatted("all", "<packaging>pom</packaging>" + modules));
+        repository.write("pom.xml", pom("all", "<packaging>pom</packaging>" + modules));
         repository.write(".mvn/jvm.config", QUICK_JVM);
-        repository.write("library/pom.xml", POM.formatted("library", ""));
+        repository.write("library/pom.xml", pom("library", ""));
         repository.write(
             "node/pom.xml",
-            POM.formatted(
+            pom(
                 "node",
                 "<dependencies><dependency>" + dependency + "</dependency></dependencies>"));
-        writeModules(repository);
+        // A primitive type in a pattern is a preview feature, which only the library uses.
+        writeModules(repository, "(Object) 1 instanceof int _ ? \"library\" : \"\"");
       }
     },
     GRADLE("gradle", "java") {
@@ -162,8 +176,12 @@ final class SameProgramTest {
         repository.write("library/build.gradle", "plugins { id 'java' }");
         repository.write(
             "node/build.gradle",
-            "plugins { id 'java' }\ndependencies { implementation project(':library') }");
-        writeModules(repository);
+            """
+            plugins { id 'application' }
+            application { applicationDefaultJvmArgs = ['-Dword=library', '-XX:+UseParallelGC'] }
+            dependencies { implementation project(':library') }
+            """);
+        writeModules(repository, "System.getProperty(\"word\")");
       }
     },
     GO("go", "go") {
@@ -246,9 +264,14 @@ final class SameProgramTest {
           .formatted(interpreter);
     }
 
-    private static void writeModules(Repository repository) {
+    private static String pom(String artifact, String content) {
+      return POM.formatted(artifact, Runtime.version().feature(), content);
+    }
+
+    private static void writeModules(Repository repository, String word) {
       repository.write("node/src/main/java/example/Echo.java", JAVA_NODE);
-      repository.write("library/src/main/java/library/Library.java", JAVA_LIBRARY);
+      repository.write(
+          "library/src/main/java/library/Library.java", JAVA_LIBRARY.replace("\"library\"", word));
     }
   }
 

@@ -6,16 +6,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
  * A program, with the evidence about which challenges it solves.
  *
  * @param label the challenges that the program's name refers to
- * @param handled the topics whose messages its source code mentions
+ * @param handled the topics whose replies its source code mentions
+ * @param received the topics whose requests its own source code mentions
  * @param isRetired whether its name marks it as superseded
  */
-record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boolean isRetired) {
+record Candidate(
+    Program program,
+    Optional<Label> label,
+    Set<Topic> handled,
+    Set<Topic> received,
+    boolean isRetired) {
 
   private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
   private static final Pattern REGISTER_WRITE = Pattern.compile("[\"']w[\"']");
@@ -30,6 +37,8 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
     NONE,
     /** The name refers to another part of the same topic. */
     OTHER_PART,
+    /** The source code mentions the topic's request, but not its reply. */
+    REQUEST,
     /** The source code mentions the topic's messages. */
     MESSAGES,
     /** The name refers to the topic. */
@@ -42,24 +51,34 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   static Candidate of(Program program, String name) {
     boolean isRetired = Label.isRetired(name);
     if (Label.namesOtherWorkload(name)) {
-      return new Candidate(program, Optional.empty(), Set.of(), isRetired);
+      return new Candidate(program, Optional.empty(), Set.of(), Set.of(), isRetired);
     }
-    Set<Topic> own = handledIn(program.sources());
+    String source = lowerCaseText(program.sources());
+    Set<Topic> own = topicsIn(source, Topic::isHandledBy);
+    Set<Topic> received = topicsIn(source, Topic::isReceivedBy);
     Optional<Label> label = Label.of(name, own);
     if (!own.isEmpty()) {
       // Ignore a name that contradicts the source code, such as "echo" for a broadcast node.
-      return new Candidate(program, label.filter(it -> own.contains(it.topic())), own, isRetired);
+      Optional<Label> confirmed =
+          label.filter(it -> own.contains(it.topic()) || received.contains(it.topic()));
+      return new Candidate(program, confirmed, own, received, isRetired);
     }
     // A shared library may define the messages of all topics, so use it only if neither the name
     // nor the program's own source identifies a topic.
-    Set<Topic> shared = label.isPresent() ? Set.of() : handledIn(program.librarySources());
-    return new Candidate(program, label, shared, isRetired);
+    Set<Topic> shared =
+        label.isPresent()
+            ? Set.of()
+            : topicsIn(lowerCaseText(program.librarySources()), Topic::isHandledBy);
+    return new Candidate(program, label, shared, received, isRetired);
   }
 
-  private static Set<Topic> handledIn(List<Path> files) {
-    String source = SourceTree.text(files).toLowerCase(Locale.ROOT);
+  private static String lowerCaseText(List<Path> files) {
+    return SourceTree.text(files).toLowerCase(Locale.ROOT);
+  }
+
+  private static Set<Topic> topicsIn(String source, BiPredicate<Topic, String> isMentioned) {
     Set<Topic> topics = EnumSet.allOf(Topic.class);
-    topics.removeIf(topic -> !topic.isHandledBy(source));
+    topics.removeIf(topic -> !isMentioned.test(topic, source));
     // Maelstrom's list-append workload has the same messages as challenge 6, but never writes.
     if (LIST_APPEND.matcher(source).find() && !REGISTER_WRITE.matcher(source).find()) {
       topics.remove(Topic.TRANSACTIONS);
@@ -87,6 +106,18 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
     return files.stream().anyMatch(file -> SourceTree.hasCode(file, pattern));
   }
 
+  /** Returns whether the program is a generator or tool that its toolchain does not build. */
+  boolean isBuildHelper() {
+    return program.isExcludedFromBuild() && !speaksProtocol();
+  }
+
+  /** Returns the candidates that their toolchain does not rank below another of them. */
+  static List<Candidate> preferred(List<Candidate> equals) {
+    return equals.stream()
+        .filter(it -> equals.stream().noneMatch(other -> it.program.yieldsTo(other.program)))
+        .toList();
+  }
+
   /** Returns whether neither the name nor the source code points to any challenge. */
   boolean isBlank() {
     return label.isEmpty() && handled.isEmpty();
@@ -95,7 +126,10 @@ record Candidate(Program program, Optional<Label> label, Set<Topic> handled, boo
   Match match(String challenge) {
     Topic topic = Topic.of(challenge);
     if (label.isEmpty() || label.get().topic() != topic) {
-      return handled.contains(topic) ? Match.MESSAGES : Match.NONE;
+      if (handled.contains(topic)) {
+        return Match.MESSAGES;
+      }
+      return received.contains(topic) ? Match.REQUEST : Match.NONE;
     }
     List<String> parts = label.get().parts();
     return parts.isEmpty()

@@ -23,9 +23,15 @@ import tools.jackson.databind.JsonNode;
  * @param targetKind {@code bin} or {@code example}
  * @param main the file with the {@code main} function
  * @param features the features that the target requires
+ * @param isDefaultRun whether the package's {@code default-run} names this target
  */
 record CargoProgram(
-    Path directory, String targetKind, String name, Path main, List<String> features)
+    Path directory,
+    String targetKind,
+    String name,
+    Path main,
+    List<String> features,
+    boolean isDefaultRun)
     implements Program {
 
   private static final String INSTALLATION = "https://rustup.rs";
@@ -76,8 +82,10 @@ record CargoProgram(
         Path main = Path.of(target.path("src_path").asString()).normalize();
         List<String> features =
             target.path("required-features").valueStream().map(JsonNode::asString).toList();
-        programs.add(
-            new CargoProgram(directory, kind, target.path("name").asString(), main, features));
+        String name = target.path("name").asString();
+        boolean isDefaultRun =
+            kind.equals("bin") && name.equals(member.path("default_run").asString(""));
+        programs.add(new CargoProgram(directory, kind, name, main, features, isDefaultRun));
       }
     }
     return programs;
@@ -100,6 +108,14 @@ record CargoProgram(
   @Override
   public Optional<String> declaredName() {
     return Optional.of(name);
+  }
+
+  @Override
+  public boolean yieldsTo(Program other) {
+    return !isDefaultRun
+        && other instanceof CargoProgram sibling
+        && sibling.isDefaultRun
+        && sibling.directory.equals(directory);
   }
 
   @Override

@@ -32,12 +32,6 @@ record ChoiceFile(Path path) {
     return line.program().map(path::resolveSibling).orElse(path).normalize();
   }
 
-  /** Returns the sentence that asks for the commands of a program. */
-  static String adviceOnCommands(String usualBuild) {
-    return "Record how to build and start your program in %s, with a line like this:\n  CHALLENGE | build: %s | run: PATH/TO/EXECUTABLE"
-        .formatted(NAME, usualBuild);
-  }
-
   /** Returns the line that applies to a challenge. */
   Optional<ChoiceLine> line(String challenge) {
     List<ChoiceLine> entries = entries();
@@ -105,7 +99,8 @@ record ChoiceFile(Path path) {
     }
   }
 
-  private static String quote(String word) {
+  /** Quotes a word, if necessary, for this file or for a shell. */
+  static String quote(String word) {
     return word.matches("[\\w./=,@%+-][\\w./:=,@%+-]*") && !word.matches("(?i)(build|run):.*")
         ? word
         : "'" + word.replace("'", "'\"'\"'") + "'";

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Program>> tested) {
 
   /** Matches the test commands of a repository to the candidates. */
-  static Evidence in(Path root, List<Candidate> candidates) {
+  static Evidence in(Path root, List<Candidate> found, List<TestLine> lines) {
+    List<Candidate> candidates = found.stream().filter(it -> !it.isBuildHelper()).toList();
     List<Program> programs = candidates.stream().map(Candidate::program).toList();
     Map<TestLine, List<Program>> tested = new LinkedHashMap<>();
-    TestLine.findAll(SourceTree.filesIfFew(root))
-        .forEach(line -> tested.put(line, line.programsAmong(programs, root)));
+    lines.forEach(line -> tested.put(line, line.programsAmong(programs, root)));
     return new Evidence(root, candidates, tested);
   }
 
@@ -29,9 +29,18 @@ record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Progra
    * programs, it returns both, so that the user decides.
    */
   List<Choice> best(String challenge) {
-    List<Choice> current =
-        bestOf(challenge, candidates.stream().filter(it -> !it.isRetired()).toList());
-    return current.isEmpty() ? bestOf(challenge, candidates) : current;
+    List<Candidate> current = candidates.stream().filter(it -> !it.isRetired()).toList();
+    List<Choice> choices = bestOf(challenge, current);
+    if (!choices.isEmpty()) {
+      return choices;
+    }
+    // Beside a current solution of another part, a retired program must be named after this part.
+    boolean isSuperseded = current.stream().anyMatch(it -> it.match(challenge) != Match.NONE);
+    return bestOf(
+        challenge,
+        candidates.stream()
+            .filter(it -> !isSuperseded || it.match(challenge) == Match.PART)
+            .toList());
   }
 
   private List<Choice> bestOf(String challenge, List<Candidate> candidates) {
@@ -42,20 +51,21 @@ record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Progra
             .orElse(Match.NONE);
     List<Candidate> matching =
         candidates.stream()
-            .filter(it -> it.match(challenge) == best && best.compareTo(Match.MESSAGES) >= 0)
+            .filter(it -> it.match(challenge) == best && best.compareTo(Match.REQUEST) >= 0)
             .toList();
     List<Candidate> documented =
         candidates.stream().filter(it -> !linesAbout(it, challenge).isEmpty()).toList();
     List<Candidate> agreed = matching.stream().filter(documented::contains).toList();
     List<Candidate> chosen;
     if (documented.isEmpty()) {
-      chosen = best == Match.PART ? matching : withLaterVersions(matching, challenge, candidates);
+      List<Candidate> preferred = Candidate.preferred(matching);
+      chosen = best == Match.PART ? preferred : withLaterVersions(preferred, challenge, candidates);
     } else if (best.compareTo(Match.MESSAGES) <= 0) {
-      chosen = documented;
+      chosen = Candidate.preferred(documented);
     } else if (agreed.isEmpty()) {
       chosen = Stream.concat(documented.stream(), matching.stream()).toList();
     } else {
-      chosen = agreed;
+      chosen = Candidate.preferred(agreed);
     }
     return chosen.stream().map(candidate -> choice(candidate, challenge)).toList();
   }
@@ -103,11 +113,11 @@ record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Progra
     List<TestLine> lines = linesAbout(candidate, challenge);
     String reason;
     if (lines.isEmpty()) {
-      boolean isNamed = candidate.match(challenge) != Match.MESSAGES;
+      boolean isNamed = candidate.match(challenge).compareTo(Match.MESSAGES) > 0;
       reason = isNamed ? "chosen by its name" : "chosen by the messages that it handles";
     } else {
       TestLine line = lines.getFirst();
-      reason = "tested in %s:%d".formatted(root.relativize(line.file()), line.number());
+      reason = line.asReason(root);
       reason +=
           line.startScript(candidate.program(), root)
               .map(it -> " through " + root.relativize(it))

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * A Go main package, or one of several files with a {@code main} function in the same directory.
  *
  * @param path the package's directory, or the file with the {@code main} function
+ * @param isExcludedFromBuild whether {@code go list} ignores the file because of a build constraint
  */
-record GoProgram(Path path, List<Path> sources) implements Program {
+record GoProgram(Path path, List<Path> sources, boolean isExcludedFromBuild) implements Program {
 
   private static final Pattern MAIN_PACKAGE = Pattern.compile("(?m)^\\uFEFF?package main\\b");
   private static final Pattern MAIN_FUNCTION = Pattern.compile("(?m)^func main\\s*\\(");
@@ -53,7 +54,7 @@ record GoProgram(Path path, List<Path> sources) implements Program {
     for (Path main : mains) {
       String constraint = constraint(main);
       if (built.contains(main) && isPackage) {
-        programs.add(new GoProgram(directory, built));
+        programs.add(new GoProgram(directory, built, false));
       } else if (built.contains(main)
           || !constraint.isEmpty() && !PLATFORM.matcher(constraint).find()) {
         Stream<Path> helpers =
@@ -62,7 +63,9 @@ record GoProgram(Path path, List<Path> sources) implements Program {
                 .filter(file ->
                     built.contains(file)
                         || constraint(file).equals(constraint) && !constraint.isEmpty());
-        programs.add(new GoProgram(main, Stream.concat(Stream.of(main), helpers).toList()));
+        programs.add(
+            new GoProgram(
+                main, Stream.concat(Stream.of(main), helpers).toList(), !built.contains(main)));
       }
     }
     return programs;
@@ -103,7 +106,10 @@ record GoProgram(Path path, List<Path> sources) implements Program {
         .filter(program -> program.path().equals(path))
         .map(GoProgram.class::cast)
         .findFirst()
-        .orElse(isPackage ? new GoProgram(directory, files) : new GoProgram(path, List.of(path)));
+        .orElse(
+            isPackage
+                ? new GoProgram(directory, files, false)
+                : new GoProgram(path, List.of(path), false));
   }
 
   static boolean isSource(Path file) {

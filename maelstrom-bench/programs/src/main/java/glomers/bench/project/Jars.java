@@ -5,14 +5,19 @@ import glomers.bench.launch.BuiltProgram.InProcess;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.program.Launch;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +27,9 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Inspects, writes and starts jars. */
 final class Jars {
@@ -37,6 +44,9 @@ final class Jars {
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
           "-XX:+DisplayVMOutputToStderr");
+
+  private static final Pattern COLLECTOR =
+      Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
 
   private static final String CORE = "glomers/core/";
 
@@ -100,6 +110,24 @@ final class Jars {
     }
   }
 
+  /** Returns whether the compiler has marked a class in a jar or folder as a preview (JVMS 4.1). */
+  static boolean usesPreviewFeatures(Path entry) {
+    try (FileSystem jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry);
+        Stream<Path> files = Files.walk(jar == null ? entry : jar.getPath("/"))) {
+      for (Path file : files.filter(it -> it.toString().endsWith(".class")).toList()) {
+        try (var in = new DataInputStream(Files.newInputStream(file))) {
+          in.skipNBytes(Integer.BYTES); // the magic number
+          if (in.readUnsignedShort() == ClassFile.PREVIEW_MINOR_VERSION) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (IOException | ProviderNotFoundException e) {
+      return false; // a class path may name a folder that the build has not created
+    }
+  }
+
   /** Describes a jar, or a class folder with a manifest. */
   static BuiltProgram describe(Path file, Target target) {
     Launch launch = launch(SourceTree.real(file));
@@ -128,6 +156,9 @@ final class Jars {
   static Launch launch(Path file, Path javaHome, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of(javaHome.resolve("bin/java").toString()));
     command.addAll(JVM_OPTIONS);
+    if (arguments.stream().anyMatch(COLLECTOR.asMatchPredicate())) {
+      command.removeIf(COLLECTOR.asMatchPredicate()); // the JVM refuses two collectors
+    }
     command.addAll(arguments);
     return new Launch(file, command, Optional.empty(), Map.of());
   }

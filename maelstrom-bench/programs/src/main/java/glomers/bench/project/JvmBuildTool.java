@@ -33,7 +33,7 @@ enum JvmBuildTool {
           root, command, Map.of("JAVA_HOME", javaHome.toString()), "https://maven.apache.org");
       String dependencies = SourceTree.text(module.resolve(CLASS_PATH_FILE)).strip();
       String classPath = module.resolve("target/classes") + File.pathSeparator + dependencies;
-      return Result.of(javaHome, classPath, configuration);
+      return Result.of(javaHome, classPath, List.of(), root);
     }
   },
 
@@ -61,7 +61,8 @@ enum JvmBuildTool {
       Map<String, String> environment = Map.of("JAVA_HOME", javaHome(configuration).toString());
       builder.run(root, command, environment, "https://gradle.org/install");
       List<String> lines = SourceTree.text(report).lines().toList();
-      return Result.of(Path.of(lines.getFirst()), lines.getLast(), configuration);
+      return Result.of(
+          Path.of(lines.getFirst()), lines.get(1), lines.subList(2, lines.size()), root);
     }
   };
 
@@ -85,11 +86,13 @@ enum JvmBuildTool {
   /** What a JVM needs to run a compiled module. */
   record Result(Path javaHome, List<Path> classPath, List<String> jvmOptions) {
 
-    private static Result of(Path javaHome, String classPath, String configuration) {
-      return new Result(
-          javaHome,
-          Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList(),
-          Stream.of("--enable-preview").filter(configuration::contains).toList());
+    private static Result of(Path javaHome, String classPath, List<String> options, Path root) {
+      List<Path> entries = Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
+      List<String> jvmOptions = new ArrayList<>(options);
+      if (entries.stream().filter(it -> it.startsWith(root)).anyMatch(Jars::usesPreviewFeatures)) {
+        jvmOptions.add("--enable-preview");
+      }
+      return new Result(javaHome, entries, jvmOptions);
     }
   }
 

@@ -27,7 +27,8 @@ record Label(Topic topic, List<String> parts) {
   private static final Pattern OTHER_WORKLOAD =
       Pattern.compile("\\b(datomic|list append|g ?set|pn ?counter)\\b");
 
-  private static final Pattern RETIRED = Pattern.compile("\\b(archived?|old|backup|deprecated)\\b");
+  private static final Pattern RETIRED =
+      Pattern.compile("\\b(archived?|old|backup|deprecated|obsolete|abandoned)\\b");
 
   /** The words in the titles of the challenges. The first matching entry is used. */
   private static final List<Title> TITLES =

@@ -33,6 +33,16 @@ public sealed interface Program
     return false;
   }
 
+  /** Returns whether the toolchain leaves this program out unless its file is named. */
+  default boolean isExcludedFromBuild() {
+    return false;
+  }
+
+  /** Returns whether the toolchain would run the other program if it had to choose between them. */
+  default boolean yieldsTo(Program other) {
+    return isExcludedFromBuild() && !other.isExcludedFromBuild();
+  }
+
   /** Returns the source files that belong to this program alone. */
   List<Path> sources();
 

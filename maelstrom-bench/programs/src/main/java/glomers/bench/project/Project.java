@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,23 +27,26 @@ public final class Project {
   private final Map<List<Candidate>, Evidence> evidence = new HashMap<>();
   private final List<ProjectException> problems = new ArrayList<>();
 
+  /** The test commands in the repository; null until they are needed. */
+  private List<TestLine> testLines;
+
   /** Opens the repository that contains a directory. */
   public Project(Path workingDirectory, Builder builder) {
     this.workingDirectory = real(workingDirectory);
-    this.root = rootOf(this.workingDirectory);
+    this.root = rootOf(this.workingDirectory).orElse(this.workingDirectory);
     this.choiceFile = ChoiceFile.in(root);
     this.builder = builder;
   }
 
-  private static Path rootOf(Path directory) {
+  /** Returns the root of the repository or build that contains a directory. */
+  static Optional<Path> rootOf(Path directory) {
     // A repository of dotfiles in the home directory is not the learner's project.
     Path home = Path.of(System.getProperty("user.home"));
     return SourceTree.ancestors(directory)
         .filter(it -> Files.exists(ChoiceFile.in(it).path()) || Files.exists(it.resolve(".git")))
         .findFirst()
         .filter(found -> !found.equals(home))
-        .or(() -> nearest(directory, SourceTree.MANIFESTS))
-        .orElse(directory);
+        .or(() -> nearest(directory, SourceTree.MANIFESTS));
   }
 
   /**
@@ -63,6 +68,11 @@ public final class Project {
       return List.of(
           new Choice(program, "recorded in " + ChoiceFile.NAME, recorded.get().options()));
     }
+    List<Choice> found = discover(challenge);
+    return found.isEmpty() ? startScripts(challenge) : found;
+  }
+
+  private List<Choice> discover(String challenge) {
     List<Choice> near = best(challenge, candidatesIn(workingDirectory));
     if (!near.isEmpty() || root.equals(workingDirectory)) {
       return near;
@@ -74,6 +84,58 @@ public final class Project {
         candidatesIn(root).stream()
             .filter(it -> it.match(challenge) != Match.NONE && it.speaksProtocol())
             .toList());
+  }
+
+  /**
+   * Returns the scripts that the repository's own commands test on a challenge. They start a node
+   * in a toolchain that the bench does not know, unless a known program may be that node.
+   */
+  private List<Choice> startScripts(String challenge) {
+    Map<Path, Choice> scripts = new LinkedHashMap<>();
+    for (TestLine line : testLines(challenge)) {
+      line.script(root)
+          .filter(script -> !Label.isRetired(root.relativize(script).toString()))
+          .map(SourceTree::real)
+          .ifPresent(script ->
+              scripts.putIfAbsent(
+                  script, new Choice(FileProgram.named(script), line.asReason(root), List.of())));
+    }
+    if (scripts.isEmpty() || !problems.isEmpty()) {
+      return List.of();
+    }
+    List<Candidate> known = candidatesIn(root);
+    known.forEach(it -> scripts.remove(it.program().path()));
+    return known.stream().anyMatch(it -> maySolve(it, challenge))
+        ? List.of()
+        : List.copyOf(scripts.values());
+  }
+
+  private List<TestLine> testLines() {
+    if (testLines == null) {
+      testLines = TestLine.findAll(SourceTree.filesIfFew(root));
+    }
+    return testLines;
+  }
+
+  private List<TestLine> testLines(String challenge) {
+    return testLines().stream().filter(line -> line.challenges().contains(challenge)).toList();
+  }
+
+  /** Returns the advice on recording commands, from the test commands of the challenge's topic. */
+  private BuildAdvice advice(String challenge) {
+    Optional<Path> tested =
+        Stream.concat(Stream.of(challenge), Topic.of(challenge).challenges().stream())
+            .flatMap(id -> testLines(id).stream())
+            .flatMap(line -> line.executable(root).stream())
+            .findFirst();
+    return new BuildAdvice(root, challenge, tested);
+  }
+
+  /** Tells a program that the bench cannot build which challenge its advice is for. */
+  private Choice withAdvice(Choice choice, String challenge) {
+    return choice.program() instanceof UnbuiltProgram unbuilt
+        ? new Choice(unbuilt.with(advice(challenge)), choice.reason(), choice.options())
+        : choice;
   }
 
   private Program recordedProgram(String challenge, ChoiceLine line) {
@@ -107,7 +169,7 @@ public final class Project {
     Choice choice = choose(challenge, path);
     Candidate candidate = Candidate.of(choice.program(), name(choice.program()));
     boolean matches =
-        candidate.match(challenge).compareTo(Match.MESSAGES) >= 0 || candidate.isBlank();
+        candidate.match(challenge).compareTo(Match.REQUEST) >= 0 || candidate.isBlank();
     return matches ? List.of(choice) : List.of();
   }
 
@@ -119,12 +181,20 @@ public final class Project {
   public Choice choose(String challenge) {
     List<Choice> choices = find(challenge);
     if (choices.isEmpty() && problems.isEmpty()) {
-      List<Candidate> here = candidatesIn(workingDirectory);
+      List<Candidate> here = mainPrograms(candidatesIn(workingDirectory));
       if (here.size() == 1 && maySolve(here.getFirst(), challenge)) {
-        return new Choice(here.getFirst().program(), "the only program here", List.of());
+        return withAdvice(
+            new Choice(here.getFirst().program(), "the only program here", List.of()), challenge);
       }
     }
     return only(challenge, choices, root);
+  }
+
+  /** Leaves out the helpers of a build, and the retired programs unless there are no others. */
+  private static List<Candidate> mainPrograms(List<Candidate> candidates) {
+    List<Candidate> programs = candidates.stream().filter(it -> !it.isBuildHelper()).toList();
+    List<Candidate> current = programs.stream().filter(it -> !it.isRetired()).toList();
+    return current.isEmpty() ? programs : current;
   }
 
   /**
@@ -162,8 +232,11 @@ public final class Project {
     if (!isDirectory && !isSource && !SourceTree.isManifest(path)) {
       // The simulator compiles a single C or Zig file to WebAssembly.
       boolean isUnbuilt = UnbuiltProgram.needsCommands(path) && WasmSource.of(path).isEmpty();
-      return new Choice(
-          isUnbuilt ? new UnbuiltProgram(path, List.of()) : FileProgram.named(path), "", List.of());
+      Program program =
+          isUnbuilt
+              ? new UnbuiltProgram(path, List.of(), Optional.empty())
+              : FileProgram.named(path);
+      return withAdvice(new Choice(program, "", List.of()), challenge);
     }
 
     List<Candidate> candidates = candidatesIn(isDirectory ? path : path.getParent());
@@ -175,13 +248,23 @@ public final class Project {
         candidates.stream().filter(it -> it.program().path().equals(path)).toList();
     List<Choice> best = best(challenge, candidates);
     if (candidates.size() == 1 || exact.size() == 1 && (best.isEmpty() || isExact)) {
-      return new Choice((exact.isEmpty() ? candidates : exact).getFirst().program(), "", List.of());
+      Program program = (exact.isEmpty() ? candidates : exact).getFirst().program();
+      return withAdvice(new Choice(program, "", List.of()), challenge);
+    }
+    List<Candidate> preferred = Candidate.preferred(candidates);
+    if (best.isEmpty() && preferred.size() == 1 && maySolve(preferred.getFirst(), challenge)) {
+      return withAdvice(new Choice(preferred.getFirst().program(), "", List.of()), challenge);
     }
     return only(challenge, best, isDirectory ? path : path.getParent());
   }
 
   private List<Choice> best(String challenge, List<Candidate> candidates) {
-    return evidence.computeIfAbsent(candidates, _ -> Evidence.in(root, candidates)).best(challenge);
+    return evidence
+        .computeIfAbsent(candidates, _ -> Evidence.in(root, candidates, testLines()))
+        .best(challenge)
+        .stream()
+        .map(choice -> withAdvice(choice, challenge))
+        .toList();
   }
 
   private Choice only(String challenge, List<Choice> choices, Path directory) {
@@ -197,8 +280,8 @@ public final class Project {
             : choices.stream().map(this::describe).toList();
     if (programs.isEmpty()) {
       throw new ProjectException(
-          "Found no Go main package, Cargo binary, Maven or Gradle module, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH\nDo you use another toolchain? %s",
-          directory, challenge, ChoiceFile.adviceOnCommands("make"));
+          "Found no Go main package, Cargo binary, Maven or Gradle module, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH\n%s",
+          directory, challenge, adviceWithoutPrograms(challenge, directory));
     }
     throw new ProjectException(
         "%s\n%s\nName your program, and add --save to record the choice in %s:\n  maelstrom-bench %s PATH --save",
@@ -208,6 +291,29 @@ public final class Project {
         programs.stream().map("  "::concat).collect(Collectors.joining("\n")),
         ChoiceFile.NAME,
         challenge);
+  }
+
+  /** Offers the scripts that may start a node, or else asks for commands. */
+  private String adviceWithoutPrograms(String challenge, Path directory) {
+    Stream<Path> tested = testLines().stream().flatMap(line -> line.script(root).stream());
+    Stream<Path> named =
+        SourceTree.files(directory).stream()
+            .filter(file -> {
+              String name = SourceTree.stem(file).toLowerCase(Locale.ROOT);
+              return name.matches("(start|run)([-_].*)?") || Topic.of(challenge).isNamedBy(name);
+            })
+            .filter(file -> Script.isScript(file) && !SourceTree.text(file).contains("--bin"));
+    String commands =
+        Stream.concat(tested, named)
+            .distinct()
+            .map(script ->
+                "\n  maelstrom-bench %s %s --save"
+                    .formatted(challenge, ChoiceFile.quote(display(script))))
+            .collect(Collectors.joining());
+    return commands.isEmpty()
+        ? "Do you use another toolchain? "
+            + advice(challenge).forUnknownLanguage(directory, builder)
+        : "If a script starts your node, name that script:" + commands;
   }
 
   private String describe(Choice choice) {

@@ -40,7 +40,6 @@ final class Script {
   private static final Pattern USES_BUN = Pattern.compile("\\bBun\\.[a-z]|\\bfrom\\s+['\"]bun\\b");
   private static final Pattern TYPESCRIPT_LOADER =
       Pattern.compile("(?:npx (?:-y |--yes )?)?(tsx|ts-node)(?: -T| --transpile-only| --esm)*");
-  private static final Pattern RELATIVE_IMPORT = Pattern.compile("(?m)^from\\s+(\\.+)");
 
   private final Path file;
   private final Builder builder;
@@ -134,10 +133,20 @@ final class Script {
             Imports.reachedOnDisk(file).stream()
                 .map(Path::toString)
                 .collect(Collectors.joining("\n")));
+        builder.resource("tsconfig.js"); // types.js loads it
         command.addAll(List.of("--require", builder.resource("types.js").toString()));
       }
     }
-    Optional<Path> packageRoot = pythonPackageRoot();
+    Optional<Path> packageRoot = Optional.empty();
+    if (SourceTree.extension(file).equals("py")) {
+      var imports = new PythonImports(file);
+      packageRoot = imports.packageRoot();
+      if (packageRoot.isEmpty() && name.matches("(python|pypy)[\\d.]*t?")) {
+        imports
+            .searchPath(command, environment, builder)
+            .ifPresent(path -> environment.put("PYTHONPATH", path));
+      }
+    }
     command.addAll(packageRoot.map(this::asModule).orElse(List.of(file.toString())));
     return new Launch(file, command, packageRoot, environment);
   }
@@ -225,33 +234,6 @@ final class Script {
     } catch (JacksonException | IllegalArgumentException e) {
       return false; // Node.js reports the error
     }
-  }
-
-  /** Returns the directory for {@code python -m}, if the script imports from its own package. */
-  private Optional<Path> pythonPackageRoot() {
-    if (!SourceTree.extension(file).equals("py")) {
-      return Optional.empty();
-    }
-    String source = SourceTree.text(file);
-    // A package needs no __init__.py, but it must reach as far up as the relative imports.
-    int levels =
-        RELATIVE_IMPORT
-            .matcher(source)
-            .results()
-            .mapToInt(it -> it.group(1).length())
-            .max()
-            .orElse(0);
-    Path top = SourceTree.ancestors(file.getParent()).limit(Math.max(1, levels)).toList().getLast();
-    while (top.getParent() != null && Files.exists(top.resolveSibling("__init__.py"))) {
-      top = top.getParent();
-    }
-    String name = Pattern.quote(String.valueOf(top.getFileName()));
-    boolean importsOwnPackage =
-        Files.exists(file.resolveSibling("__init__.py"))
-            && !Files.exists(file.resolveSibling(top.getFileName() + ".py"))
-            && !source.contains("sys.path")
-            && Pattern.compile("(?m)^(from|import)\\s+" + name + "\\b").matcher(source).find();
-    return Optional.ofNullable(top.getParent()).filter(_ -> importsOwnPackage || levels > 0);
   }
 
   private List<String> asModule(Path root) {

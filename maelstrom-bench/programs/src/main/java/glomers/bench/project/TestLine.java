@@ -102,11 +102,28 @@ record TestLine(
     return local.size() == 1 || !local.isEmpty() && !found.isEmpty() ? local : found;
   }
 
+  /** Returns the phrase that cites this command as the reason for a choice. */
+  String asReason(Path root) {
+    return "tested in %s:%d".formatted(root.relativize(file), number);
+  }
+
+  /** Returns the script that {@code --bin} names, if it exists. */
+  Optional<Path> script(Path root) {
+    return locations(bin, root).filter(it -> !it.equals(file) && Script.isScript(it)).findFirst();
+  }
+
   /** Returns the start script that {@code --bin} names in place of a program, if there is one. */
   Optional<Path> startScript(Program program, Path root) {
-    return locations(bin, root)
-        .filter(it -> !it.equals(program.path()) && Script.isScript(it))
-        .findFirst();
+    return script(root).filter(it -> !it.equals(program.path()));
+  }
+
+  /**
+   * Returns the file in the repository that {@code --bin} names. It may not have been built yet.
+   */
+  Optional<Path> executable(Path root) {
+    // Only the variables that stand for the current directory have a known value.
+    boolean isLiteral = bin.matches("(?i)(\\$[({]?(pwd|curdir)[)}]?/)?[^~$<{]+");
+    return script(root).or(() -> locations(bin, root).filter(_ -> isLiteral).findFirst());
   }
 
   /** Returns the programs that a start script mentions, if {@code --bin} names such a script. */

@@ -3,30 +3,35 @@ package glomers.bench.project;
 import glomers.bench.suite.Course;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One of the course's six numbered challenges, with the patterns that identify it in names and in
  * source code.
  */
 enum Topic {
-  ECHO("echo(er|ing|server)?", "echo_?ok"),
-  UNIQUE_IDS("uniq\\w*|u?uids?|guids?|ids?|idgen\\w*|generate", "generate_?ok"),
-  BROADCAST("\\w*broadcast\\w*|bcast", "broadcast_?ok", "topology"),
-  COUNTER("\\w*count(ers?)?", "add_?ok", "delta"),
-  KAFKA("\\w*kafka\\w*|logs?", "poll_?ok"),
-  TRANSACTIONS("txn?s?|\\w*transactions?", "txn_?ok");
+  ECHO("echo(er|ing|server)?", "echo", ""),
+  UNIQUE_IDS("uniq\\w*|u?uids?|guids?|ids?|idgen\\w*|generate", "generate", ""),
+  BROADCAST("\\w*broadcast\\w*|bcast", "broadcast", "topology"),
+  COUNTER("\\w*count(ers?)?", "add", "delta"),
+  KAFKA("\\w*kafka\\w*|logs?", "poll", ""),
+  TRANSACTIONS("txn?s?|\\w*transactions?", "txn", "");
 
   private final Pattern word;
-  private final List<Pattern> protocol;
+  private final Pattern request;
+  private final Pattern reply;
+  private final String field;
 
   /**
    * @param word matches a word that names the topic
-   * @param protocol the identifiers that the source code of every solution contains
+   * @param type the type of a request that every solution handles
+   * @param field a field that tells the topic from other uses of that type; empty if none is needed
    */
-  Topic(String word, String... protocol) {
+  Topic(String word, String type, String field) {
     this.word = Pattern.compile(word);
-    this.protocol = Stream.of(protocol).map(Pattern::compile).toList();
+    // Only a string or a variant of a Rust enum counts, because the types are common words.
+    this.request = Pattern.compile("[\"']%1$s[\"']|::%1$s *\\{".formatted(type));
+    this.reply = Pattern.compile(type + "_?ok");
+    this.field = field;
   }
 
   /** Returns the topic of a challenge such as {@code 3c}, or of a number such as {@code 3}. */
@@ -43,7 +48,13 @@ enum Topic {
     return word.matcher(lowerCaseWord).matches();
   }
 
+  /** Returns whether source code mentions the topic's reply. */
   boolean isHandledBy(String lowerCaseSource) {
-    return protocol.stream().allMatch(identifier -> identifier.matcher(lowerCaseSource).find());
+    return lowerCaseSource.contains(field) && reply.matcher(lowerCaseSource).find();
+  }
+
+  /** Returns whether source code mentions the topic's request, as it does if its reply is wrong. */
+  boolean isReceivedBy(String lowerCaseSource) {
+    return lowerCaseSource.contains(field) && request.matcher(lowerCaseSource).find();
   }
 }

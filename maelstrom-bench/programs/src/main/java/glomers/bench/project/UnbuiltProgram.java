@@ -4,6 +4,7 @@ import glomers.bench.launch.BuiltProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,8 +14,10 @@ import java.util.stream.Collectors;
  * candidates, so that the bench asks for its commands instead of checking some other program.
  *
  * @param path the source file with the entry point
+ * @param advice present once the program has been chosen for a challenge
  */
-record UnbuiltProgram(Path path, List<Path> librarySources) implements Program {
+record UnbuiltProgram(Path path, List<Path> librarySources, Optional<BuildAdvice> advice)
+    implements Program {
 
   private record Language(String name, String usualBuild) {}
 
@@ -61,7 +64,8 @@ record UnbuiltProgram(Path path, List<Path> librarySources) implements Program {
                 sources.stream()
                     .filter(file -> SourceTree.extension(file).equals(SourceTree.extension(main)))
                     .filter(file -> file.equals(main) || !mains.contains(file))
-                    .toList()))
+                    .toList(),
+                Optional.empty()))
         .filter(program -> program.librarySources.stream().anyMatch(speakers::contains))
         .map(Program.class::cast)
         .toList();
@@ -69,6 +73,10 @@ record UnbuiltProgram(Path path, List<Path> librarySources) implements Program {
 
   private static boolean isEntryPoint(Path file) {
     return SourceTree.stem(file).matches("Program|[mM]ain") || SourceTree.hasCode(file, MAIN);
+  }
+
+  UnbuiltProgram with(BuildAdvice forChallenge) {
+    return new UnbuiltProgram(path, librarySources, Optional.of(forChallenge));
   }
 
   private Language language() {
@@ -84,7 +92,7 @@ record UnbuiltProgram(Path path, List<Path> librarySources) implements Program {
   public BuiltProgram build(Builder builder, Target target) {
     throw new ProjectException(
         "The bench does not know how to build %s programs. %s",
-        kind(), ChoiceFile.adviceOnCommands(language().usualBuild));
+        kind(), advice.orElseThrow().forProgram(this, language().usualBuild, builder));
   }
 
   @Override

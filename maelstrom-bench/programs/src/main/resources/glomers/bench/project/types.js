@@ -5,9 +5,10 @@ const fs = require('fs');
 const Module = require('module');
 const vm = require('vm');
 
-const COMPILER_OPTIONS = { module: 'commonjs', target: 'es2022', esModuleInterop: true };
 const files = process.env.TYPESCRIPT_FILES.split('\n').filter((file) => /\.[mc]?ts$/.test(file));
-const transpile = projectCompiler();
+const compiler = projectCompiler();
+const transpile = compiler?.transpileModule; // which newer versions lack
+const compilerOptions = transpile && require('./tsconfig.js').compilerOptions(compiler, files[0]);
 const compiled = new Map();
 
 if (!process.features.typescript || (transpile && files.every(worksAsCommonJs))) {
@@ -16,7 +17,7 @@ if (!process.features.typescript || (transpile && files.every(worksAsCommonJs)))
 
 function projectCompiler() {
   try {
-    return Module.createRequire(files[0])('typescript').transpileModule; // which newer versions lack
+    return Module.createRequire(files[0])('typescript');
   } catch {
     return undefined;
   }
@@ -25,7 +26,7 @@ function projectCompiler() {
 function compile(file) {
   if (!transpile) throw new Error('TypeScript needs Node.js 22.18 or newer, or in the project: npm install tsx');
   if (!compiled.has(file)) {
-    compiled.set(file, transpile(fs.readFileSync(file, 'utf8'), { compilerOptions: COMPILER_OPTIONS }).outputText);
+    compiled.set(file, transpile(fs.readFileSync(file, 'utf8'), { compilerOptions }).outputText);
   }
   return compiled.get(file);
 }

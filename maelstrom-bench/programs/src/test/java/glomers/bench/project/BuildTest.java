@@ -58,10 +58,54 @@ final class BuildTest {
     repository.write("go.mod", "module solutions\n\ngo 1.18\n");
     repository.write("echo/here.go", main.formatted("!windows"));
     repository.write("echo/there.go", main.formatted("windows"));
-    repository.write("nodes/kafka.go", main.formatted("kafka"));
+    repository.write("nodes/kafka.go", main.formatted("kafka") + "// poll_ok\n");
     repository.write("nodes/counter.go", main.formatted("counter"));
     assertThat(buildAndRun("1")).isEqualTo("!windows");
     assertThat(buildAndRun("5a")).isEqualTo("kafka");
+  }
+
+  @Test
+  void a_go_file_that_a_build_constraint_excludes_does_not_compete_with_the_package() {
+    assumeInstalled("go");
+    String tool = "//go:build %s\n\npackage main\n\nfunc main() { println(%s) }\n";
+    repository.write("go.mod", "module solutions\n\ngo 1.18\n");
+    repository.goMain("echo/main.go", Repository.ECHO);
+    repository.write("echo/gen.go", tool.formatted("ignore", Repository.ECHO));
+    repository.write("echo/lint.go", tool.formatted("tools", ""));
+    Path generator = repository.write("tools/generate.go", tool.formatted("ignore", ""));
+    assertThat(repository.find("1")).containsExactly("./echo");
+    assertThat(repository.find("2")).isEmpty();
+    assertThat(repository.open("").choose("2", generator).program().path()).isEqualTo(generator);
+  }
+
+  @Test
+  void default_run_decides_between_cargo_binaries_that_match_equally_well() {
+    assumeInstalled("cargo");
+    repository.write(
+        "Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\ndefault-run = \"node\"\n");
+    for (String name : List.of("draft", "node")) {
+      repository.write("src/bin/" + name + ".rs", "fn main() {} // echo_ok");
+    }
+    assertThat(repository.find("1")).containsExactly("./src/bin/node.rs");
+    repository.write("src/bin/echo.rs", "fn main() {}");
+    assertThat(repository.find("1")).containsExactly("./src/bin/echo.rs");
+  }
+
+  @Test
+  void typescript_is_compiled_with_the_options_that_its_tsconfig_inherits() throws IOException {
+    assumeInstalled("node");
+    repository.linkNpmPackage("typescript");
+    repository.write("base.json", "{\"compilerOptions\": {\"target\": \"es2020\"}} // comment");
+    repository.write("tsconfig.json", "{\"extends\": \"./base.json\"}");
+    // From ES2022 on, the field is initialized before the constructor's parameter is assigned.
+    repository.write(
+        "src/echo.ts",
+        """
+        #!/usr/bin/env node
+        class Reply { type = this.request + '_ok'; constructor(private request: string) {} }
+        process.stdout.write(new Reply('echo').type); // echo_ok
+        """);
+    assertThat(buildAndRun("1")).isEqualTo("echo_ok");
   }
 
   @Test

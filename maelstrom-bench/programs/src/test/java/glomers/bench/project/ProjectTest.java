@@ -135,6 +135,27 @@ final class ProjectTest {
   }
 
   @Test
+  void an_archived_program_does_not_win_over_the_current_solution_of_another_part() {
+    repository.goMain("multi-node-broadcast/main.go", BROADCAST);
+    repository.goMain("archived/broadcast/main.go", BROADCAST);
+    repository.goMain("archived/3c/main.go", BROADCAST);
+    assertThat(repository.open("").choose("3a").program().path())
+        .endsWith(Path.of("multi-node-broadcast"));
+    assertThat(repository.find("3c")).containsExactly("./archived/3c");
+  }
+
+  @Test
+  void a_wrong_reply_type_does_not_hide_a_program() {
+    repository.goMain("first/main.go", ECHO);
+    repository.goMain("second/main.go", "\"add\", \"delta\", \"read_ok\"");
+    repository.goMain("third/main.go", BROADCAST + ", seen.add(delta)");
+    assertThat(repository.find("4")).containsExactly("./second");
+
+    repository.goMain("fourth/main.go", COUNTER);
+    assertThat(repository.find("4")).containsExactly("./fourth");
+  }
+
+  @Test
   void scripts_and_java_files_are_found_but_the_modules_that_they_import_are_not() {
     repository.write("broadcast.py", "import node\nif __name__ == '__main__':\n  main()\n");
     repository.write("node.py", "def reply(): return 'in_reply_to'\n");
@@ -183,7 +204,9 @@ final class ProjectTest {
     repository.write("draft.py", "print('echo_ok')");
     Program program = repository.open("").choose("1").program();
     assertThatThrownBy(() -> repository.build(program))
-        .hasMessageContainingAll("C programs", "\n  CHALLENGE | build: make | run: ");
+        .hasMessageContainingAll(
+            "C programs",
+            "\n  1 | build: cc -g -pthread -o src/echo.out src/echo.c | src/echo.out");
   }
 
   @Test

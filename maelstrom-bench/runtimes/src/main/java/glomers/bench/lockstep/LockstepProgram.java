@@ -150,7 +150,8 @@ public final class LockstepProgram implements ProgramSource {
             // Keep the name short, because the length of a socket's path is limited.
             Path own = Files.createDirectory(folder.resolve("" + STARTED.incrementAndGet()));
             var interpreter =
-                new NodeServer(launch, arguments, variables(salt, own), folder, own, hasStarted);
+                new NodeServer(
+                    withoutPythonPath(), arguments, variables(salt, own), folder, own, hasStarted);
             hasStarted = true;
             return interpreter;
           } catch (NodeServer.NotListening e) {
@@ -185,8 +186,16 @@ public final class LockstepProgram implements ProgramSource {
     return variables;
   }
 
-  private static Optional<String> inherited(String variable) {
-    return Optional.ofNullable(System.getenv(variable));
+  /** Returns the launch without its {@code PYTHONPATH}, which must follow that of the prelude. */
+  private Launch withoutPythonPath() {
+    Map<String, String> environment = new HashMap<>(launch.environment());
+    environment.remove("PYTHONPATH");
+    return new Launch(launch.file(), launch.command(), launch.directory(), environment);
+  }
+
+  private Optional<String> inherited(String variable) {
+    return Optional.ofNullable(
+        launch.environment().getOrDefault(variable, System.getenv(variable)));
   }
 
   /** Starts the nodes of one run, with consecutive process IDs as on a single machine. */

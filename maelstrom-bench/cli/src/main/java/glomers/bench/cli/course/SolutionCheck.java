@@ -26,6 +26,7 @@ import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
+import glomers.bench.project.MissingModule;
 import glomers.bench.project.Project;
 import glomers.bench.project.ProjectException;
 import glomers.bench.run.RunMetrics;
@@ -156,6 +157,12 @@ final class SolutionCheck {
       remarks.add(
           "  If the program needs arguments, add them after --, and record them with --save.");
     }
+    failure
+        .run()
+        .map(SeedRun::record)
+        .filter(record -> record.failure().isPresent())
+        .flatMap(record -> MissingModule.remedy(record.logs().lines()))
+        .ifPresent(remedy -> remarks.add("  " + remedy));
     return remarks;
   }
 

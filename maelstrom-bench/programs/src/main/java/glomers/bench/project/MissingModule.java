@@ -1,0 +1,42 @@
+package glomers.bench.project;
+
+import glomers.bench.node.LogLine;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognizes an interpreter's error about a module that it cannot find, and names the remedy. */
+public enum MissingModule {
+  PYTHON(
+      "ModuleNotFoundError: No module named '([\\w.]+)'",
+      "Install your dependencies in a .venv in the repository, or set PYTHONPATH to the module's directory."),
+  NODE_JS(
+      "Cannot find (?:module|package) '(@?\\w[\\w./-]*)'",
+      "Run npm install in the directory of your package.json."),
+  RUBY(
+      "cannot load such file -- (\\w[\\w./-]*)",
+      "Install your gems, or set RUBYLIB to the file's directory.");
+
+  private final Pattern error;
+  private final String remedy;
+
+  MissingModule(String error, String remedy) {
+    this.error = Pattern.compile(error);
+    this.remedy = remedy;
+  }
+
+  /** Returns the remedy for the first missing module in the nodes' logs. */
+  public static Optional<String> remedy(List<LogLine> log) {
+    for (LogLine line : log) {
+      for (MissingModule language : values()) {
+        Matcher error = language.error.matcher(line.text());
+        if (error.find()) {
+          return Optional.of(
+              "The module %s is missing. %s".formatted(error.group(1), language.remedy));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,133 @@
+package glomers.bench.project;
+
+import static glomers.bench.project.Repository.assumeInstalled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import glomers.bench.node.LogLine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the choice and the advice for a repository whose toolchain the bench does not know. */
+final class OtherToolchainsTest {
+
+  private static final String TEST = "maelstrom test -w echo --bin %s --node-count 1\n";
+  private static final String C_NODE =
+      "#include <stdio.h>\nint main(void) { printf(\"echo_ok\"); }";
+
+  private Repository repository;
+
+  @BeforeEach
+  void createRepository(@TempDir Path directory) throws IOException {
+    repository = Repository.in(directory);
+  }
+
+  private Path build() {
+    return repository.build(repository.open("").choose("1").program());
+  }
+
+  /** Returns the last line of the error, which is the line to paste. */
+  private String advice() {
+    return catchThrowable(this::build).getMessage().lines().toList().getLast().strip();
+  }
+
+  @Test
+  void the_start_script_of_a_test_command_is_the_program() {
+    repository.write("README.md", TEST.formatted("./bin/node.sh"));
+    repository.write("bin/node.sh", "#!/bin/sh\nexec dart run\n");
+    assertThat(repository.find("1")).containsExactly("./bin/node.sh");
+    assertThat(repository.open("").choose("1").reason()).isEqualTo("tested in README.md:1");
+    assertThat(repository.find("2")).isEmpty();
+  }
+
+  @Test
+  void a_start_script_does_not_replace_a_program_that_the_bench_can_build() {
+    repository.write("README.md", TEST.formatted("start.sh"));
+    repository.write("start.sh", "#!/bin/sh\nexec $NODE\n");
+    repository.goMain("server/main.go", "1");
+    assertThat(repository.open("").choose("1").program().kind()).isEqualTo("Go");
+  }
+
+  @Test
+  void a_start_script_that_no_command_tests_is_offered_but_not_chosen() {
+    repository.write("start.sh", "#!/bin/sh\nexec mix run\n");
+    repository.write("run-tests.sh", "#!/bin/sh\n" + TEST.formatted("$1"));
+    assertThat(advice()).isEqualTo("maelstrom-bench 1 ./start.sh --save");
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Makefile      | help:; @echo help\\nout/echo:; mkdir -p out && cc -o $@ node/echo.c | out/echo",
+        "Makefile      | all:; cc -c -o echo.o node/echo.c\\n\\tcc -o server echo.o | /home/me/server",
+        "node/Makefile | echo: echo.c | ~/bin/echo",
+        "notes.txt     | no build file | node"
+      })
+  void the_advised_line_builds_and_starts_a_c_program(String file, String rules, String bin)
+      throws IOException {
+    assumeInstalled("cc");
+    assumeInstalled("make");
+    repository.write("node/echo.c", C_NODE);
+    repository.write(file, rules.translateEscapes() + "\n");
+    repository.write("README.md", TEST.formatted(bin));
+
+    repository.write(ChoiceFile.NAME, advice());
+
+    assertThat(new ProcessBuilder(build().toString()).start().getInputStream())
+        .hasContent("echo_ok");
+  }
+
+  @Test
+  void the_advised_line_names_the_output_of_a_manifest_or_the_tested_start_script() {
+    repository.write("Echo/Program.cs", "class Program { const string Type = \"echo_ok\"; }");
+    repository.write("Echo/Node.csproj", "<Project/>");
+    String build = "1 | build: dotnet build Echo/Node.csproj -o Echo/bin/node | ";
+    assertThat(advice()).isEqualTo(build + "run: dotnet Echo/bin/node/Node.dll");
+
+    repository.write("README.md", TEST.formatted("start.sh"));
+    repository.write("start.sh", "#!/bin/sh\n");
+    assertThat(advice()).isEqualTo(build + "start.sh");
+  }
+
+  @Test
+  void a_cmake_target_in_a_subdirectory_is_built_from_the_top_directory() {
+    repository.write("CMakeLists.txt", "project(nodes C)\nadd_subdirectory(echo)\n");
+    repository.write("echo/CMakeLists.txt", "add_executable(node\n  main.c)\n");
+    repository.write("echo/main.c", C_NODE);
+    assertThat(advice())
+        .isEqualTo(
+            "1 | build: cmake -B build && cmake --build build --target node | build/echo/node");
+  }
+
+  @Test
+  void the_cabal_executable_is_the_one_with_the_source_directory_of_the_program() {
+    repository.write(
+        "nodes.cabal",
+        "executable ids\n  hs-source-dirs: not-echo\nexecutable first\n  hs-source-dirs: echo\n");
+    repository.write("echo/Main.hs", "main = putStr \"echo_ok\"");
+    assertThat(advice()).contains("cabal install exe:first ").endsWith(" | bin/first");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "ModuleNotFoundError: No module named 'wire' | PYTHONPATH",
+        "Error: Cannot find module 'wire' | npm install",
+        "in `require': cannot load such file -- wire (LoadError) | RUBYLIB"
+      })
+  void a_missing_module_has_a_remedy(String error, String remedy) {
+    assertThat(MissingModule.remedy(List.of(new LogLine(0, "n0", error))).orElseThrow())
+        .contains("The module wire is missing", remedy);
+  }
+}
