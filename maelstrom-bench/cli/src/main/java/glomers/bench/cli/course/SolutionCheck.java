@@ -343,7 +343,10 @@ final class SolutionCheck {
     boolean hasPreemption = flags.isGiven("--preempt") || command.flags.isGiven("--preempt");
     flags.overrideWith(command.flags);
     NodeOptions node = flags.nodeOptions();
-    if (!challenge.limits().equals(Limits.NONE) && hasOtherSeeds && !command.deep && !hasPreemption) {
+    if (!challenge.limits().equals(Limits.NONE)
+        && hasOtherSeeds
+        && !command.deep
+        && !hasPreemption) {
       node = node.withPreemption(PreemptionPolicy.NEVER); // it would distort the latencies
     }
     List<String> arguments =
