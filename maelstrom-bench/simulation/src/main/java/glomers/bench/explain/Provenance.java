@@ -66,6 +66,9 @@ final class Provenance {
   /** The keys in key-value services to which the anomaly's values were written. */
   private final Set<String> locations = new HashSet<>();
 
+  /** The writes that a stale read did not return. */
+  private final Set<Message> missedWrites = new HashSet<>();
+
   private final List<KvAccess> replacements = new ArrayList<>();
   private final Set<Message> carriers = new LinkedHashSet<>();
 
@@ -227,12 +230,19 @@ final class Provenance {
     return selected;
   }
 
-  /** Returns whether a source is a dropped message, or an access to the anomaly's own data. */
+  /**
+   * Returns whether a source is an operation, a drop, a stale read, or an access to the wrong data.
+   */
   private boolean isDecisive(Message source) {
     return !source.hasArrived()
         || source.isFromClient()
         || isAtLocation(source.request().orElse(source))
-        || isComputed && steps.get(source) == 0;
+        || missedWrites.contains(source)
+        || isComputed && steps.get(source) == 0 && (missedWrites.isEmpty() || isStale(source));
+  }
+
+  private boolean isStale(Message reply) {
+    return reply.request().flatMap(run::accessOf).filter(KvAccess::isStaleRead).isPresent();
   }
 
   private boolean isAtLocation(Message request) {
@@ -261,6 +271,9 @@ final class Provenance {
     Message request = access.request();
     if (KvAccess.written(request).isPresent()) {
       return List.of(request);
+    }
+    if (access.isStaleRead()) {
+      access.lastWrite().ifPresent(missedWrites::add);
     }
     Optional<Message> returned =
         Stream.iterate(access.lastWrite(), Optional::isPresent, this::previousWrite)
@@ -316,8 +329,7 @@ final class Provenance {
             .filter(
                 one -> one.request().flatMap(run::accessOf).filter(KvAccess::isRead).isPresent())
             .findFirst();
-    read.filter(one -> !run.accessOf(one.request().orElseThrow()).orElseThrow().isStaleRead())
-        .ifPresent(links::add);
+    read.filter(not(this::isStale)).ifPresent(links::add);
     return read.map(List::of).orElseGet(() -> updates(update.src(), update.sentNanos()));
   }
 

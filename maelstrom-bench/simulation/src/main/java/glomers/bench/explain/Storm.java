@@ -125,8 +125,9 @@ final class Storm {
   }
 
   /**
-   * Returns the first part of a chain that ends as it began. Unless the run was aborted, the
-   * payload must keep recurring too, because a long conversation can also make progress.
+   * Returns the first lap of the loop in which a chain ends. The lap begins with a request, if it
+   * has one. Unless the run was aborted, the payload must keep recurring too, because a long
+   * conversation can also make progress.
    */
   private static Optional<List<Message>> lap(List<Message> chain, RecordedRun run) {
     Map<String, Long> counts =
@@ -136,15 +137,24 @@ final class Storm {
     if (!recurs && !run.record().isRunaway()) {
       return Optional.empty();
     }
-    Map<String, Integer> indexes = new HashMap<>();
-    for (int index = 0; index < chain.size(); index++) {
-      Message message = chain.get(index);
-      String kind = recurs ? linkAndPayload(message) : message.link() + message.type();
-      if (indexes.putIfAbsent(kind, index) instanceof Integer first) {
-        return Optional.of(chain.subList(first, index + 1));
-      }
+    List<String> kinds =
+        chain.stream().map(one -> recurs ? linkAndPayload(one) : one.link() + one.type()).toList();
+    int last = chain.size() - 1;
+    int previous = kinds.subList(0, last).lastIndexOf(kinds.get(last));
+    if (previous < 0) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    int first =
+        IntStream.range(previous, last)
+            .map(index -> kinds.indexOf(kinds.get(index)))
+            .boxed()
+            .filter(index -> kinds.lastIndexOf(kinds.get(index)) > index)
+            .min(
+                Comparator.comparing((Integer index) -> chain.get(index).isReply())
+                    .thenComparing(index -> index))
+            .orElseThrow();
+    int length = 1 + kinds.subList(first + 1, kinds.size()).indexOf(kinds.get(first));
+    return Optional.of(chain.subList(first, first + length + 1));
   }
 
   private static Explanation describe(List<Message> lap, List<Message> chain, RecordedRun run) {

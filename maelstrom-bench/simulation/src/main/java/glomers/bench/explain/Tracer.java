@@ -131,7 +131,9 @@ public final class Tracer {
     if (isTiny || isOutlined) {
       ordinary.stream()
           .filter(one -> one.invokedNanos() <= endNanos)
-          .forEach(one -> builder.add(one, Relevance.RELATED));
+          // An operation without an input, such as a read, carries no data to the anomaly.
+          .forEach(one ->
+              builder.add(one, one.input().isNull() ? Relevance.REACTION : Relevance.RELATED));
       run.record().faults().stream()
           .filter(event -> event.timeNanos() <= endNanos)
           .forEach(event -> builder.add(event, Relevance.RELATED));

@@ -373,7 +373,7 @@ final class PlantedBugsTest {
                   node.on("share", share -> sendToOthers(node, share.get("message")));
                 })
             .says(
-                "n1 sent “share 1” to n0 at 0 s, which then sent “share 1” to n1",
+                "n1 sent “share 0” to n0 at 0 s, which then sent “share 0” to n1",
                 "the loop begins again",
                 "forward what they have already seen"),
         bug(
@@ -414,8 +414,8 @@ final class PlantedBugsTest {
                         "seq-kv",
                         (message, found) -> swap(node, "seq-kv", message, found, true)))
             .says(
-                "n1 sent “cas key=sum from=0 to=1” to seq-kv",
-                "which replied “error 22: current value 1 is not 0”",
+                "n1 sent “cas key=sum from=0 to=3” to seq-kv",
+                "which replied “error 22: current value 3 is not 0”",
                 "the loop began again"));
   }
 
