@@ -234,7 +234,7 @@ sealed class Attempts permits ProcessAttempts {
     return run(SeedTest.of(control, program), true, RunObserver.NONE, limit.deadlineNanos());
   }
 
-  private static Set<String> messageTypes(SeedRun run) {
+  static Set<String> messageTypes(SeedRun run) {
     return run.record().messages().stream()
         .filter(message -> !message.involvesClient())
         .limit(MAX_COMPARED_MESSAGES)

@@ -84,8 +84,8 @@ final class ProcessAttempts extends Attempts {
           candidate(withoutNeedlessProbes(plan.without(plan.named(Set.of(Kind.START)))));
       Optional<Candidate> control = control(next);
       boolean isOwnControl = control.filter(one -> one.test().equals(next.test())).isPresent();
-      if (mayFail && !isOwnControl && propose(next)) {
-        control.ifPresent(this::propose);
+      if (mayFail && (!isOwnControl || isUndisturbed(plan())) && propose(next)) {
+ control.filter(_ -> !isOwnControl).ifPresent(this::propose);
         proposedPlans++;
       }
     }
@@ -141,6 +141,16 @@ final class ProcessAttempts extends Attempts {
         .map(plan ->
             new Candidate(
                 SeedTest.of(plan, program), plan.operations().size(), Shrunk.elements(plan), 1));
+  }
+
+  /** Returns whether both clusters fail without faults, and send the same types of messages. */
+  private boolean failsLikeBest(SeedRun smaller) {
+    return isUndisturbed(plan()) && messageTypes(smaller).equals(messageTypes(best()));
+  }
+
+  /** Ignores the timing, which varies between runs of processes anyway. */
+  private static boolean isUndisturbed(Plan plan) {
+    return Simplifications.withoutTiming(plan).equals(Simplifications.undisturbed(plan));
   }
 
   private boolean passesControl(Candidate candidate) {
@@ -204,7 +214,7 @@ final class ProcessAttempts extends Attempts {
         var outcome = new Replays(failed.size(), runs.size());
         if (candidate == current) {
           replays = Optional.of(outcome);
-        } else if (isGoodEnough(outcome) && passesControl(candidate)) {
+        } else if (isGoodEnough(outcome) && (passesControl(candidate) || failsLikeBest(failed.getFirst()))) {
           adopt(withDecisionsOfAll(failed.getFirst(), runs));
           replays = Optional.of(outcome).filter(_ -> candidate.test().plan().isPresent());
           reportProgress();
