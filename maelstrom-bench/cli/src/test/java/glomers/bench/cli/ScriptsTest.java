@@ -93,6 +93,13 @@ final class ScriptsTest {
 
   @Tag("thorough")
   @Test
+  void an_uncaught_exception_of_a_running_node_is_shown() throws IOException {
+    assertThat(outputOf("node.py", "import sys; sys.stdin.readline(); raise KeyError('a' + 'b')"))
+        .contains("KeyError: 'ab'");
+  }
+
+  @Tag("thorough")
+  @Test
   void a_busy_wait_for_another_thread_is_no_hang() throws IOException {
     String node =
         """

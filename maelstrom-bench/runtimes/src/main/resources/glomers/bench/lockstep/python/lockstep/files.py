@@ -202,7 +202,8 @@ class Text(io.TextIOWrapper):
     has_flushed = False
 
     def write(self, text):
-        if sys._getframe(1).f_code is printing.__code__ and not self.has_flushed:
+        caller = sys._getframe().f_back  # None while the interpreter reports an uncaught exception
+        if caller and caller.f_code is printing.__code__ and not self.has_flushed:
             threads.postpone_switch()
         else:
             may_switch()
