@@ -389,10 +389,10 @@ public final class Seeds {
     return found;
   }
 
-  /** Returns each seed's history, for assertions beyond those of the checkers. */
+  /** Returns the history that the checkers saw in each seed, for further assertions. */
   public List<List<Operation>> histories(NodeProgram<?, ?> program) {
     List<List<Operation>> histories = new ArrayList<>();
-    runEach(ProgramSource.of(program), run -> histories.add(run.record().history()));
+    runEach(ProgramSource.of(program), run -> histories.add(run.record().checkedHistory()));
     return List.copyOf(histories);
   }
 

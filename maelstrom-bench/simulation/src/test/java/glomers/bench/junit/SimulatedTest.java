@@ -134,6 +134,13 @@ final class SimulatedTest {
         .containsOnly("a", "b");
   }
 
+  @Simulated("-w broadcast --node-count 2 --rate 10 --time-limit 1 --recovery-deadline 5 --runs 1")
+  void histories_omit_the_probes_that_final_reads_cannot_reflect(Seeds seeds) {
+    assertThat(seeds.histories(BroadcastFixtures.GOOD).getFirst())
+        .isNotEmpty()
+        .noneMatch(Operation::isRecovery);
+  }
+
   @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 5)
   void nodes_share_no_static_fields(Seeds seeds) {
     seeds.allShowOnly("duplicate-id", CountingTogether::main);
