@@ -120,8 +120,33 @@ final class Storm {
     Stream<Message> others =
         Stream.concat(alike.stream(), recent.stream().limit(1))
             .filter(_ -> run.record().isRunaway());
-    return Stream.concat(alike.stream().filter(one -> one.payload().equals(payload)), others)
-        .findFirst();
+    Stream<Message> equal =
+        alike.stream()
+            .filter(one -> one.payload().equals(payload))
+            .limit(1)
+            .filter(one -> !followsIgnoredCopy(one, run));
+    return Stream.concat(equal, others).findFirst();
+  }
+
+  /**
+   * Returns whether a message's receiver had not reacted to an equal message before it. What that
+   * node sends next was then prompted by something else, such as a timer.
+   */
+  private static boolean followsIgnoredCopy(Message message, RecordedRun run) {
+    long lastSentNanos =
+        run.sentUntil(message.dest(), message.arrivedNanos() - 1).stream()
+            .limit(MAX_CAUSES)
+            .filter(one -> one.type().equals(message.type()))
+            .mapToLong(Message::sentNanos)
+            .findFirst()
+            .orElse(Long.MIN_VALUE);
+    JsonNode payload = message.payload();
+    return run
+        .receivedUntil(message.dest(), message.arrivedNanos() - REACTION_NANOS_PER_NODE)
+        .stream()
+        .limit(MAX_CAUSES)
+        .takeWhile(one -> one.arrivedNanos() > lastSentNanos)
+        .anyMatch(one -> one.type().equals(message.type()) && one.payload().equals(payload));
   }
 
   /**

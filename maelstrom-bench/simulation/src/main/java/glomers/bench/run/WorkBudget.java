@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * Aborts a run whose nodes run away: they forward messages forever, or send ever larger messages.
@@ -62,8 +63,17 @@ final class WorkBudget implements Network.Observer {
   /** No encoding of the clients' data is expected to be this many times larger than that data. */
   private static final int MAX_INFLATION = 16;
 
-  /** Linear growth doubles a size once in the second half of a run, and quadratic growth twice. */
+  /** A smaller message has not doubled often enough to show how it grows. */
+  private static final int MIN_GROWN_BYTES = 8_192;
+
+  /** Growth is measured over this many doublings, because it may begin at any time in a run. */
+  private static final int MEASURED_DOUBLINGS = 7;
+
+  /** Linear growth doubles a size once in the second half of a period, quadratic growth twice. */
   private static final int MIN_LATE_DOUBLINGS = 3;
+
+  /** A point in a run, by its time and by the number of messages so far. */
+  private record Moment(long nanos, long messages) {}
 
   /** Work that has not been paid for by the passage of time, and its limit. */
   private static final class Account {
@@ -101,7 +111,7 @@ final class WorkBudget implements Network.Observer {
   private final Set<String> servedByService = new HashSet<>();
 
   /** When the largest message so far had doubled in size. */
-  private final List<Long> doublingNanos = new ArrayList<>();
+  private final List<Moment> doublings = new ArrayList<>();
 
   private double requests;
   private long messages;
@@ -148,10 +158,20 @@ final class WorkBudget implements Network.Observer {
       if (links.add(packet.link())) {
         all.perRequest += 2;
         all.freePerSecond += FREE_PER_LINK_SECOND;
+        chained.freePerSecond += pacedPerLinkSecond();
       }
       chainByMessage[slot] = chainAt(packet.src());
       charge(size, chainByMessage[slot] == LONG_CHAIN);
     }
+  }
+
+  /**
+   * Returns the work of nodes that send their next request on each reply, as a leader may. The
+   * latency limits that work, which is one small request and one small reply in flight on a link.
+   */
+  private double pacedPerLinkSecond() {
+    long millis = run.options.adversity().latency().meanMillis();
+    return millis == 0 ? 0 : 2 * 1_000.0 / millis;
   }
 
   /** Returns the chain length of a message that a server sends now. A timer starts a new chain. */
@@ -180,7 +200,7 @@ final class WorkBudget implements Network.Observer {
     bytes += size;
     if (size >= 2 * doubledBytes) {
       doubledBytes = size;
-      doublingNanos.add(nanos);
+      doublings.add(new Moment(nanos, messages));
     }
     boolean isOverdrawn = all.charge(work(size), nanos, requests);
     if (!isOverdrawn && !(isChained && chained.charge(work(size), nanos, requests))) {
@@ -194,10 +214,18 @@ final class WorkBudget implements Network.Observer {
     }
   }
 
+  /** Also counts in messages, because larger messages slow processes down. */
   private boolean growsExponentially() {
-    return doubledBytes > MAX_INFLATION * requestBytes
-        && doublingNanos.stream().filter(nanos -> 2 * nanos >= run.elapsedNanos()).count()
-            >= MIN_LATE_DOUBLINGS;
+    return doubledBytes > Math.max(MIN_GROWN_BYTES, MAX_INFLATION * requestBytes)
+        && (keepsDoubling(Moment::nanos, run.elapsedNanos())
+            || keepsDoubling(Moment::messages, messages));
+  }
+
+  private boolean keepsDoubling(ToLongFunction<Moment> clock, long now) {
+    List<Moment> recent =
+        doublings.subList(Math.max(0, doublings.size() - MEASURED_DOUBLINGS), doublings.size());
+    long middle = (clock.applyAsLong(recent.getFirst()) + now) / 2;
+    return recent.stream().mapToLong(clock).filter(at -> at > middle).count() >= MIN_LATE_DOUBLINGS;
   }
 
   private void abort(RunRecord.Runaway runaway, String reason) {

@@ -89,6 +89,64 @@ final class WorkBudgetTest {
   }
 
   @Test
+  void linear_growth_that_begins_late_is_only_a_storm() {
+    Consumer<SmallNode> recordsItsRoute =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          node.on(
+              "ball",
+              ball ->
+                  node.send(
+                      ball.src,
+                      "ball",
+                      "route",
+                      ball.get("route").asString() + " next".repeat(20)));
+          node.after(5_000, () -> node.send(node.others.getFirst(), "ball", "route", ""));
+        };
+
+    SeedRun run = SeedRun.recorded(test("echo", 2, "--time-limit 9 --rate 0.2", recordsItsRoute));
+
+    assertThat(screen(run)).doesNotContain("exponentially");
+    assertThat(run.verdict().validity()).isEqualTo(Validity.UNKNOWN);
+  }
+
+  @Test
+  void an_exchange_that_is_paced_by_the_network_passes() {
+    Consumer<SmallNode> syncsAgainAtOnce =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          node.on("sync", sync -> sync.reply());
+          node.after(100, () -> node.others.forEach(peer -> sync(node, peer)));
+        };
+
+    SeedTest test = test("echo", 5, "--time-limit 3 --rate 5 --latency 5", syncsAgainAtOnce);
+
+    assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.VALID);
+  }
+
+  private static void sync(SmallNode node, String peer) {
+    node.ask(peer, _ -> sync(node, peer), "sync");
+  }
+
+  @Test
+  void periodic_gossip_is_no_loop() {
+    int nodes = 5;
+    int millis = 10;
+    Consumer<SmallNode> gossips =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          node.on("gossip", _ -> {});
+          Runnable round = () -> node.others.forEach(peer -> node.send(peer, "gossip"));
+          Runnable begin = () -> node.every(millis, round);
+          node.after(100, () -> node.after(node.all.indexOf(node.name) * millis / nodes, begin));
+        };
+
+    SeedRun run = SeedRun.recorded(test("echo", nodes, "--time-limit 1 --rate 5", gossips));
+
+    assertThat(screen(run)).doesNotContain("loop");
+  }
+
+  @Test
   void long_chains_of_requests_to_a_service_pass_if_they_end_in_replies() {
     Consumer<SmallNode> scans =
         node ->
