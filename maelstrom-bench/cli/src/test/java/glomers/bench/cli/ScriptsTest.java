@@ -63,6 +63,7 @@ final class ScriptsTest {
   private static final String PRINTING_THREADS =
       """
       import json, sys, threading
+      sys.stdout.reconfigure(write_through=False)  # overrides PYTHONUNBUFFERED
       def reply(m):
           body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
           line = json.dumps({"src": m["dest"], "dest": m["src"], "body": body})
