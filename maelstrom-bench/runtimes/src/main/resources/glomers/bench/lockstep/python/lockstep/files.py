@@ -200,19 +200,22 @@ class Text(io.TextIOWrapper):
     """Other threads may write between two writes, unless print() makes both and the first stays in the buffer."""
 
     has_flushed = False
+    is_first_of_print = False  # shared by all streams
 
     def write(self, text):
         caller = sys._getframe().f_back  # None while the interpreter reports an uncaught exception
-        if caller and caller.f_code is printing.__code__ and not self.has_flushed:
+        if caller and caller.f_code is printing.__code__ and not (self.has_flushed or Text.is_first_of_print):
             threads.postpone_switch()
         else:
             may_switch()
+        Text.is_first_of_print = False
         self.has_flushed = self.write_through or len(text) >= self._CHUNK_SIZE
         return super().write(text)
 
 
 def printing(real, *words, **named):
     """CPython keeps the interpreter lock during print(), except while it writes to the descriptor."""
+    Text.is_first_of_print = True
     real(*words, **named)
     threads.resume_switch()
 
