@@ -1,14 +1,18 @@
 package glomers.bench.runner;
 
+import glomers.bench.network.Services;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.RunObserver;
+import glomers.bench.run.RunRecord;
 import glomers.bench.run.SeedTest;
+import glomers.bench.run.Validity;
 import glomers.bench.search.ClusterPool;
 import glomers.bench.search.Repetition;
 import glomers.bench.search.SeedPool;
+import glomers.bench.search.SeedRun;
 import glomers.bench.search.SeedRun.Detail;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -30,6 +34,9 @@ import java.util.stream.Stream;
 public final class Runner {
 
   private static final int MIN_SAMPLE = 3;
+
+  /** A request that has been open for longer than this is stuck in the node's loop. */
+  private static final long MAX_PENDING_NANOS = 50_000_000;
 
   /** The most runs of processes that are queued at once. */
   private static final int MAX_QUEUED_CLUSTERS = 1_000;
@@ -254,14 +261,34 @@ public final class Runner {
     return trial.performGuarded(repetition, Detail.BRIEF, RunObserver.NONE);
   }
 
-  /** Switches to processes if the nodes need too much processor time to be simulated. */
-  private boolean fallsBackAfter(Finished run) {
-    if (policy.fallback().isEmpty() || !run.outcome().isOutOfTime()) {
+  /**
+   * Returns whether a run exceeded its budget of work in requests to services, while its nodes kept
+   * serving their clients. Such a loop does not grow, and is wasteful but no bug.
+   */
+  private static boolean onlyPollsServices(SeedRun run) {
+    RunRecord record = run.record();
+    if (!record.isRunaway() || run.verdict().validity() != Validity.UNKNOWN) {
       return false;
     }
-    processes =
-        Optional.of(
-            policy.fallback().get().processes("Simulating this program is slower than running it"));
+    long toServices =
+        record.messages().stream().filter(one -> Services.NAMES.contains(one.dest())).count();
+    return 3 * toServices > record.messages().size() // each of them has a reply
+        && record.history().stream()
+            .allMatch(
+                one -> one.isOk() || one.completedNanos() - one.invokedNanos() < MAX_PENDING_NANOS);
+  }
+
+  /** Switches to processes if the nodes need too much processor time to be simulated. */
+  private boolean fallsBackAfter(Finished run) {
+    boolean isPolling = run.run().filter(Runner::onlyPollsServices).isPresent();
+    if (policy.fallback().isEmpty() || !isPolling && !run.outcome().isOutOfTime()) {
+      return false;
+    }
+    String reason =
+        isPolling
+            ? "Simulating a program that polls a key-value service without a pause is slower than running it"
+            : "Simulating this program is slower than running it";
+    processes = Optional.of(policy.fallback().get().processes(reason));
     isOneAtATime = true; // one cluster of these nodes already uses all cores
     return true;
   }

@@ -85,7 +85,7 @@ final class ProcessAttempts extends Attempts {
       Optional<Candidate> control = control(next);
       boolean isOwnControl = control.filter(one -> one.test().equals(next.test())).isPresent();
       if (mayFail && (!isOwnControl || isUndisturbed(plan())) && propose(next)) {
- control.filter(_ -> !isOwnControl).ifPresent(this::propose);
+        control.filter(_ -> !isOwnControl).ifPresent(this::propose);
         proposedPlans++;
       }
     }
@@ -214,7 +214,8 @@ final class ProcessAttempts extends Attempts {
         var outcome = new Replays(failed.size(), runs.size());
         if (candidate == current) {
           replays = Optional.of(outcome);
-        } else if (isGoodEnough(outcome) && (passesControl(candidate) || failsLikeBest(failed.getFirst()))) {
+        } else if (isGoodEnough(outcome)
+            && (passesControl(candidate) || failsLikeBest(failed.getFirst()))) {
           adopt(withDecisionsOfAll(failed.getFirst(), runs));
           replays = Optional.of(outcome).filter(_ -> candidate.test().plan().isPresent());
           reportProgress();

@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests how runs of processes are performed, excused and shrunk. */
@@ -169,6 +171,31 @@ final class ProcessRunsTest {
     assertThat(notes).containsExactly("Simulating this program is slower than running it");
     assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
     assertThat(result.validity()).isEqualTo(Validity.VALID);
+  }
+
+  private static void poll(SmallNode node) {
+    node.ask("seq-kv", _ -> poll(node), "read", "key", "sum");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, VALID", "false, UNKNOWN"})
+  void a_loop_of_requests_to_a_service_goes_on_as_processes_only_if_clients_are_served(
+      boolean replies, Validity expected) {
+    ProgramSource polling =
+        SmallNode.program(node ->
+            node.on(
+                "echo",
+                request -> {
+                  poll(node);
+                  if (replies) {
+                    request.reply("echo", request.get("echo"));
+                  }
+                }));
+    Policy policy =
+        Policy.CHECK.fallingBackTo(_ -> new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
+
+    assertThat(run(new SeedTest(ECHO, polling, List.of()), policy, Limits.NONE).validity())
+        .isEqualTo(expected);
   }
 
   @Test
