@@ -143,7 +143,7 @@ public final class TreeMapper {
     if (rawType == OptionalDouble.class) {
       return tree.isNull() ? OptionalDouble.empty() : OptionalDouble.of(tree.asDouble());
     }
-    if (rawType == boolean.class) {
+    if (rawType == boolean.class || rawType == Boolean.class) {
       return tree.asBoolean();
     }
     if (rawType.isEnum()) {

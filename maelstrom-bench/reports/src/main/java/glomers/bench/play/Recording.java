@@ -9,6 +9,7 @@ import glomers.bench.run.Plan;
 import glomers.bench.run.PlannedOperation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,6 +27,7 @@ public record Recording(
     List<Decided> decisions,
     long endNanos,
     boolean hasFinalPhase,
+    Optional<Boolean> hasRecoveryProbes,
     String anomaly) {
 
   /** One decision of the plan. */
@@ -44,6 +46,7 @@ public record Recording(
                 .toList(),
             plan.endNanos(),
             plan.hasFinalPhase(),
+            Optional.of(plan.ending() == Plan.Ending.PROBES),
             anomaly));
   }
 
@@ -55,15 +58,17 @@ public record Recording(
   Plan toPlan(List<String> arguments) {
     SortedMap<DecisionName, Long> decided = new TreeMap<>();
     decisions.forEach(one -> decided.put(one.name, one.value));
-    return new Plan(
-        Clock.VIRTUAL,
-        options,
-        arguments,
-        clients,
-        operations,
-        faults,
-        decided,
-        endNanos,
-        hasFinalPhase);
+    var plan =
+        new Plan(
+            Clock.VIRTUAL,
+            options,
+            arguments,
+            clients,
+            operations,
+            faults,
+            decided,
+            endNanos,
+            hasFinalPhase);
+    return hasRecoveryProbes.orElse(true) ? plan : plan.withoutProbes();
   }
 }

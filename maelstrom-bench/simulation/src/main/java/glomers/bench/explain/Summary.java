@@ -80,7 +80,7 @@ public final class Summary {
       }
     }
     unlistedAnomalies(verdict)
-        .filter(_ -> lines.size() + trace.preferredLength() + advice.size() < maxLines)
+        .filter(_ -> lines.size() + trace.minLength() + advice.size() < maxLines)
         .ifPresent(lines::add);
     CheckedModels.of(verdict, record.checkedHistory())
         .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
