@@ -85,6 +85,14 @@ public record Challenge(
    */
   private static final Settings FEW_WRITES = PROTOCOL.with(RATE, 5).with(NEMESIS, Set.of());
 
+  private static final int FEW_WRITES_SEEDS = 10;
+
+  /**
+   * Keeps a partition in place under the scenario's own load, which exposes a backlog that outgrows
+   * a message long before the scenario does.
+   */
+  private static final Settings BACKLOG = LONG_PARTITION.without(RATE);
+
   /** The additional runs of processes of one kind have about this many nodes in total. */
   private static final int AIMED_NODES = 30;
 
@@ -130,6 +138,24 @@ public record Challenge(
       changes.add(MANY_KEYS);
     }
     return changes.stream().map(change -> shortened(given, change)).toList();
+  }
+
+  /**
+   * Returns the quick runs for a simulation on the command line, which can afford more of them than
+   * a browser.
+   *
+   * @param given the user's options, which override those of the course
+   */
+  public List<Settings> quickRunsOfSimulation(Settings given) {
+    WorkloadKind kind = WorkloadKind.named(workload());
+    List<Settings> runs = new ArrayList<>(quickRuns(given));
+    if (kind.isCounter()) {
+      runs.addAll(Collections.nCopies(FEW_WRITES_SEEDS, shortened(given, FEW_WRITES)));
+    }
+    if (kind.isTransactional() && toleratesPartitions()) {
+      runs.add(shortened(given, BACKLOG));
+    }
+    return runs;
   }
 
   /**

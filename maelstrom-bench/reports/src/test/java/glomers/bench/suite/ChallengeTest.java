@@ -67,6 +67,21 @@ final class ChallengeTest {
   }
 
   @Test
+  void a_simulation_also_aims_at_stale_reads_and_at_the_backlog_of_a_long_partition() {
+    assertThat(challenge("4").quickRunsOfSimulation(Settings.NONE))
+        .filteredOn(run -> run.toOptions().load().rate() == 5)
+        .hasSize(10);
+
+    TestOptions backlog =
+        challenge("6c").quickRunsOfSimulation(Settings.NONE).getLast().toOptions();
+    assertThat(backlog.load().rate()).isEqualTo(1_000);
+    assertThat(backlog.adversity().nemesisIntervalSeconds())
+        .isGreaterThan(backlog.load().timeLimitSeconds());
+    assertThat(challenge("6a").quickRunsOfSimulation(Settings.NONE))
+        .hasSameSizeAs(challenge("6a").quickRuns(Settings.NONE));
+  }
+
+  @Test
   void quick_runs_stay_short_but_wait_as_long_as_the_scenario_lasts() {
     TestOptions options =
         challenge("3b")

@@ -166,7 +166,7 @@ public record Advice(String sentence, Section section) {
           advice(
               "An ID must differ between nodes, and between one node's requests."
                   + (mayBeRounded(anomaly.operations().getFirst().output())
-                      ? " JavaScript rounds integers above 2^53."
+                      ? " JavaScript rounds integers above 2^53, and so does Reply in Maelstrom's Go library."
                       : ""),
               Section.IDS);
       case G_COUNTER, PN_COUNTER ->

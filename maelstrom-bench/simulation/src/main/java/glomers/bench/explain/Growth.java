@@ -16,9 +16,11 @@ import java.util.stream.Stream;
 final class Growth {
 
   /** Each size that a description names is at least this many times the previous one. */
-  private static final int MIN_FACTOR = 2;
+  private static final double MIN_FACTOR = 1.2;
 
-  private static final int MIN_STEPS = 4;
+  private static final int MIN_TOTAL_FACTOR = 2;
+
+  private static final int MIN_STEPS = 3;
   private static final int MAX_STEPS = 4;
 
   /** Below this size, growth cannot be what made a run expensive. */
@@ -48,12 +50,13 @@ final class Growth {
       }
     }
     steps.add(largest);
-    if (steps.size() < MIN_STEPS) {
+    if (steps.size() < MIN_STEPS || size(largest) < MIN_TOTAL_FACTOR * size(steps.getFirst())) {
       return Optional.empty();
     }
+    int count = Math.min(MAX_STEPS, steps.size());
     List<Message> named =
-        IntStream.range(0, MAX_STEPS)
-            .mapToObj(step -> steps.get(step * (steps.size() - 1) / (MAX_STEPS - 1)))
+        IntStream.range(0, count)
+            .mapToObj(step -> steps.get(step * (steps.size() - 1) / (count - 1)))
             .toList();
     String sizes =
         named.stream().map(one -> format("%,d%s", size(one), one.when())).collect(joining(", "));

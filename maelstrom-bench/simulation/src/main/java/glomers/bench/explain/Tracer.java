@@ -122,6 +122,7 @@ public final class Tracer {
     evidence.disturbances().forEach(builder::require);
     List<Operation> operations = addOperations();
     run.record().failure().ifPresent(failure -> addLastReceived(failure.ended()));
+    addProbesBeforeCrash();
 
     List<Message> sources = addSources(operations);
     List<Operation> ordinary = run.operations().filter(not(Operation::isFinal)).toList();
@@ -216,6 +217,16 @@ public final class Tracer {
 
   private Stream<Message> serverMessages() {
     return run.serverMessages().filter(one -> one.sentNanos() <= endNanos);
+  }
+
+  /** Adds the last probes that sent data, because no anomaly names the operations of a crash. */
+  private void addProbesBeforeCrash() {
+    List<Operation> probes =
+        run.record().history().stream()
+            .filter(one -> one.isRecovery() && !one.input().isNull())
+            .filter(_ -> run.record().failure().filter(RunRecord.Failure::isCrash).isPresent())
+            .toList();
+    last(probes, MAX_WRITES).forEach(one -> builder.add(one, Relevance.RELATED));
   }
 
   /** Adds what a node received, and did not answer, just before it exited. */

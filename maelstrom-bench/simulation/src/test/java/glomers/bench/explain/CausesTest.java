@@ -331,6 +331,28 @@ final class CausesTest {
   }
 
   @Test
+  void a_message_that_is_too_long_is_shown_with_its_growth() {
+    Consumer<SmallNode> resendsItsBacklog =
+        node -> {
+          StringBuilder backlog = new StringBuilder();
+          node.every(
+              100,
+              () ->
+                  node.send(node.name, "backlog", "text", backlog.repeat("x", 24_000).toString()));
+          node.on(
+              "backlog",
+              message -> {
+                if (message.get("text").asString().length() > 65_536) {
+                  node.exit("token too long");
+                }
+              });
+        };
+    assertThat(screen(SeedRun.recorded(test("broadcast", 1, "--rate 0", resendsItsBacklog))))
+        .containsPattern(
+            "The backlog messages kept growing.* 24,0\\d\\d at .* 48,0\\d\\d at .* 72,0\\d\\d at ");
+  }
+
+  @Test
   void an_operation_that_races_with_the_start_of_a_node_is_named_as_the_cause() {
     Consumer<SmallNode> resetsItself =
         node -> {

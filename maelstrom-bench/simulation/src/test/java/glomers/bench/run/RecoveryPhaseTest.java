@@ -67,6 +67,21 @@ final class RecoveryPhaseTest {
         .hasSize(1);
   }
 
+  @Test
+  void a_crash_in_a_probe_shows_that_probe() {
+    SeedTest test =
+        test(
+            "broadcast",
+            1,
+            DEADLINE + " --rate 0",
+            node -> {
+              node.on("read", read -> read.reply("messages", List.of()));
+              node.on("broadcast", _ -> node.exit("no space"));
+            });
+
+    assertThat(screen(SeedRun.recorded(test))).contains("recovery: broadcast 0, outcome unknown");
+  }
+
   private static String screenOfRefusing(String type) {
     SeedTest test = test("kafka", 1, DEADLINE, BuggyNodes.logThatRefuses(type));
     return screen(Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run());

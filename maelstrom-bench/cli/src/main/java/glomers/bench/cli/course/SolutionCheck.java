@@ -384,7 +384,7 @@ final class SolutionCheck {
     if (!command.noQuick) {
       List<Settings> settings =
           program.clock() == Clock.VIRTUAL
-              ? challenge.quickRuns(given)
+              ? challenge.quickRunsOfSimulation(given)
               : challenge.quickRunsOfProcesses(given);
       List<SeedTest> quick = settings.stream().map(test).toList();
       stages.addFirst(
