@@ -202,10 +202,15 @@ final class EditorTest {
   void completion_knows_the_screen_and_the_program(String challenge, String text, String expected)
       throws Exception {
     site.open("tutorial.html#" + challenge);
-    site.run("editor.setValue('')");
-    insert(text);
-    assertThat(site.await("[role=option][aria-selected] .cm-completionLabel", "\\w"))
-        .isEqualTo(expected);
+    String selected = "[role=option][aria-selected] .cm-completionLabel";
+    // The editor parses within a time limit, and completes only on input. On a busy machine, a line
+    // that is inserted at once can therefore get no completion.
+    for (int attempt = 0; attempt < 100 && site.text(selected).isEmpty(); attempt++) {
+      site.run("editor.setValue('')");
+      insert(text);
+      Thread.sleep(500);
+    }
+    assertThat(site.await(selected, "\\w")).isEqualTo(expected);
   }
 
   @Test
