@@ -58,6 +58,7 @@ final class ScriptsTest {
   private static final String PRINTING_THREADS =
       """
       import json, sys, threading
+      sys.stdout.reconfigure(write_through=False)  # overrides PYTHONUNBUFFERED
       def reply(m):
           body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
           line = json.dumps({"src": m["dest"], "dest": m["src"], "body": body})
@@ -84,6 +85,13 @@ final class ScriptsTest {
     assertThat(out.contains("text after a message on the same line") || !out.contains("\nVALID"))
         .as(out)
         .isEqualTo(isTorn);
+  }
+
+  @Tag("thorough")
+  @Test
+  void an_uncaught_exception_of_a_running_node_is_shown() throws IOException {
+    assertThat(outputOf("node.py", "import sys; sys.stdin.readline(); raise KeyError('a' + 'b')"))
+        .contains("KeyError: 'ab'");
   }
 
   @Tag("thorough")
