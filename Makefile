@@ -48,7 +48,7 @@ HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $
 # ---------------------------------------------------------------------------------------- scenarios
 
 # The course's list defines every scenario and its target. Its header describes the columns.
-COURSE := maelstrom-bench/reports/src/main/resources/glomers/bench/suite/course.txt
+COURSE := maelstrom-bench/course/course.txt
 
 course-names := $(shell awk '/^[0-9]/ { print $$1 }' $(COURSE))
 # Returns a column of a scenario's line in the list.

@@ -18,7 +18,10 @@
     <module>checkers</module>
     <module>simulation</module>
     <module>runtimes</module>
+    <module>course</module>
+    <module>store</module>
     <module>reports</module>
+    <module>playground</module>
     <module>programs</module>
     <module>cli</module>
   </modules>

@@ -49,6 +49,11 @@
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
+      <artifactId>maelstrom-playground</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
       <artifactId>maelstrom-programs</artifactId>
       <version>${project.version}</version>
     </dependency>

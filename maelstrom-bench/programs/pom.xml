@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>maelstrom-reports</artifactId>
+      <artifactId>maelstrom-course</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>

@@ -12,7 +12,7 @@
 
   <artifactId>maelstrom-reports</artifactId>
   <name>Maelstrom reports</name>
-  <description>Stored runs, their HTML reports, the playground, and the file formats of Maelstrom and Jepsen.</description>
+  <description>Shows stored runs as HTML reports.</description>
 
   <properties>
     <!-- Many tests wait for a browser or a server. -->
@@ -22,12 +22,8 @@
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>maelstrom-simulation</artifactId>
+      <artifactId>maelstrom-store</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.fressian</groupId>
-      <artifactId>fressian</artifactId>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -55,40 +51,6 @@
 
   <build>
     <plugins>
-      <!--
-        The playground describes each step with text from its lesson. The root folder is not declared as an
-        ordinary resource folder, because Eclipse and VS Code then fail to import the project.
-      -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>lessons</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.outputDirectory}/glomers/bench/lessons</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${project.basedir}/../..</directory>
-                  <includes>
-                    <include>echo/README.md</include>
-                    <include>unique-ids/README.md</include>
-                    <include>broadcast/README.md</include>
-                    <include>g-counter/README.md</include>
-                    <include>kafka-log/README.md</include>
-                    <include>kafka-log/raft.md</include>
-                    <include>txn-rw-register/README.md</include>
-                  </includes>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Other modules' tests use the browser driver. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -103,54 +65,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The playground's tests run the solutions. A build without tests does not need them. -->
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>glomers</groupId>
-          <artifactId>echo</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>glomers</groupId>
-          <artifactId>unique-ids</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>glomers</groupId>
-          <artifactId>broadcast</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>glomers</groupId>
-          <artifactId>g-counter</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>glomers</groupId>
-          <artifactId>kafka-log</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>glomers</groupId>
-          <artifactId>txn-rw-register</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -25,7 +25,12 @@
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>maelstrom-reports</artifactId>
+      <artifactId>maelstrom-course</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-playground</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- The editor runs JavaScript nodes with the prelude that the bench uses for Node.js. -->

@@ -1,6 +1,6 @@
 package glomers;
 
-import glomers.bench.page.Lessons;
+import glomers.bench.play.Lessons;
 import glomers.broadcast.BroadcastProgram;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;

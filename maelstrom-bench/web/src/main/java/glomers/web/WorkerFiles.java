@@ -1,5 +1,6 @@
 package glomers.web;
 
+import glomers.bench.page.Template;
 import glomers.bench.json.Json;
 import glomers.bench.page.PageWriter;
 import java.io.IOException;
@@ -51,7 +52,7 @@ public final class WorkerFiles {
     Files.writeString(
         site.resolve("java.js"), JAVA.formatted(Files.readString(Path.of(arguments[0]))));
     String module = Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(arguments[1])));
-    String runtime = PageWriter.resource(WASM_RUNTIME);
+    String runtime = Template.resource(WASM_RUNTIME);
     Files.writeString(site.resolve("java-wasm.js"), JAVA_WASM.formatted(module, runtime));
     Files.write(site.resolve("reports.json"), Json.bytes(reports()));
   }

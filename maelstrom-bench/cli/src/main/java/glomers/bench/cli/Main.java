@@ -20,7 +20,7 @@ import glomers.bench.cli.stored.ServeCommand;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
 import glomers.bench.project.ProjectException;
-import glomers.bench.suite.Course;
+import glomers.bench.course.Course;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;

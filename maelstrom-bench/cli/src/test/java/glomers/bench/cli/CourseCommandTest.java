@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.project.Repository;
-import glomers.bench.suite.Challenge;
+import glomers.bench.course.Challenge;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -375,7 +375,7 @@ final class CourseCommandTest {
   }
 
   @ParameterizedTest
-  @FieldSource("glomers.bench.suite.Course#ALL")
+  @FieldSource("glomers.bench.course.Course#ALL")
   @Tag("thorough")
   void our_solution_passes_with_metrics_close_to_the_reference_metrics(Challenge challenge)
       throws IOException {
@@ -395,7 +395,7 @@ final class CourseCommandTest {
   /** Returns the options that the Makefile passes to our solution. */
   private static String makefileOptions(Challenge challenge) throws IOException {
     return Files.readAllLines(
-            Path.of("../reports/src/main/resources/glomers/bench/suite/course.txt"))
+            Path.of("../course/course.txt"))
         .stream()
         .filter(line -> line.startsWith(challenge.id() + " |"))
         .map(line -> (line + " | ").split("\\|"))

@@ -2,7 +2,7 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.page.Lessons;
+import glomers.bench.play.Lessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

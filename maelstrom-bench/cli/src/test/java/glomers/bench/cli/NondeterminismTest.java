@@ -3,7 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Validity;
 import glomers.bench.runner.SeedOutcome;
 import glomers.bench.suite.SeedLine;
 import glomers.uniqueids.UniqueIdsProgram;

@@ -8,7 +8,7 @@ import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.project.WasmSource;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.SeedRun;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package glomers.bench.project;
 
-import glomers.bench.exchange.UserText;
-import glomers.bench.suite.Course;
+import glomers.bench.text.UserText;
+import glomers.bench.course.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

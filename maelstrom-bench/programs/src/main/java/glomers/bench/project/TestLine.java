@@ -1,8 +1,8 @@
 package glomers.bench.project;
 
 import glomers.bench.options.Settings;
-import glomers.bench.suite.Challenge;
-import glomers.bench.suite.Course;
+import glomers.bench.course.Challenge;
+import glomers.bench.course.Course;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

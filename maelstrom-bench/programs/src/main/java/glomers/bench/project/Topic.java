@@ -1,6 +1,6 @@
 package glomers.bench.project;
 
-import glomers.bench.suite.Course;
+import glomers.bench.course.Course;
 import java.util.List;
 import java.util.regex.Pattern;
 

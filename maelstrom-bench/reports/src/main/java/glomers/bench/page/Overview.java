@@ -3,10 +3,10 @@ package glomers.bench.page;
 import static glomers.bench.text.PlainText.constant;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.exchange.UserText;
+import glomers.bench.text.UserText;
 import glomers.bench.history.Operation;
-import glomers.bench.run.Diagnostic;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;

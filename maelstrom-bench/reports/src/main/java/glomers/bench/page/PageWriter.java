@@ -1,5 +1,6 @@
 package glomers.bench.page;
 
+import glomers.bench.play.Lessons;
 import glomers.bench.json.Json;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
@@ -45,11 +46,6 @@ public final class PageWriter {
   /** The WebJar of Chart.js. The version must match the root POM. */
   private static final String CHARTS = "/META-INF/resources/webjars/chart.js/4.5.1/";
 
-  private static final String POLICY =
-      "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; style-src %s; script-src %s";
-
-  private static final Pattern GAP = Pattern.compile("\\{\\{([a-z]+)}}");
-
   private PageWriter() {}
 
   /**
@@ -79,10 +75,9 @@ public final class PageWriter {
   }
 
   static String html(FinishedRun run, OptionalDouble focusNanos) throws IOException {
-    List<String> scripts = new ArrayList<>(List.of(resource(CHARTS + "dist/chart.umd.min.js")));
+    List<String> scripts = new ArrayList<>(List.of(Template.resource(CHARTS + "dist/chart.umd.min.js")));
     scripts.addAll(
-        scripts(
-            "elements",
+        Stream.of("elements",
             "timeline",
             "trace",
             "run",
@@ -90,18 +85,18 @@ public final class PageWriter {
             "anomalies",
             "plots",
             "messages",
-            "main"));
+            "main").map(name -> asset(name + ".js")).toList());
     Overview overview = Overview.of(run);
-    return filled(
-        own("page.html"),
+    return Template.fill(
+        asset("page.html"),
         "",
-        own("page.css"),
+        asset("page.css"),
         scripts,
         Map.of(
             "title", Html.escape(run.results().path("title").asString()),
             "harness", Html.escape(overview.harness()),
             "sentence", Html.escape(overview.sentence()),
-            "licence", Html.escape(resource(CHARTS + "LICENSE.md")),
+            "licence", Html.escape(Template.resource(CHARTS + "LICENSE.md")),
             "data", packed(Json.shown(PageData.of(run, overview.metrics(), focusNanos)))));
   }
 
@@ -117,88 +112,8 @@ public final class PageWriter {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  /**
-   * Returns the playground page for use with a local server.
-   *
-   * @param command the command that starts the playground, as the user would type it
-   */
-  public static String play(String command) {
-    return filled(
-        own("play.html"),
-        "; connect-src 'self'",
-        own("page.css", "header.css", "cluster.css", "raft.css", "play.css"),
-        playScripts("server"),
-        Map.of("content", playContent(Lessons.json().put("command", command))));
-  }
-
-  /**
-   * Returns the playground's HTML without a header, styles or scripts.
-   *
-   * @param lessons the descriptions of the steps
-   */
-  public static String playContent(ObjectNode lessons) {
-    return own("play-content.html").replace("{{lessons}}", Html.script(lessons));
-  }
-
-  /**
-   * Returns the playground's scripts.
-   *
-   * @param backend the script that runs the simulations: {@code server} or {@code worker}
-   */
-  public static List<String> playScripts(String backend) {
-    return Stream.concat(
-            clusterScripts().stream(), scripts(backend, "own", "settings", "play").stream())
-        .toList();
-  }
-
-  /** Returns the scripts that draw a live cluster and a replay. */
-  public static List<String> clusterScripts() {
-    return scripts(
-        "elements",
-        "timeline",
-        "trace",
-        "kinds",
-        "message-label",
-        "placement",
-        "raft",
-        "history",
-        "replay",
-        "cluster");
-  }
-
-  private static List<String> scripts(String... names) {
-    return Stream.of(names).map(name -> own(name + ".js")).toList();
-  }
-
-  /** Concatenates script or style resources. */
-  public static String own(String... names) {
-    return Stream.of(names)
-        .map(name -> resource("/glomers/bench/page/" + name))
-        .collect(Collectors.joining("\n"));
-  }
-
-  /**
-   * Fills in a page template. Inserted text is not searched for further placeholders.
-   *
-   * @param partner the end of the content security policy, which says what the scripts may connect
-   *     to
-   */
-  private static String filled(
-      String page, String partner, String style, List<String> scripts, Map<String, String> others) {
-    Map<String, String> parts = new HashMap<>(others);
-    String hashes = scripts.stream().map(Html::hash).collect(Collectors.joining(" "));
-    parts.put("policy", POLICY.formatted(Html.hash(style), hashes + partner));
-    parts.put("style", style);
-    parts.put("scripts", "<script>" + String.join("</script>\n<script>", scripts) + "</script>\n");
-    return GAP.matcher(page).replaceAll(gap -> Matcher.quoteReplacement(parts.get(gap.group(1))));
-  }
-
-  /** Returns the text of a resource on the class path. */
-  public static String resource(String path) {
-    try (InputStream in = PageWriter.class.getResourceAsStream(path)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Returns a script, a style sheet or a template of the report. Other pages use some of them too. */
+  public static String asset(String name) {
+    return Template.resource("/glomers/bench/page/" + name);
   }
 }

@@ -4,8 +4,8 @@ import static glomers.bench.text.PlainText.label;
 import static java.util.Comparator.comparing;
 
 import glomers.bench.page.Html;
-import glomers.bench.run.RunMetrics;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;

@@ -9,7 +9,7 @@ import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.run.FaultEvent;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import java.io.IOException;

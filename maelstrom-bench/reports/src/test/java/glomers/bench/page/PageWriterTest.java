@@ -1,5 +1,6 @@
 package glomers.bench.page;
 
+import glomers.bench.play.Lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.Histories;

@@ -6,7 +6,7 @@ import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.program.Launch;
-import glomers.bench.run.Plan;
+import glomers.bench.plan.Plan;
 import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.nio.file.Files;

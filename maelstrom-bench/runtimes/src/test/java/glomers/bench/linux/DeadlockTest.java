@@ -9,7 +9,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.program.Launch;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.SeedRun;
+import glomers.bench.seed.SeedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

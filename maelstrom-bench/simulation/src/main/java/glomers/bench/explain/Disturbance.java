@@ -5,8 +5,8 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.run.DecisionName;
-import glomers.bench.run.Event;
+import glomers.bench.plan.DecisionName;
+import glomers.bench.verdict.Event;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.history.Operation;
-import glomers.bench.run.Event;
-import glomers.bench.run.Explanation;
-import glomers.bench.run.Explanation.Topic;
-import glomers.bench.run.WrongReplies;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.Explanation.Topic;
+import glomers.bench.verdict.WrongReplies;
 import glomers.bench.text.Seconds;
 import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package glomers.bench.explain;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
-import glomers.bench.run.RunRecord;
-import glomers.bench.run.WrongReplies;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.WrongReplies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,8 +3,8 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 import static java.util.stream.Collectors.joining;
 
-import glomers.bench.run.Explanation;
-import glomers.bench.run.Explanation.Topic;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

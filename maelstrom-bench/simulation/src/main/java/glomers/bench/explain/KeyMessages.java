@@ -2,7 +2,7 @@ package glomers.bench.explain;
 
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.run.PhaseChanges;
+import glomers.bench.nemesis.PhaseChanges;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.json.JsonSummary;
-import glomers.bench.run.Explanation;
-import glomers.bench.run.Explanation.Topic;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.run.Event;
+import glomers.bench.verdict.Event;
 import glomers.bench.text.Seconds;
 import java.util.Optional;
 import java.util.Set;

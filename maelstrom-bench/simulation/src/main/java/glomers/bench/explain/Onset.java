@@ -2,9 +2,9 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.run.Explanation;
-import glomers.bench.run.Explanation.Topic;
-import glomers.bench.run.WrongReplies;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.Explanation.Topic;
+import glomers.bench.verdict.WrongReplies;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,9 +3,9 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.run.Event;
-import glomers.bench.run.Explanation;
-import glomers.bench.run.Explanation.Topic;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import glomers.bench.checker.Subject.Item;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
-import glomers.bench.run.WrongReplies;
+import glomers.bench.verdict.WrongReplies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,10 +3,10 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.network.TracedMessage;
-import glomers.bench.run.Event;
-import glomers.bench.run.Explanation;
-import glomers.bench.run.Explanation.Topic;
-import glomers.bench.run.FaultEvent;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.Explanation.Topic;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package glomers.bench.junit;
 
-import glomers.bench.run.Plan;
-import glomers.bench.search.SeedRun;
+import glomers.bench.plan.Plan;
+import glomers.bench.seed.SeedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package glomers.bench.run;
 
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlannedOperation;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Chance;

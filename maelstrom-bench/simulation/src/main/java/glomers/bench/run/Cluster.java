@@ -1,5 +1,8 @@
 package glomers.bench.run;
 
+import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.nemesis.NodeFault;
+import glomers.bench.recording.NodeLogs;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Decisions;
@@ -11,7 +14,7 @@ import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.RunRecord.Failure;
+import glomers.bench.recording.RunRecord.Failure;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.HashMap;

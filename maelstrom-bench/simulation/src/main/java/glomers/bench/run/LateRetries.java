@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import glomers.bench.recording.RunRecord;
 import glomers.bench.client.RpcClient;
 import glomers.bench.client.RpcClient.Result;
 import glomers.bench.client.RpcClient.SentRequest;

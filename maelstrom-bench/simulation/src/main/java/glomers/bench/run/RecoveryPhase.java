@@ -1,5 +1,7 @@
 package glomers.bench.run;
 
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.recording.RunRecord;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.client.Invocation;

@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Network;
 import glomers.bench.node.LogSink;

@@ -1,5 +1,7 @@
 package glomers.bench.run;
 
+import glomers.bench.plan.Plan;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.engine.Clock;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.node.ProgramSource;

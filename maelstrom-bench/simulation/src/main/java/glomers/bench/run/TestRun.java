@@ -1,5 +1,10 @@
 package glomers.bench.run;
 
+import glomers.bench.nemesis.AdaptiveNemesis;
+import glomers.bench.plan.DecisionName;
+import glomers.bench.nemesis.Nemesis;
+import glomers.bench.plan.Plan;
+import glomers.bench.recording.RunRecord;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.engine.Chance;

@@ -1,5 +1,6 @@
 package glomers.bench.run;
 
+import glomers.bench.recording.RunRecord;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 

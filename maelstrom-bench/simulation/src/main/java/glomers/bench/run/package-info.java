@@ -1,5 +1,2 @@
-/**
- * Executes and checks one run: its cluster, clients and faults, its plan for replay, and its
- * verdict.
- */
+/** Executes one run, from the start of its cluster to the final reads of its clients. */
 package glomers.bench.run;

@@ -2,8 +2,8 @@ package glomers.bench.runner;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.run.RunRecord;
-import glomers.bench.search.SeedRun;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.swarm.FaultCoverage;
 import java.util.List;
 import java.util.Optional;

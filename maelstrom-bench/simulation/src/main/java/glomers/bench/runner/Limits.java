@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
-import glomers.bench.run.RunMetrics;
+import glomers.bench.verdict.RunMetrics;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package glomers.bench.runner;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.run.RunMetrics;
+import glomers.bench.verdict.RunMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

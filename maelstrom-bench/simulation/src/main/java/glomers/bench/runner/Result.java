@@ -1,12 +1,12 @@
 package glomers.bench.runner;
 
-import glomers.bench.run.RunRecord;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.run.SeedTest;
-import glomers.bench.run.Validity;
-import glomers.bench.search.SeedRun;
-import glomers.bench.search.SeedRun.Detail;
-import glomers.bench.search.Shrinker;
-import glomers.bench.search.Shrunk;
+import glomers.bench.verdict.Validity;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.SeedRun.Detail;
+import glomers.bench.shrink.Shrinker;
+import glomers.bench.shrink.Shrunk;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,12 +1,12 @@
 package glomers.bench.runner;
 
 import glomers.bench.engine.Decisions;
-import glomers.bench.run.HarshCondition;
-import glomers.bench.run.Plan;
+import glomers.bench.verdict.HarshCondition;
+import glomers.bench.plan.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.Repetition;
-import glomers.bench.search.SeedRun.Detail;
+import glomers.bench.seed.Repetition;
+import glomers.bench.seed.SeedRun.Detail;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.swarm.Probe;

@@ -1,6 +1,6 @@
 package glomers.bench.runner;
 
-import static glomers.bench.run.RunRecord.Violation.NOT_REPEATABLE;
+import static glomers.bench.recording.RunRecord.Violation.NOT_REPEATABLE;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -9,13 +9,13 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
-import glomers.bench.run.CheckedModels;
-import glomers.bench.run.Diagnostic;
-import glomers.bench.run.HarshCondition;
-import glomers.bench.run.RunMetrics;
-import glomers.bench.run.RunVerdict;
-import glomers.bench.run.Validity;
-import glomers.bench.search.SeedRun;
+import glomers.bench.verdict.CheckedModels;
+import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.HarshCondition;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.text.PlainText;
 import java.util.LinkedHashSet;
 import java.util.List;

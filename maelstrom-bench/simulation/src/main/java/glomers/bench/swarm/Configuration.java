@@ -10,7 +10,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.HarshCondition;
+import glomers.bench.verdict.HarshCondition;
 import glomers.bench.run.SeedTest;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

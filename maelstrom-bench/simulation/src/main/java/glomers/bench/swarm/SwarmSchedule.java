@@ -1,6 +1,6 @@
 package glomers.bench.swarm;
 
-import glomers.bench.search.Repetition;
+import glomers.bench.seed.Repetition;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 

@@ -8,7 +8,7 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.SeedTest;
-import glomers.bench.search.SeedRun;
+import glomers.bench.seed.SeedRun;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;

@@ -1,5 +1,7 @@
 package glomers.bench.run;
 
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.Validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.RuleSet;

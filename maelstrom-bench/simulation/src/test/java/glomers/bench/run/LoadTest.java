@@ -1,5 +1,8 @@
 package glomers.bench.run;
 
+import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.recording.RunRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.BroadcastFixtures;

@@ -1,5 +1,10 @@
 package glomers.bench.run;
 
+import glomers.bench.recording.HistoryWriter;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.RuleSet;

@@ -1,5 +1,7 @@
 package glomers.bench.run;
 
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.Validity;
 import static glomers.bench.fixture.BuggyNodes.screen;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,8 +12,8 @@ import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
-import glomers.bench.search.SeedRun;
-import glomers.bench.search.Shrunk;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.shrink.Shrunk;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package glomers.web.site;
 
+import glomers.bench.page.Template;
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
 import glomers.bench.page.PageWriter;
@@ -45,7 +46,7 @@ final class Notices {
 
   /** Returns a section for each npm package that {@code bundle.mjs} includes. */
   private static String npmPackages() {
-    return Json.parse(PageWriter.resource(Site.BUNDLES + "licences.json")).properties().stream()
+    return Json.parse(Template.resource(Site.BUNDLES + "licences.json")).properties().stream()
         .map(entry ->
             section(
                 entry.getKey(), entry.getValue().valueStream().map(JsonNode::asString).toList()))

@@ -1,12 +1,13 @@
 package glomers.web.site;
 
-import static glomers.bench.page.PageWriter.resource;
+import glomers.bench.play.PlayPage;
+import static glomers.bench.page.Template.resource;
 
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
-import glomers.bench.page.Lessons;
+import glomers.bench.play.Lessons;
 import glomers.bench.page.PageWriter;
-import glomers.bench.suite.Course;
+import glomers.bench.course.Course;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -80,12 +81,12 @@ public final class Site {
   private void writeAll() throws IOException {
     write(
         "site.css",
-        PageWriter.own("page.css", "header.css", "cluster.css", "raft.css")
+        PlayPage.clusterStyles()
             + own("site.css", "prose.css", "lesson.css", "home.css", "manual.css"));
     write(
         "site.js",
-        String.join("\n", PageWriter.clusterScripts())
-            + PageWriter.own("worker.js")
+        String.join("\n", PlayPage.clusterScripts())
+            + PlayPage.asset("worker.js")
             + own("navigation.js", "progress.js", "manual.js", "lesson.js"));
     write("search.js", resource(BUNDLES + "search.js"));
     write("icon.svg", own("icon.svg"));
@@ -151,10 +152,10 @@ public final class Site {
   }
 
   private void writePlayground(ObjectNode lessons) throws IOException {
-    write("play.css", PageWriter.own("play.css"));
-    write("play.js", String.join("\n", PageWriter.playScripts("worker")) + own("navigation.js"));
+    write("play.css", PlayPage.asset("play.css"));
+    write("play.js", String.join("\n", PlayPage.scripts("worker")) + own("navigation.js"));
     String content =
-        "<link rel=\"stylesheet\" href=\"play.css\">\n" + PageWriter.playContent(lessons);
+        "<link rel=\"stylesheet\" href=\"play.css\">\n" + PlayPage.content(lessons);
     write("play.html", layout.page(Layout.Type.PLAYGROUND, "play.html", "Playground", content));
   }
 

@@ -1,9 +1,9 @@
 package glomers.web.site;
 
 import glomers.bench.json.Json;
-import glomers.bench.page.Lessons;
-import glomers.bench.suite.Challenge;
-import glomers.bench.suite.Course;
+import glomers.bench.play.Lessons;
+import glomers.bench.course.Challenge;
+import glomers.bench.course.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

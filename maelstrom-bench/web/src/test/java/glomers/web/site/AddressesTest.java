@@ -1,5 +1,6 @@
 package glomers.web.site;
 
+import glomers.bench.page.Template;
 import static glomers.web.site.SiteBrowser.SITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -37,7 +38,7 @@ final class AddressesTest {
   void every_released_address_still_opens() throws IOException {
     assumeSite();
     Redirects redirects =
-        new Redirects(PageWriter.resource("/glomers/web/site/released-addresses.txt"));
+        new Redirects(Template.resource("/glomers/web/site/released-addresses.txt"));
     assertThat(redirects.addresses())
         .hasSizeGreaterThan(300)
         .allSatisfy(address -> assertThat(SITE.resolve(address)).isRegularFile());

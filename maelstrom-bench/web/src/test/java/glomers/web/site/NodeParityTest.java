@@ -1,5 +1,6 @@
 package glomers.web.site;
 
+import glomers.bench.page.Template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -76,7 +77,7 @@ final class NodeParityTest {
   @Test
   void the_snippets_use_every_global_that_the_emulation_takes_from_the_browser()
       throws IOException {
-    String list = PageWriter.resource("/glomers/web/write/life.js").split("const PASSED =")[1];
+    String list = Template.resource("/glomers/web/write/life.js").split("const PASSED =")[1];
     List<String> names =
         Pattern.compile("\\w+")
             .matcher(list.substring(0, list.indexOf(';')))

@@ -3,7 +3,7 @@ package glomers.web.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
-import glomers.bench.suite.Course;
+import glomers.bench.course.Course;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.nio.file.Path;

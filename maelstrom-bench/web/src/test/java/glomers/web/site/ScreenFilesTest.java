@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.suite.Course;
+import glomers.bench.course.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

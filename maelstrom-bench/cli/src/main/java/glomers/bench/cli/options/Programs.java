@@ -1,7 +1,7 @@
 package glomers.bench.cli.options;
 
 import glomers.bench.engine.Clock;
-import glomers.bench.exchange.UserText;
+import glomers.bench.text.UserText;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
@@ -12,9 +12,9 @@ import glomers.bench.project.NamedFile;
 import glomers.bench.project.Staleness;
 import glomers.bench.project.Target;
 import glomers.bench.project.WasmSource;
-import glomers.bench.run.Plan;
-import glomers.bench.run.PlanFile;
-import glomers.bench.run.PlanFormatException;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
+import glomers.bench.plan.PlanFormatException;
 import glomers.bench.run.SeedTest;
 import glomers.bench.terminal.UsageException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package glomers.bench.cli.options;
 
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Validity;
 import glomers.bench.terminal.Terminal;
 import java.util.List;
 import java.util.concurrent.Callable;

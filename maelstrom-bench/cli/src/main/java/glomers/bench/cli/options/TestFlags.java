@@ -9,7 +9,7 @@ import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.engine.Clock;
-import glomers.bench.exchange.UserText;
+import glomers.bench.text.UserText;
 import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
@@ -19,7 +19,7 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.project.NamedFile;
-import glomers.bench.run.NodeFaults;
+import glomers.bench.nemesis.NodeFaults;
 import glomers.bench.runner.Policy;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;

@@ -8,7 +8,7 @@ import glomers.bench.run.TestRun;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Trial;
-import glomers.bench.search.SeedRun;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.UnfinishedRun;
 import glomers.bench.terminal.Terminal;

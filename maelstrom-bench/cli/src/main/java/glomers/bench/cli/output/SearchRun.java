@@ -12,7 +12,7 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;

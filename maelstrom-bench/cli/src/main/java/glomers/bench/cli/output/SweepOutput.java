@@ -2,15 +2,15 @@ package glomers.bench.cli.output;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.TestedProgram;
-import glomers.bench.run.RunRecord;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.run.SeedTest;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Shard;
-import glomers.bench.search.SeedPool;
+import glomers.bench.seed.SeedPool;
 import glomers.bench.store.RunReport;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;

@@ -10,7 +10,7 @@ import glomers.bench.perf.EmptyJvm;
 import glomers.bench.perf.Measurements;
 import glomers.bench.perf.Measurements.Program;
 import glomers.bench.project.NamedFile;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -13,7 +13,7 @@ import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
-import glomers.bench.search.Shrinker;
+import glomers.bench.shrink.Shrinker;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.ShutdownHook;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.RunMetrics;
+import glomers.bench.verdict.RunMetrics;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;

@@ -5,7 +5,7 @@ import static glomers.bench.terminal.UsageException.require;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.page.PageWriter;
-import glomers.bench.run.RunMetrics;
+import glomers.bench.verdict.RunMetrics;
 import glomers.bench.runner.Limits;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;

@@ -4,9 +4,9 @@ import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
-import glomers.bench.exchange.UserText;
+import glomers.bench.text.UserText;
 import glomers.bench.json.Json;
-import glomers.bench.run.Validity;
+import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Tally;
 import glomers.bench.suite.ReleasedSearch;
 import glomers.bench.suite.SeedLine;

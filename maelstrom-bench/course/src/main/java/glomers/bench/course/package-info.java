@@ -1,0 +1,2 @@
+/** The course's challenges, and the runs that check a solution of each. */
+package glomers.bench.course;

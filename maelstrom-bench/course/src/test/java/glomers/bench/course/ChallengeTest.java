@@ -1,0 +1,126 @@
+package glomers.bench.course;
+
+import static glomers.bench.options.Setting.NEMESIS;
+import static glomers.bench.options.Setting.NODE_COUNT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.history.Operation;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Settings;
+import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Tests which runs check a challenge. */
+final class ChallengeTest {
+
+  private static Challenge challenge(String id) {
+    return Course.select(id).getFirst();
+  }
+
+  @Test
+  void every_challenge_of_the_course_can_be_selected() {
+    assertThat(Course.select("all")).hasSize(14);
+    assertThat(Course.select("5")).map(Challenge::id).containsExactly("5a", "5b", "5c");
+    assertThat(challenge("6b").scenarios()).containsOnlyKeys("6b", "6b-partition");
+  }
+
+  @Test
+  void quick_runs_keep_the_cluster_size_and_use_partitions_only_if_the_challenge_does() {
+    for (Challenge challenge : Course.ALL) {
+      List<Settings> runs = challenge.quickRuns(Settings.NONE);
+      assertThat(runs)
+          .allMatch(run -> run.number(NODE_COUNT) == challenge.hardest().number(NODE_COUNT));
+      assertThat(runs.stream().anyMatch(run -> !run.get(NEMESIS).orElse(Set.of()).isEmpty()))
+          .isEqualTo(challenge.hardest().has(NEMESIS) || challenge.id().matches("3[de]"));
+    }
+  }
+
+  @Test
+  void a_quick_run_of_a_log_has_keys_and_offsets_with_two_digits() {
+    ProgramSource log =
+        SmallNode.program(node -> {
+          Map<JsonNode, Integer> lengths = new HashMap<>();
+          node.on(
+              "send",
+              send -> send.reply("offset", lengths.merge(send.get("key"), 1, Integer::sum) - 1));
+          node.on("poll", poll -> poll.reply("msgs", Map.of()));
+          node.on("list_committed_offsets", list -> list.reply("offsets", Map.of()));
+        });
+    TestOptions options = challenge("5a").quickRuns(Settings.NONE).getLast().toOptions();
+
+    List<Operation> history = new SeedTest(options, log, List.of()).run(RunObserver.NONE).history();
+
+    assertThat(
+            history.stream()
+                .filter(one -> one.function().equals("send"))
+                .map(
+                    send -> send.input().get("key").asString() + "/" + send.output().get("offset")))
+        .contains("1/11", "11/1", "2/11", "12/1");
+  }
+
+  @Test
+  void a_simulation_also_aims_at_stale_reads_and_at_the_backlog_of_a_long_partition() {
+    assertThat(challenge("4").quickRunsOfSimulation(Settings.NONE))
+        .filteredOn(run -> run.toOptions().load().rate() == 5)
+        .hasSize(10);
+
+    TestOptions backlog =
+        challenge("6c").quickRunsOfSimulation(Settings.NONE).getLast().toOptions();
+    assertThat(backlog.load().rate()).isEqualTo(1_000);
+    assertThat(backlog.adversity().nemesisIntervalSeconds())
+        .isGreaterThan(backlog.load().timeLimitSeconds());
+    assertThat(challenge("6a").quickRunsOfSimulation(Settings.NONE))
+        .hasSameSizeAs(challenge("6a").quickRuns(Settings.NONE));
+  }
+
+  @Test
+  void quick_runs_stay_short_but_wait_as_long_as_the_scenario_lasts() {
+    TestOptions options =
+        challenge("3b")
+            .quickRuns(Settings.parse("--time-limit 60 --node-count 7"))
+            .getFirst()
+            .toOptions();
+
+    assertThat(options.nodes()).hasSize(7);
+    assertThat(options.load().timeLimitSeconds()).isEqualTo(1);
+    assertThat(options.load().recoveryDeadlineSeconds()).hasValue(70);
+  }
+
+  @Test
+  void processes_get_more_quick_runs_with_no_other_faults_and_a_shorter_deadline() {
+    for (Challenge challenge : Course.ALL) {
+      assertThat(challenge.quickRunsOfProcesses(Settings.NONE))
+          .map(Settings::toOptions)
+          .allMatch(run -> run.nodes().size() == challenge.hardest().number(NODE_COUNT))
+          .allMatch(run -> challenge.toleratesPartitions() || run.adversity().nemeses().isEmpty())
+          .allMatch(run -> run.load().recoveryDeadlineSeconds().orElseThrow() == 20);
+    }
+    assertThat(challenge("3c").quickRunsOfProcesses(Settings.NONE))
+        .map(Settings::toOptions)
+        .filteredOn(run -> run.adversity().nemesisIntervalSeconds() > 100)
+        .hasSize(6);
+    assertThat(challenge("4").quickRunsOfProcesses(Settings.parse("--recovery-deadline 3")))
+        .hasSize(24)
+        .allMatch(run -> run.toOptions().load().recoveryDeadlineSeconds().orElseThrow() == 3);
+  }
+
+  @Test
+  void a_search_uses_the_faults_and_consistency_model_of_the_challenge() {
+    assertThat(challenge("6c").searchSettings().texts())
+        .containsEntry("--consistency-models", "read-committed")
+        .containsEntry("--nemesis", "partition")
+        .doesNotContainKeys("--rate", "--availability");
+    assertThat(challenge("3d").searchSettings().texts()).containsEntry("--nemesis", "partition");
+    assertThat(challenge("5b").searchSettings().texts())
+        .containsEntry("--nemesis", "")
+        .containsEntry("--loss", "0");
+  }
+}

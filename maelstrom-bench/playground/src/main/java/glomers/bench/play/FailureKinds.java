@@ -1,0 +1,42 @@
+package glomers.bench.play;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation;
+import glomers.bench.verdict.RunVerdict;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Names the kind of a failure, so that a page can select a hint without parsing sentences. */
+public final class FailureKinds {
+
+  private FailureKinds() {}
+
+  /**
+   * Returns the topics of a run's explanations, such as {@code stale-read}, and then the type of
+   * its decisive anomaly. The most specific name comes first. That is {@code store-race} if two
+   * nodes overwrote each other's writes to a key-value service.
+   */
+  public static List<String> of(RunVerdict verdict) {
+    List<Explanation> explanations = verdict.evidence().explanations();
+    Stream<String> storeRace =
+        explanations.stream().filter(FailureKinds::isStoreRace).map(_ -> "store-race");
+    Stream<String> topics =
+        explanations.stream()
+            .map(Explanation::topic)
+            .filter(topic -> topic != Explanation.Topic.OTHER)
+            .map(topic -> topic.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    return Stream.of(storeRace, topics, verdict.decisiveAnomaly().map(Anomaly::type).stream())
+        .flatMap(kinds -> kinds)
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isStoreRace(Explanation explanation) {
+    return explanation.topic() == Explanation.Topic.RACE
+        && explanation.events().stream()
+            .anyMatch(
+                event -> event instanceof Event.Sent sent && sent.message().dest().endsWith("-kv"));
+  }
+}

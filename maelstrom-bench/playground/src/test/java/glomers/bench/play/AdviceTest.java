@@ -1,0 +1,27 @@
+package glomers.bench.play;
+
+import glomers.bench.page.Template;
+import glomers.bench.page.PageWriter;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.explain.Advice;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class AdviceTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void advice_links_to_a_heading_of_a_lesson(Advice.Section section) {
+    String[] address = section.toString().split("/README.md#");
+    Stream<String> anchors =
+        Template.resource("/glomers/bench/lessons/" + address[0] + "/README.md")
+            .lines()
+            .filter(line -> line.startsWith("#"))
+            .map(line ->
+                line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip().replace(' ', '-'));
+    assertThat(anchors).contains(address[1]);
+  }
+}

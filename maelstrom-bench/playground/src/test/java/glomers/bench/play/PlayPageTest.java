@@ -1,0 +1,309 @@
+package glomers.bench.play;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import glomers.bench.json.Json;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.page.Browser;
+import glomers.bench.plan.Plan;
+import glomers.bench.serve.StoreServer;
+import glomers.broadcast.BroadcastProgram;
+import glomers.core.runtime.Nodes;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the playground in a real browser, with a program that has several steps. */
+@Tag("thorough")
+final class PlayPageTest {
+
+  @TempDir Path directory;
+
+  private StoreServer server;
+  private Browser browser;
+
+  /** Returns a playground with all steps of the broadcast program. */
+  static PlayApp app(Optional<Plan> plan) {
+    PlayApp.Playable broadcast =
+        new PlayApp.Playable(
+            "broadcast",
+            TestOptions.defaults("broadcast", 3),
+            List.of(),
+            arguments ->
+                ProgramSource.of(
+                    Nodes.programOf(BroadcastProgram::main, arguments.toArray(String[]::new))),
+            (_, _) -> Map.of());
+    return new PlayApp(List.of(broadcast), "", plan);
+  }
+
+  @BeforeEach
+  void open() throws IOException, InterruptedException {
+    assumeTrue(Browser.installed().isPresent(), "Chromium is not installed");
+    PlayServer app = new PlayServer(app(Optional.empty()), "bench play");
+    Path store = Files.createDirectory(directory.resolve("store"));
+    server = new StoreServer(store, "127.0.0.1", 0, Path::toString, Optional.of(app));
+    Path profile = Files.createDirectory(directory.resolve("profile"));
+    browser = new Browser(Browser.installed().orElseThrow(), profile);
+    browser.emulate(1280, 900, false, false);
+    browser.open(URI.create(server.address()).resolve(StoreServer.APP));
+  }
+
+  @AfterEach
+  void close() {
+    if (browser != null) {
+      browser.close();
+    }
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  /** Runs a script on the page, and waits until the simulation has finished. */
+  private void after(String script) throws InterruptedException {
+    browser.evaluate(script);
+    while (browser.evaluate("run.isBusy").asBoolean()) {
+      Thread.sleep(10);
+    }
+  }
+
+  private void click(String selector) throws InterruptedException {
+    after("document.querySelector(\"%s\").click()".formatted(selector));
+  }
+
+  private void select(String id, String value) throws InterruptedException {
+    after(
+        "byId('%1$s').value = '%2$s', byId('%1$s').dispatchEvent(new Event('change'))"
+            .formatted(id, value));
+  }
+
+  private void goToStep(String step) throws InterruptedException {
+    select("step-choice", step);
+    assertThat(text("#steps")).startsWith(step + ":");
+  }
+
+  private String selectedStep() {
+    return browser.evaluate("byId('step-choice').value").asString();
+  }
+
+  private String text(String selector) {
+    return browser
+        .evaluate("document.querySelector(\"%s\").innerText".formatted(selector))
+        .asString();
+  }
+
+  @Test
+  void the_page_opens_with_the_first_step_that_sends_messages() {
+    assertThat(selectedStep()).isEqualTo("flood");
+  }
+
+  @Test
+  void each_step_offers_a_run_that_shows_what_breaks_it() throws InterruptedException {
+    for (int i = 0; i < 2; i++) {
+      browser.key("ArrowRight");
+      after("null");
+    }
+    assertThat(text(".verdict"))
+        .containsPattern(
+            "the network lost it. n. sent nothing more to n.. If that message arrives, the same run passes");
+    click(".next"); // Replays the run on the next step.
+    assertThat(selectedStep()).isEqualTo("retry");
+    assertThat(text(".verdict")).contains("will receive 1");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void returning_to_a_step_restores_its_run() throws InterruptedException {
+    click(".call");
+    click("[data-message='n0:n1.0'] .lose");
+    click(".arrive");
+    browser.key("ArrowLeft");
+    after("null");
+    String done = text("#done");
+    assertThat(done).contains("drop").doesNotContain("deliver");
+    assertThat(text("#upcoming")).contains("deliver", "to n2");
+    for (String step : List.of("list", "gossip", "hub")) {
+      goToStep(step);
+      browser.key("ArrowLeft");
+      after("null");
+    }
+    goToStep("flood");
+    assertThat(text("#done")).isEqualTo(done);
+    assertThat(text("#done .now")).contains("drop");
+
+    goToStep("gossip");
+    after("run.choose('KILL', 'n1')"); // A new move replaces the original run.
+    goToStep("hub");
+    assertThat(text("#done")).contains("crash n1");
+    goToStep("flood");
+    assertThat(text("#done")).contains("drop").doesNotContain("advance");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_recorded_run_is_drawn_as_a_sequence_diagram_until_the_player_leaves_it()
+      throws InterruptedException {
+    List<String> arguments = List.of("--step", "flood");
+    Game flood =
+        new Game(
+            ProgramSource.of(
+                Nodes.programOf(BroadcastProgram::main, arguments.toArray(String[]::new))),
+            TestOptions.defaults("broadcast", 3),
+            arguments);
+    Choice ask = Choice.ask("n0", new Requests(flood.after(List.of()).plan()).next().getFirst());
+    Choice drop =
+        Choice.about(Choice.Act.LOSE, flood.after(List.of(ask)).flying().getFirst().name());
+    String recording = Recording.encode(flood.after(List.of(ask, drop)).plan(), "");
+
+    after("run.go([], [], { recording: %s })".formatted(Json.line(recording)));
+    assertThat(browser.page().isVisible(".board")).isFalse();
+    click(".diagram li.cause");
+    assertThat(text(".diagram li.current")).contains("forward 1", "lost", "cause");
+    assertThat(browser.page().isVisible(".diagram g.current .cross")).isTrue();
+
+    click(".leave");
+    assertThat(browser.page().isVisible(".board")).isTrue();
+    assertThat(text("#upcoming")).contains("broadcast 1", "drop");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void the_url_encodes_the_run() throws InterruptedException {
+    click(".call");
+    click("[data-message='n0:n2.0'] .lose");
+    String address = browser.evaluate("location.href").asString();
+    assertThat(address).endsWith("#broadcast/flood/ask~n0~broadcast~1/lose~n0:n2.0");
+    String done = text("#done");
+
+    after("location.hash = 'broadcast~2/hub~disk/ask~n1~broadcast~7/|/kill~n1'");
+    assertThat(text("#done")).contains("broadcast 7").doesNotContain("crash n1");
+    assertThat(text("#upcoming")).contains("crash n1");
+    assertThat(browser.evaluate("byId('disk').checked").asBoolean()).isTrue();
+    after("location.href = '%s'".formatted(address));
+    assertThat(text("#done")).isEqualTo(done);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "broadcast/flood/lose~n, is damaged",
+    "broadcast~x/flood, is damaged",
+    "broadcast/%E0%A4%A, does not exist",
+    "gossip/flood, no program is loaded",
+    "broadcast/fluud, does not exist",
+    "broadcast/flood/kill~n9, n9",
+    "broadcast/flood/lose~n0:n1.7, did not send"
+  })
+  void an_invalid_link_shows_a_notice_and_a_playable_run(String address, String notice)
+      throws InterruptedException {
+    browser.evaluate("history.replaceState(null, '', '#%s'), open()".formatted(address));
+    assertThat(text("#notice")).contains(notice);
+    click(".next");
+    assertThat(text("#done")).contains("broadcast");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void autoplay_makes_the_moves_of_the_run_and_stops_at_its_end() throws InterruptedException {
+    assertThat(text("#done")).isEqualTo("start");
+    browser.evaluate("toggleAutoplay()");
+    assertThat(text("#done")).contains("broadcast 1", "drop");
+    assertThat(text("#upcoming")).isEmpty();
+    assertThat(text(".autoplay")).isEqualTo("Autoplay");
+  }
+
+  @Test
+  void the_keyboard_focus_stays_on_a_button_after_each_move() throws InterruptedException {
+    for (String selector :
+        List.of(".call", ".arrive", ".lose", ".back", "#done button", "#upcoming button")) {
+      browser.evaluate("document.querySelector('%s').focus()".formatted(selector));
+      click(selector);
+      assertThat(browser.evaluate("document.activeElement.tagName").asString())
+          .as("after %s", selector)
+          .isEqualTo("BUTTON");
+    }
+  }
+
+  @Test
+  void the_toolbar_sets_the_node_count_and_the_disk() throws InterruptedException {
+    select("node-count", "5");
+    goToStep("hub");
+    click("#disk");
+    assertThat(browser.evaluate("location.hash").asString()).startsWith("#broadcast~5/hub~disk");
+  }
+
+  @Test
+  void the_table_and_the_verdict_state_the_same_crash_guarantee() throws InterruptedException {
+    click("#compare summary");
+    String guarantee = "data held only by a crashed node may be lost";
+    goToStep("gossip");
+    after("run.goTo(0).then(() => run.choose('ASK', 'n0', { ask: run.view.asks[0] }))");
+    after("run.choose('KILL', 'n0')");
+    assertThat(text(".verdict")).contains("weaker guarantee when nodes crash", guarantee);
+    while (text("#table").contains("…")) {
+      Thread.sleep(50);
+    }
+    assertThat(text("#table")).contains("✓*", "(gossip, star, hub)", guarantee);
+  }
+
+  @Test
+  void the_timeline_counts_repeated_losses_of_a_message() throws InterruptedException {
+    goToStep("retry");
+    after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
+    String lose = "[data-message^='n0:n1'] .lose";
+    click(lose);
+    assertThat(text("#past .amiss")).endsWith("lost");
+    for (int times = 2; times <= 3; times++) {
+      while (browser.evaluate("document.querySelector(\"%s\")".formatted(lose)).isNull()) {
+        click(".wait");
+      }
+      click(lose);
+      assertThat(text("#past .amiss")).endsWith("lost, " + times + " times");
+    }
+  }
+
+  @Test
+  void a_message_in_flight_does_not_get_the_mark_of_an_earlier_one_that_was_dropped()
+      throws InterruptedException {
+    String marks = "document.querySelectorAll('.board .missed').length";
+    goToStep("retry");
+    after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
+    click("[data-message^='n0:n1'] .lose");
+    assertThat(browser.evaluate(marks).asInt()).isEqualTo(1);
+    while (browser.evaluate("document.querySelector(\"[data-message^='n0:n1']\")").isNull()) {
+      click(".wait");
+    }
+    assertThat(browser.evaluate(marks).asInt()).isZero();
+    assertThat(browser.evaluate("document.querySelectorAll('#past .cross').length").asInt())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void the_timeline_shows_all_client_requests_and_counts_its_hidden_lines()
+      throws InterruptedException {
+    goToStep("gossip");
+    for (int i = 0; i < 6; i++) {
+      after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
+      click(".wait");
+      click(".all");
+    }
+    assertThat(text("#past .lines li")).contains("broadcast 1");
+    int drawn = browser.evaluate("document.querySelectorAll('#past li').length").asInt();
+    int hidden = Integer.parseInt(text("#past button").replaceAll("\\D", ""));
+    click("#past button");
+    assertThat(browser.evaluate("document.querySelectorAll('#past li').length").asInt())
+        .isEqualTo(drawn + hidden);
+    assertThat(browser.evaluate("document.querySelector('#past button')").isNull()).isTrue();
+  }
+}

@@ -1,0 +1,296 @@
+package glomers.bench.recording;
+
+import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
+import glomers.bench.verdict.RunChecker;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import glomers.bench.engine.MachineLoad;
+import glomers.bench.history.ConnectedPeriod;
+import glomers.bench.history.MemoryLoss;
+import glomers.bench.history.Operation;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.Traffic;
+import glomers.bench.node.BlockedThread;
+import glomers.bench.node.LogLine;
+import glomers.bench.options.TestOptions;
+import glomers.bench.text.PlainText;
+import glomers.bench.workload.WorkloadKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.deser.std.NullifyingDeserializer;
+
+/**
+ * Everything that is known about a run before it is checked. {@link RunChecker} computes the
+ * verdict from the record alone, and a run's folder stores every component, so a stored run has the
+ * same verdict as the original.
+ *
+ * @param options what was tested, and how it is checked
+ * @param history all operations, in the order of their invocations
+ * @param messages the messages that were kept, in the order of sending
+ * @param omittedMessages how many more were sent, and not kept
+ * @param majorities when a majority of the nodes was up, recovered and connected
+ * @param sides when the nodes of one side of a partition, or all nodes, were up and connected
+ * @param waiting what each node was still waiting for after all faults were healed and the recovery
+ *     time had passed, by node name
+ * @param beganNanos when clients began, on the loop's clock, which is the origin of the history's
+ *     times; the end of the run if they never began
+ * @param elapsedNanos how long the run took on the loop's clock, including its setup
+ * @param exceptions the first exception that each node logged, by node name
+ * @param busyPart the processor utilization during the load or the final phase, whichever is
+ *     higher, from 0 to 1; empty if it was not measured, as on virtual time
+ * @param plan the run's decisions, if they were planned or recorded. Only {@link PlanFile} reads
+ *     them
+ * @param logs what the nodes wrote to STDERR
+ * @param violations the violations that cannot be derived from the other components
+ * @param blockedThreads the threads of each simulated node that were waiting when the run ended, by
+ *     node name. They are recorded only if a request got no reply
+ * @param unresolved the operation that a client retried without success until the recovery deadline
+ */
+public record RunRecord(
+    TestOptions options,
+    List<Operation> history,
+    List<FaultEvent> faults,
+    List<TracedMessage> messages,
+    long omittedMessages,
+    List<ConnectedPeriod> majorities,
+    List<ConnectedPeriod> sides,
+    List<MemoryLoss> memoryLosses,
+    Map<String, String> waiting,
+    Traffic network,
+    Optional<Failure> failure,
+    long beganNanos,
+    long elapsedNanos,
+    Map<String, String> exceptions,
+    OptionalDouble busyPart,
+    @JsonDeserialize(contentUsing = NullifyingDeserializer.class) Optional<Plan> plan,
+    NodeLogs logs,
+    List<Violation> violations,
+    Map<String, List<BlockedThread>> blockedThreads,
+    Optional<Unresolved> unresolved) {
+
+  /** Accepts the records of earlier releases, which have no blocked threads. */
+  public RunRecord {
+    blockedThreads = blockedThreads == null ? Map.of() : blockedThreads;
+  }
+
+  /**
+   * Creates the record of a run of which only the events are known, such as an imported history.
+   */
+  public static RunRecord ofEvents(
+      TestOptions options,
+      List<Operation> history,
+      List<FaultEvent> faults,
+      List<TracedMessage> messages,
+      Optional<Failure> failure) {
+    long endNanos =
+        LongStream.concat(
+                history.stream().mapToLong(Operation::completedNanos),
+                faults.stream().mapToLong(FaultEvent::timeNanos))
+            .max()
+            .orElse(0);
+    List<MemoryLoss> memoryLosses =
+        faults.stream()
+            .filter(fault -> fault.isStart() && fault.kind().takesMemory())
+            .flatMap(fault ->
+                fault.nodes().stream().map(node -> new MemoryLoss(node, fault.timeNanos())))
+            .toList();
+    return new RunRecord(
+        options,
+        history,
+        faults,
+        messages,
+        0,
+        List.of(),
+        List.of(),
+        memoryLosses,
+        Map.of(),
+        Traffic.NONE,
+        failure,
+        0,
+        endNanos,
+        Map.of(),
+        OptionalDouble.empty(),
+        Optional.empty(),
+        NodeLogs.NONE,
+        List.of(),
+        Map.of(),
+        Optional.empty());
+  }
+
+  /** Returns a copy with new values for the components that are stored in separate files. */
+  public RunRecord withEvents(
+      List<Operation> otherHistory,
+      List<FaultEvent> otherFaults,
+      List<TracedMessage> otherMessages,
+      List<LogLine> otherLines,
+      Optional<Plan> otherPlan) {
+    return new RunRecord(
+        options,
+        otherHistory,
+        otherFaults,
+        otherMessages,
+        omittedMessages,
+        majorities,
+        sides,
+        memoryLosses,
+        waiting,
+        network,
+        failure,
+        beganNanos,
+        elapsedNanos,
+        exceptions,
+        busyPart,
+        otherPlan,
+        new NodeLogs(otherLines, logs.count(), logs.conflicts()),
+        violations,
+        blockedThreads,
+        unresolved);
+  }
+
+  public RunRecord withPlan(Plan other) {
+    return withEvents(history, faults, messages, logs.lines(), Optional.of(other));
+  }
+
+  /** Returns a copy with one more violation. */
+  public RunRecord with(Violation violation) {
+    return new RunRecord(
+        options,
+        history,
+        faults,
+        messages,
+        omittedMessages,
+        majorities,
+        sides,
+        memoryLosses,
+        waiting,
+        network,
+        failure,
+        beganNanos,
+        elapsedNanos,
+        exceptions,
+        busyPart,
+        plan,
+        logs,
+        Stream.concat(violations.stream(), Stream.of(violation)).toList(),
+        blockedThreads,
+        unresolved);
+  }
+
+  /** Returns whether the run had a fault or lost a message. */
+  @JsonIgnore
+  public boolean isDisturbed() {
+    return !faults.isEmpty()
+        || network.missedCount(TracedMessage.Fate.LOST) > 0
+        || network.missedCount(TracedMessage.Fate.CUT) > 0;
+  }
+
+  /** Returns whether the processors were saturated, which can delay nodes that are processes. */
+  public boolean wasMachineBusy() {
+    return busyPart.orElse(0) >= MachineLoad.BUSY;
+  }
+
+  /** Returns whether the run was aborted because its nodes exceeded the budget of work. */
+  @JsonIgnore
+  public boolean isRunaway() {
+    return failure.flatMap(Failure::runaway).isPresent();
+  }
+
+  /**
+   * Returns the operations that the checkers see. The final reads cannot reflect the writes of
+   * later probes, so a checker of convergence would report those writes as lost.
+   */
+  public List<Operation> checkedHistory() {
+    WorkloadKind kind = WorkloadKind.of(options);
+    if (!kind.converges() && kind != WorkloadKind.CUSTOM) {
+      return history;
+    }
+    int lastAttempt = unresolved.map(Unresolved::operation).orElse(-1);
+    return history.stream().filter(one -> !one.isRecovery() || one.index() == lastAttempt).toList();
+  }
+
+  /** How a run exceeded its budget of work. */
+  public enum Runaway {
+    /** Too many messages. Processes would slow each other down, so Maelstrom may pass them. */
+    STORM,
+    /** Messages whose size grows exponentially, until they exhaust any machine's memory. */
+    GROWTH
+  }
+
+  /** Returns false if a second run of the seed diverged from this run. */
+  @JsonIgnore
+  public boolean isRepeatable() {
+    return violations.stream().noneMatch(one -> one.type().equals(Violation.NOT_REPEATABLE));
+  }
+
+  /**
+   * The last attempt at an operation that did not succeed before the recovery deadline.
+   *
+   * @param operation its index in the history
+   * @param hasEverSucceeded whether any operation of its type succeeded, at any node
+   */
+  public record Unresolved(int operation, boolean hasEverSucceeded) {}
+
+  /**
+   * The reason why a run was aborted.
+   *
+   * @param isCrash true if a node died or never started, false if it misbehaved
+   * @param ended the node whose exit aborted the run; empty if no node exited
+   * @param runaway how the nodes exceeded their budget of work, if that aborted the run
+   */
+  public record Failure(
+      boolean isCrash,
+      String sentence,
+      String ended,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Runaway> runaway) {
+
+    /** Accepts the records of earlier releases, in which only the sentence identifies a storm. */
+    public Failure {
+      if (!isCrash && sentence.startsWith("the simulation was aborted at ")) {
+        runaway = Optional.of(Runaway.STORM);
+      }
+    }
+
+    public Failure(boolean isCrash, String sentence, String ended) {
+      this(isCrash, sentence, ended, Optional.empty());
+    }
+
+    /** Creates a failure in which no node exited. */
+    public Failure(boolean isCrash, String sentence) {
+      this(isCrash, sentence, "");
+    }
+
+    /** Returns the failure's type as a finding. */
+    public String type() {
+      return runaway.map(PlainText::label).orElse(isCrash ? "crashed" : "misbehaved");
+    }
+  }
+
+  /** Returns whether the setup was completed. */
+  public boolean haveClientsBegun() {
+    return !history.isEmpty() || beganNanos < elapsedNanos;
+  }
+
+  /**
+   * A violation of the bench's own rules that no checker can derive from the record. Either a
+   * second run of the seed diverged, or an earlier release stored an anomaly without its supporting
+   * data.
+   *
+   * @param operations the indexes of the operations involved
+   */
+  public record Violation(String type, String description, List<Integer> operations) {
+
+    /** The type for two runs of one seed that differ. */
+    public static final String NOT_REPEATABLE = "not-repeatable";
+
+    /** The type for a request whose late retries got no definite reply. */
+    public static final String FAILED_RETRY = "failed-retry";
+  }
+}

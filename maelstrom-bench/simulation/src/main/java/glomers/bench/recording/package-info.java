@@ -1,0 +1,2 @@
+/** The record of everything that happened in a run. */
+package glomers.bench.recording;

@@ -1,2 +1,0 @@
-/** Runs many seeds and configurations to find a failure, and shrinks the run that failed. */
-package glomers.bench.search;

@@ -1,0 +1,44 @@
+package glomers.bench.seed;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
+
+/**
+ * Determines when a run is simulated a second time to check that it is reproducible. The seed and
+ * the verdict of an irreproducible run are of no use for debugging.
+ */
+public enum Repetition {
+  /** Never, because the program cannot be reloaded or the caller repeats the run anyway. */
+  NEVER,
+
+  /** If the run is not valid, unless it is too long to simulate twice. */
+  OF_FAILURES,
+
+  /** Regardless of the verdict. */
+  ALWAYS;
+
+  /** One in this many passing runs is repeated, which keeps the cost low. */
+  private static final int SAMPLING_INTERVAL = 50;
+
+  /**
+   * The most events that a repeated run may have. Each of the course's fifteen scenarios has fewer.
+   */
+  private static final int MAX_EVENTS = 1_000_000;
+
+  /**
+   * Returns the policy for a run in a sweep, which repeats failures and a sample of the other runs.
+   *
+   * @param place the run's index in its sweep, from 0
+   */
+  public static Repetition inSweep(int place) {
+    return place % SAMPLING_INTERVAL == 0 ? ALWAYS : OF_FAILURES;
+  }
+
+  boolean isDue(RunVerdict verdict, MessageJournal messages) {
+    boolean hasFailed = verdict.validity(RuleSet.ALL) != Validity.VALID;
+    return this == ALWAYS
+        || this == OF_FAILURES && hasFailed && messages.eventCount() <= MAX_EVENTS;
+  }
+}

@@ -1,0 +1,184 @@
+package glomers.bench.seed;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.engine.EventLoop;
+import glomers.bench.explain.Explainer;
+import glomers.bench.explain.Trace;
+import glomers.bench.explain.Tracer;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.Guest;
+import glomers.bench.options.TestOptions;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.run.RunObserver;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.RunVerdict;
+import glomers.bench.run.SeedTest;
+import glomers.bench.verdict.SmallMachine;
+import glomers.bench.run.TestRun;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * A run's record with its verdict.
+ *
+ * @param verdict the verdict that {@link RunChecker} computed from the record
+ */
+public record SeedRun(RunRecord record, RunVerdict verdict) {
+
+  /** How many message events of an expensive run are simulated again to check determinism. */
+  private static final int REPEATED_EVENTS = 200;
+
+  private static final int MAX_SHORT_OPERATIONS = 500;
+
+  /**
+   * Checks a run with all metrics, and explains its verdict.
+   *
+   * @param progress receives each checker's name when it starts
+   */
+  public static SeedRun check(RunRecord record, Consumer<String> progress) {
+    return new SeedRun(
+        record, Explainer.explained(RunChecker.check(record, false, progress), record));
+  }
+
+  public TestOptions options() {
+    return record.options();
+  }
+
+  /** How much of a run is recorded and computed. The verdict does not depend on it. */
+  public enum Detail {
+    /** Skips the expensive metrics, such as the strongest consistency model that held. */
+    BRIEF,
+    /** Computes all metrics. */
+    METRICS,
+    /** Also keeps the messages, and explains the verdict. */
+    FULL
+  }
+
+  /** Runs and checks a test with all metrics, and repeats it if the policy requires. */
+  public static SeedRun of(SeedTest test, Repetition repetition) {
+    return of(test, repetition, Detail.METRICS, RunObserver.NONE);
+  }
+
+  /** Runs a test once, and keeps its messages and its plan, which reports and the shrinker need. */
+  public static SeedRun recorded(SeedTest test) {
+    return check(test.record(RunObserver.NONE, new MessageJournal()), _ -> {});
+  }
+
+  /** Runs and checks a test. The observer is not notified during the determinism check. */
+  public static SeedRun of(
+      SeedTest test, Repetition repetition, Detail detail, RunObserver observer) {
+    boolean isBrief = detail == Detail.BRIEF;
+
+    // Recording a short run of a script costs less than simulating it again after a failure.
+    boolean isRecorded =
+        detail == Detail.METRICS
+            && test.plan().isEmpty()
+            && test.program().program().isEmpty()
+            && isShort(test.options());
+    MessageJournal messages =
+        isRecorded
+                || detail == Detail.FULL
+                || !test.isSimulated()
+                || test.program().isCostlyToSimulate()
+            ? new MessageJournal()
+            : new MessageJournal(0);
+    RunRecord record = isRecorded ? test.record(observer, messages) : test.run(observer, messages);
+    int operations = record.history().size();
+    RunVerdict verdict =
+        RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));
+    if (repetition.isDue(verdict, messages)
+        && repeatUnlessCancelled(test, record, messages).orElse(null)
+            instanceof Difference difference) {
+      record = record.with(difference.toViolation());
+      verdict = RunChecker.check(record, isBrief, _ -> {});
+    }
+    if (record.isRunaway() && record.messages().isEmpty() && record.isRepeatable()) {
+      // Run the test again with its messages recorded, which are needed to explain a message storm.
+      return recorded(test);
+    }
+    boolean isExplained = detail == Detail.FULL || record.isRunaway();
+    return new SeedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
+  }
+
+  private static boolean isShort(TestOptions options) {
+    return options.load().rate() * options.load().timeLimitSeconds() <= MAX_SHORT_OPERATIONS;
+  }
+
+  /** Checks that a run is reproducible. If the check is cancelled, the run keeps its verdict. */
+  private static Optional<Difference> repeatUnlessCancelled(
+      SeedTest test, RunRecord first, MessageJournal firstMessages) {
+    try {
+      return repeat(test, first, firstMessages);
+    } catch (CancellationException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Simulates the test again with freshly loaded classes; empty if both runs are identical. */
+  private static Optional<Difference> repeat(
+      SeedTest test, RunRecord first, MessageJournal firstMessages) {
+    if (test.program().isCostlyToSimulate()) {
+      requireSameStart(test, firstMessages);
+      return Optional.empty();
+    }
+    MessageJournal secondMessages = new MessageJournal();
+    RunRecord second = test.withFreshClasses().run(secondMessages::saw);
+    Optional<Difference> difference =
+        Difference.between(first, firstMessages, second, secondMessages);
+    if (difference.isEmpty()) {
+      return difference;
+    }
+
+    // The first run may have kept only a hash of its messages. Record a third run, and compare it
+    // with the second to find the difference.
+    MessageJournal thirdMessages = new MessageJournal();
+    RunRecord third = test.run(thirdMessages::saw);
+    return Difference.between(third, thirdMessages, second, secondMessages).or(() -> difference);
+  }
+
+  /**
+   * Checks determinism by repeating only the start of an expensive run. The bench controls such a
+   * program from the outside, so two runs can differ only because of an uncontrolled input.
+   * Programs typically read such inputs at startup.
+   */
+  private static void requireSameStart(SeedTest test, MessageJournal first) {
+    MessageJournal second = new MessageJournal();
+    test.run(
+        new RunObserver() {
+          private EventLoop loop;
+
+          @Override
+          public void starts(TestRun run) {
+            loop = run.loop();
+          }
+
+          @Override
+          public void saw(Packet packet, Fate fate, long nowNanos) {
+            second.saw(packet, fate, nowNanos);
+            if (second.eventCount() >= REPEATED_EVENTS) {
+              loop.stop();
+            }
+          }
+        });
+    if (IntStream.range(0, REPEATED_EVENTS)
+        .anyMatch(index -> !first.event(index).equals(second.event(index)))) {
+      throw new Guest.Unsupported(
+          "Two runs of seed " + test.options().seed() + " differ",
+          test.program().uncontrolledInputs().orElse(""));
+    }
+  }
+
+  /** Returns whether the run might be valid under the given rules on an idle machine. */
+  public boolean mayBeDueToBusyMachine(RuleSet rules) {
+    return SmallMachine.mayExplain(record, verdict, rules);
+  }
+
+  /** Returns the trace of a failed run. */
+  public Trace trace() {
+    return Tracer.of(verdict, record);
+  }
+}

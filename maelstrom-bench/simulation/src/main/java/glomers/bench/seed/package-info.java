@@ -1,0 +1,2 @@
+/** Turns seeds into checked runs, in parallel, and confirms that a failure is reproducible. */
+package glomers.bench.seed;

@@ -1,0 +1,315 @@
+package glomers.bench.shrink;
+
+import glomers.bench.seed.SeedPool;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.engine.Clock;
+import glomers.bench.engine.EventLoop;
+import glomers.bench.json.JsonSummary;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.plan.Plan;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.run.RunObserver;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.run.TestRun;
+import glomers.bench.verdict.Validity;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Runs the candidate plans of a {@link Shrinker} until a deadline, and keeps the latest plan that
+ * reproduced the symptom.
+ *
+ * <p>The candidates are simulated on all cores, with the same result as a sequential search.
+ */
+sealed class Attempts permits ProcessAttempts {
+
+  /**
+   * An in-process simulation with at most this many events ends almost at once, so it may finish
+   * even after the deadline.
+   */
+  private static final int MAX_UNTIMED_EVENTS = 5_000;
+
+  /**
+   * The size limit for caching a rejected plan. Larger plans are seldom tried twice, and would use
+   * too much memory.
+   */
+  private static final int MAX_REMEMBERED_SIZE = 300;
+
+  private static final int MAX_COMPARED_MESSAGES = 1_000;
+
+  final ProgramSource program;
+  final Symptom symptom;
+  final TimeLimit limit;
+  private final Shrinker.Progress progress;
+  private final AtomicInteger count = new AtomicInteger();
+  private final Set<Plan> rejected = Collections.synchronizedSet(new HashSet<>());
+
+  /** The run of the smallest failing plan so far. The plan is stored in the run's record. */
+  private volatile SeedRun best;
+
+  /** Starts from a failed run, whose record must include its plan. */
+  Attempts(
+      ProgramSource program,
+      SeedRun failed,
+      Symptom symptom,
+      TimeLimit limit,
+      Shrinker.Progress progress) {
+    this.program = program;
+    this.best = failed;
+    this.symptom = symptom;
+    this.limit = limit;
+    this.progress = progress;
+  }
+
+  SeedRun best() {
+    return best;
+  }
+
+  Plan plan() {
+    return best.record().plan().orElseThrow();
+  }
+
+  int count() {
+    return count.get();
+  }
+
+  void countAttempt() {
+    count.incrementAndGet();
+  }
+
+  boolean isTimeUp() {
+    return limit.isUp(System.nanoTime());
+  }
+
+  boolean accept(Plan candidate) {
+    return accept(List.of(candidate));
+  }
+
+  boolean accept(List<Plan> candidates) {
+    return accept(candidates.size(), candidates::get).isPresent();
+  }
+
+  /** Adopts the first candidate that has the symptom, if any, and returns its index. */
+  OptionalInt accept(int candidates, IntFunction<Plan> candidate) {
+    return adoptFirst(IntStream.range(0, candidates), index -> attempt(candidate.apply(index)));
+  }
+
+  /**
+   * Runs the test with new seeds, and adopts the first run that has the symptom. Returns whether
+   * there was such a run.
+   *
+   * @param options returns the options of each run, including its seed
+   * @param maxOperations the number of operations after which the clients stop
+   * @param endNanos the value of {@link System#nanoTime} after which no further run starts
+   */
+  boolean acceptSeed(
+      int seeds, IntFunction<TestOptions> options, int maxOperations, long endNanos) {
+    List<String> arguments = plan().arguments();
+    IntStream indexes = IntStream.range(0, seeds).takeWhile(_ -> System.nanoTime() - endNanos < 0);
+    return adoptFirst(
+            indexes,
+            index -> run(new SeedTest(options.apply(index), program, arguments), maxOperations))
+        .isPresent();
+  }
+
+  private OptionalInt adoptFirst(IntStream indexes, IntFunction<Optional<SeedRun>> attempt) {
+    Stream<Supplier<Optional<SeedRun>>> tasks =
+        indexes.takeWhile(_ -> !isTimeUp()).mapToObj(index -> () -> attempt.apply(index));
+    try (Stream<Optional<SeedRun>> results = SeedPool.inOrder(tasks.iterator())) {
+      int index = 0;
+      for (Iterator<Optional<SeedRun>> each = results.iterator(); each.hasNext(); index++) {
+        Optional<SeedRun> failed = each.next();
+        failed.ifPresent(this::adopt);
+        reportProgress();
+        if (failed.isPresent()) {
+          return OptionalInt.of(index);
+        }
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  void reportProgress() {
+    progress.update(plan(), count());
+  }
+
+  void adopt(SeedRun run) {
+    int before = Shrunk.elements(plan());
+    best = run;
+    if (Shrunk.elements(plan()) < before) {
+      limit.gained(System.nanoTime());
+    }
+  }
+
+  private Optional<SeedRun> attempt(Plan candidate) {
+    boolean isRemembered =
+        candidate.operations().size() + candidate.decisions().size() <= MAX_REMEMBERED_SIZE;
+    if (candidate.equals(plan()) || isRemembered && rejected.contains(candidate)) {
+      return Optional.empty();
+    }
+    Optional<SeedRun> failed =
+        isTimeUp() ? Optional.empty() : run(SeedTest.of(candidate, program), Integer.MAX_VALUE);
+    if (failed.isEmpty() && isRemembered && !Thread.currentThread().isInterrupted()) {
+      rejected.add(candidate);
+    }
+    // Reject a run whose recorded plan equals the current one. That happens if the candidate's
+    // changes had no effect.
+    return failed.filter(run -> !run.record().plan().orElseThrow().equals(plan()));
+  }
+
+  /** Runs a test, and returns the run if it has the symptom. */
+  private Optional<SeedRun> run(SeedTest test, int maxOperations) {
+    countAttempt();
+    var earlyStop = EarlyStop.atSymptom(test.options(), symptom, maxOperations);
+    boolean hasMessages = program.isCostlyToSimulate() || best.record().failure().isPresent();
+    Optional<SeedRun> failed =
+        run(test, hasMessages, earlyStop, limit.deadlineNanos())
+            .filter(run -> symptom.in(run).isPresent());
+    // If the clients were stopped early, verify the recorded plan by replaying it. Events at the
+    // time of the stop may be ordered differently in a replay.
+    if (failed.isPresent() && earlyStop.hasStopped()) {
+      failed =
+          run(
+                  SeedTest.of(failed.get().record().plan().orElseThrow(), program),
+                  hasMessages,
+                  RunObserver.NONE,
+                  limit.deadlineNanos())
+              .filter(run -> symptom.in(run).isPresent());
+    }
+    return failed.filter(this::keepsTheBug);
+  }
+
+  boolean hasFewerNodes(TestOptions options) {
+    return options.nodes().size() < plan().options().nodes().size();
+  }
+
+  /**
+   * Returns whether a run fails for the same reason as the current one, as far as its number of
+   * nodes is concerned. A program may rely on that number, and a smaller cluster then fails because
+   * of a different bug. The smaller cluster must therefore pass an undisturbed run, or else fail it
+   * as the current cluster does, with the same types of messages.
+   */
+  private boolean keepsTheBug(SeedRun candidate) {
+    if (!hasFewerNodes(candidate.options())) {
+      return true;
+    }
+    Plan control = Simplifications.undisturbed(candidate.record().plan().orElseThrow());
+    Optional<SeedRun> small = ifUndisturbed(candidate).or(() -> runControl(control));
+    if (small.isEmpty() || !small.get().verdict().hasSymptom()) {
+      return small.isPresent();
+    }
+    return ifUndisturbed(best)
+        .or(() ->
+            runControl(control.withOptions(control.options().withNodes(plan().options().nodes()))))
+        .filter(large ->
+            large.verdict().hasSymptom() && Symptom.of(large).equals(Symptom.of(small.get())))
+        .filter(large -> messageTypes(large).equals(messageTypes(small.get())))
+        .isPresent();
+  }
+
+  /** Returns a run if it can serve as its own control. */
+  private static Optional<SeedRun> ifUndisturbed(SeedRun run) {
+    Plan plan = run.record().plan().orElseThrow();
+    return Optional.of(run)
+        .filter(_ ->
+            !run.record().messages().isEmpty() && plan.equals(Simplifications.undisturbed(plan)));
+  }
+
+  private Optional<SeedRun> runControl(Plan control) {
+    return run(SeedTest.of(control, program), true, RunObserver.NONE, limit.deadlineNanos());
+  }
+
+  static Set<String> messageTypes(SeedRun run) {
+    return run.record().messages().stream()
+        .filter(message -> !message.involvesClient())
+        .limit(MAX_COMPARED_MESSAGES)
+        .map(message -> JsonSummary.type(JsonSummary.body(message.json())))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Runs a plan as an experiment, and returns its verdict.
+   *
+   * @param endNanos the value of {@link System#nanoTime} at which to give up with UNKNOWN
+   */
+  Validity verdictOf(Plan plan, long endNanos) {
+    return run(SeedTest.of(plan, program), false, RunObserver.NONE, endNanos)
+        .map(run -> run.verdict().validity())
+        .orElse(Validity.UNKNOWN);
+  }
+
+  /** Returns a run's record with its messages. Reruns the test if they were not recorded. */
+  RunRecord withMessages(SeedRun run) {
+    RunRecord record = run.record();
+    return record.messages().isEmpty() && program.clock() == Clock.VIRTUAL
+        ? SeedTest.of(record.plan().orElseThrow(), program)
+            .run(RunObserver.NONE, new MessageJournal())
+        : record;
+  }
+
+  /** Runs and checks a test; empty if it was cancelled, or had not ended by the given time. */
+  Optional<SeedRun> run(SeedTest test, boolean hasMessages, RunObserver observer, long endNanos) {
+    var deadline = new Deadline(endNanos);
+    try {
+      RunRecord record =
+          test.record(
+              observer.and(deadline), hasMessages ? new MessageJournal() : new MessageJournal(0));
+      return deadline.hasExpired
+          ? Optional.empty()
+          : Optional.of(new SeedRun(record, RunChecker.check(record, true, _ -> {})));
+    } catch (CancellationException e) {
+      return Optional.empty(); // an earlier candidate was adopted
+    }
+  }
+
+  /** Aborts a run when the time limit expires. The incomplete run is not checked. */
+  private final class Deadline implements RunObserver {
+
+    private final long endNanos;
+    private EventLoop loop;
+    private long events;
+    private boolean hasExpired;
+
+    Deadline(long endNanos) {
+      this.endNanos = endNanos;
+    }
+
+    @Override
+    public void starts(TestRun run) {
+      loop = run.loop();
+      if (program.clock() == Clock.REAL) {
+        loop.after(Math.max(0, endNanos - System.nanoTime()), this::expire);
+      }
+    }
+
+    @Override
+    public void saw(Packet packet, Fate fate, long nowNanos) {
+      if ((++events > MAX_UNTIMED_EVENTS || program.isCostlyToSimulate())
+          && System.nanoTime() - endNanos >= 0) {
+        expire();
+      }
+    }
+
+    private void expire() {
+      hasExpired = true;
+      loop.stop();
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package glomers.bench.shrink;
+
+import glomers.bench.seed.SeedRun;
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.checker.Rule;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.explain.Explainer;
+import glomers.bench.history.Operation;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.WrongReplies;
+import glomers.bench.workload.WorkloadKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * How a run failed. A smaller run replaces it only if it has the same symptom, so that shrinking
+ * does not switch to another bug.
+ *
+ * @param type the type of the decisive anomaly
+ * @param variant distinguishes different bugs that have the same type of anomaly
+ * @param needsFinalPhase whether the final phase reveals the anomaly. If so, that phase and the
+ *     preceding recovery time are kept: a node can be blamed for missing an update only after it
+ *     has had time to receive it
+ */
+record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
+
+  /**
+   * Returns a run's symptom; empty if the run did not fail, or if a correct node could also fail a
+   * smaller run in the same way. The run's messages must have been recorded.
+   */
+  static Optional<Symptom> of(SeedRun run) {
+    boolean countsAll = run.verdict().rules() == RuleSet.ALL;
+    return anomalies(run).stream()
+        .filter(anomaly -> countsAll || anomaly.rule() != Rule.OURS)
+        .findFirst()
+        .filter(anomaly -> survivesShrinking(anomaly, run.record()))
+        .map(anomaly ->
+            new Symptom(
+                anomaly.kind(), variant(anomaly, run), endNanos(anomaly, run.record()).isEmpty()));
+  }
+
+  /**
+   * Returns whether an anomaly would still indicate a bug in a tiny run. {@code never-ok} does not
+   * if a correct node may also refuse the few requests of such a run: during a fault, before an
+   * election, or because a key does not exist. A recovery deadline rules out all three.
+   */
+  private static boolean survivesShrinking(Anomaly anomaly, RunRecord run) {
+    return !anomaly.type().equals("never-ok")
+        || run.options().load().recoveryDeadlineSeconds().isPresent()
+        || !run.isDisturbed() && WorkloadKind.of(run.options()) != WorkloadKind.LIN_KV;
+  }
+
+  /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
+  private static List<Anomaly> anomalies(SeedRun run) {
+    return run.record()
+        .failure()
+        .map(failure ->
+            List.of(
+                new Anomaly(
+                    AnomalyType.ofMaelstrom(failure.type()), failure.sentence(), List.of())))
+        .orElse(run.verdict().anomalies());
+  }
+
+  private static String variant(Anomaly anomaly, SeedRun failed) {
+    RunRecord run = failed.record();
+    if (run.failure().isPresent()) {
+      // Ignore the numbers in an exception, such as indexes, lengths and addresses, which vary
+      // between runs. Keep a wrong reply that precedes the abort.
+      return run.exceptions()
+              .getOrDefault(run.failure().get().ended(), "")
+              .replaceAll("0x\\p{XDigit}+|\\d+", "")
+          + Explainer.anomalyBeforeAbort(failed.verdict(), run).map(Anomaly::type).orElse("");
+    }
+    if (anomaly.type().equals("wrong-sum") && !anomaly.operations().isEmpty()) {
+      long acknowledged =
+          run.checkedHistory().stream()
+              .filter(one -> one.function().equals("add") && one.isOk())
+              .mapToLong(one -> one.input().asLong(0))
+              .sum();
+      return anomaly.operations().getLast().output().asLong(0) > acknowledged
+          ? "too high"
+          : "too low";
+    }
+    return "";
+  }
+
+  /**
+   * Returns the time by which all events of an anomaly had happened; empty if only the final phase
+   * revealed the anomaly.
+   */
+  static OptionalLong endNanos(Anomaly anomaly, RunRecord run) {
+    if (run.isRunaway()) {
+      return OptionalLong.empty(); // a smaller run may need all of its time to exceed the budget
+    }
+    if (run.failure().isPresent()) {
+      return OptionalLong.of(run.elapsedNanos() - run.beganNanos());
+    }
+    if (anomaly.type().equals("invariant") && !run.logs().conflicts().isEmpty()) {
+      return OptionalLong.of(run.logs().conflicts().getFirst().second().timeNanos());
+    }
+    List<Operation> evidence = WrongReplies.evidence(anomaly);
+    return evidence.stream().anyMatch(Operation::isFinal)
+        ? OptionalLong.empty()
+        : evidence.stream().mapToLong(Operation::completedNanos).max();
+  }
+
+  /** Returns the run's first anomaly that has this symptom, if any. */
+  Optional<Anomaly> in(SeedRun run) {
+    return anomalies(run).stream()
+        .filter(anomaly -> anomaly.kind().equals(type) && variant(anomaly, run).equals(variant))
+        .findFirst();
+  }
+}

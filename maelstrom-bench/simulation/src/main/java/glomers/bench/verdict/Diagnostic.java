@@ -1,0 +1,62 @@
+package glomers.bench.verdict;
+
+import glomers.bench.text.PlainText;
+
+/**
+ * A finding about a run that is not an anomaly.
+ *
+ * @param sentence the text to show
+ * @param type the name of a warning, such as {@code null-for-list}; empty for other kinds
+ */
+public record Diagnostic(Kind kind, String sentence, String type) {
+
+  /** Makes the text printable, because it may quote a node's output. */
+  public Diagnostic {
+    sentence = PlainText.lines(sentence);
+  }
+
+  public Diagnostic(Kind kind, String sentence) {
+    this(kind, sentence, "");
+  }
+
+  static Diagnostic warning(String type, String description) {
+    return new Diagnostic(Kind.WARNING, type + " (warning): " + PlainText.line(description), type);
+  }
+
+  public enum Kind {
+    /** An {@link Explanation} without which the run passes. */
+    CAUSE,
+    /** An {@link Explanation} that states what a failed run recorded. */
+    ONSET,
+    /** Suspicious or wasteful behavior in a valid run. */
+    HINT,
+
+    /** The run was aborted. */
+    ABORTED,
+    /** A checker could not reach a verdict. */
+    UNDECIDED,
+    /** A checker crashed, which is a bug in the bench. */
+    CHECKER_CRASHED,
+    /** The failed run had conditions that Maelstrom never produces. */
+    HARSHER_THAN_MAELSTROM,
+    /** The nodes did something that this bench tolerates, but Maelstrom may not. */
+    RISKY_ON_MAELSTROM,
+    /** The machine was overloaded, so the nodes are not to blame for late replies. */
+    SMALL_MACHINE,
+    /** In a run on Maelstrom, one of its checkers failed. */
+    MAELSTROMS_CHECKER,
+    /** The nodes did something questionable that breaks no guarantee. */
+    WARNING,
+    /** Where to read about this kind of failure. It is not a reason for the verdict. */
+    ADVICE;
+
+    /** Returns the name under which {@code results.json} stores this kind. */
+    public String label() {
+      return switch (this) {
+        case ABORTED -> "broken-off";
+        case CHECKER_CRASHED -> "checker-broke-down";
+        default -> PlainText.label(this);
+      };
+    }
+  }
+}

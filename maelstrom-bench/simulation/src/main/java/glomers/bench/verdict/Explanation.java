@@ -1,0 +1,54 @@
+package glomers.bench.verdict;
+
+import glomers.bench.plan.Plan;
+import glomers.bench.text.PlainText;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A statement about a failed run, and the events that the statement is about. The trace shows all
+ * of these events, and the report's timeline opens at the first one.
+ *
+ * @param sentence the statement. Further lines give details
+ * @param control for a cause, the same run without that cause, which was simulated and passed.
+ *     Empty if the sentence states only what the run recorded
+ */
+public record Explanation(
+    Topic topic, String sentence, List<Event> events, Optional<Plan> control) {
+
+  /** The kind of event that an explanation is about. It selects the advice. */
+  public enum Topic {
+    PROTOCOL,
+    LONG_LINE,
+    NO_REPLY,
+    REFUSED_COMMIT,
+    STORM,
+    GROWTH,
+    NO_REPLICATION,
+    LOSS,
+    DUPLICATION,
+    RESTART,
+    STALE_READ,
+    RACE,
+    SHARED_KEY,
+    DELAY,
+    OTHER
+  }
+
+  /** Makes the text printable, because it may quote a node's output. */
+  public Explanation {
+    sentence = PlainText.lines(sentence);
+    events = List.copyOf(events);
+  }
+
+  /** Creates an explanation that states what the run recorded. */
+  public Explanation(Topic topic, String sentence, List<Event> events) {
+    this(topic, sentence, events, Optional.empty());
+  }
+
+  /** Returns the sentence as the remark that a run's folder stores. */
+  public Diagnostic toDiagnostic() {
+    return new Diagnostic(
+        control.isPresent() ? Diagnostic.Kind.CAUSE : Diagnostic.Kind.ONSET, sentence);
+  }
+}

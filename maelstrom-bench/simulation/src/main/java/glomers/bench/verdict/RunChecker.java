@@ -1,0 +1,402 @@
+package glomers.bench.verdict;
+
+import glomers.bench.recording.RunRecord;
+import static java.util.Comparator.naturalOrder;
+
+import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.AnomalyList;
+import glomers.bench.checker.AnomalyType;
+import glomers.bench.checker.AvailabilityChecker;
+import glomers.bench.checker.Checker;
+import glomers.bench.checker.ContentChecker;
+import glomers.bench.checker.ExceptionChecker;
+import glomers.bench.checker.PerformanceChecker;
+import glomers.bench.checker.ReplyFormatChecker;
+import glomers.bench.checker.RestChecker;
+import glomers.bench.checker.Rule;
+import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.StallChecker;
+import glomers.bench.checker.StatisticsChecker;
+import glomers.bench.checker.Verdict;
+import glomers.bench.checker.Verdict.Outcome;
+import glomers.bench.checker.Verdict.Undecided;
+import glomers.bench.checker.stale.Freshness;
+import glomers.bench.flag.Flags;
+import glomers.bench.history.Deaths;
+import glomers.bench.history.MemoryLoss;
+import glomers.bench.history.Operation;
+import glomers.bench.network.NetworkStatistics.Counts;
+import glomers.bench.network.NetworkStatistics.ProtocolError;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.network.Traffic;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.text.PlainText;
+import glomers.bench.workload.Workload;
+import glomers.bench.workload.Workloads;
+import glomers.core.node.Promises.Durability;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Computes the verdict of a run from its record. Every command, the site and JUnit tests use this
+ * function, whether the run has just ended or was read from its files.
+ */
+public final class RunChecker {
+
+  private final TestOptions options;
+  private final Workload workload;
+  private final RunRecord run;
+  private final List<Operation> history;
+  private final Consumer<String> progress;
+  private final Map<String, Map<String, Object>> results = new LinkedHashMap<>();
+  private final List<Diagnostic> diagnostics = new ArrayList<>();
+  private final List<Anomaly> anomalies = new ArrayList<>();
+  private final Map<String, Long> anomalyCounts = new LinkedHashMap<>();
+  private final Map<RuleSet, Validity> validities = new EnumMap<>(RuleSet.class);
+
+  private RunChecker(RunRecord run, Consumer<String> progress) {
+    this.options = run.options();
+    this.workload = Workloads.create(options);
+    this.run = run;
+    this.history = run.checkedHistory();
+    this.progress = progress;
+  }
+
+  public static RunVerdict check(RunRecord run) {
+    return check(run, false, checker -> {});
+  }
+
+  /**
+   * Checks a run.
+   *
+   * @param isBrief whether to skip expensive metrics, as in a sweep of thousands of runs
+   * @param progress receives each checker's name when it starts
+   */
+  public static RunVerdict check(RunRecord run, boolean isBrief, Consumer<String> progress) {
+    return new RunChecker(run, progress).check(isBrief);
+  }
+
+  private RunVerdict check(boolean isBrief) {
+
+    Predicate<Operation> isMaelstroms = this::isMaelstroms;
+    results.put("net", networkMetrics((int) history.stream().filter(isMaelstroms).count()));
+    reportProtocolErrors();
+    check("performance", new PerformanceChecker());
+    if (run.network().all().sendCount() == 0) {
+      check("content", new ContentChecker()); // an imported history may have nothing to check
+    }
+    if (!run.violations().isEmpty()) {
+      check("observed", this::observedViolations);
+    }
+    Demands demands = options.demands();
+    // Check for exceptions first, because the later checkers often report their consequences.
+    boolean isQuiet = !options.adversity().isAdaptive() && !run.isDisturbed();
+    check(
+        "exceptions",
+        new ExceptionChecker(
+            run.exceptions(), isQuiet, demands.exceptions() == TestOptions.Severity.WARN));
+    if (!run.logs().conflicts().isEmpty()) {
+      check("invariants", new InvariantChecker(run.logs().conflicts()));
+    }
+    check("stats", new StatisticsChecker(functionsThatMayAlwaysFail(), isMaelstroms));
+    if (run.unresolved().filter(RunRecord.Unresolved::hasEverSucceeded).isPresent()) {
+      check("recovery", _ -> missedRecovery());
+    } else if (options.load().recoveryDeadlineSeconds().isPresent()
+        && workload.recoveryProbes(0).isEmpty()) {
+      check("recovery", this::untestedRecovery);
+    }
+
+    check("availability", new AvailabilityChecker(demands.okFraction(), isMaelstroms));
+    if (!isBrief || demands.maxStallSeconds().isPresent()) {
+      Set<String> mayStall = workload.functionsThatMayAlwaysFail();
+      check("stall", new StallChecker(run.majorities(), mayStall, demands.maxStallSeconds()));
+    }
+    check("format", new ReplyFormatChecker());
+    Deaths excuses = excuses(options, run.memoryLosses());
+    check("workload", isBrief ? workload.briefChecker(excuses) : workload.checker(excuses));
+    if (isKnownToBeFaultFree()) {
+      workload.faultFreeChecker().ifPresent(checker -> check("fault-free", checker));
+    }
+
+    check("rest", new RestChecker(run.waiting()));
+    demands.maxStaleSeconds().stream()
+        .mapToObj(
+            seconds -> new Freshness(run.sides(), run.majorities(), run.memoryLosses(), seconds))
+        .flatMap(freshness -> workload.staleChecker(freshness).stream())
+        .forEach(checker -> check("stale", checker));
+    return summedUp(SmallMachine.diagnostic(options.nodes().size(), run));
+  }
+
+  /** Returns the crashes that excuse the loss of data. */
+  public static Deaths excuses(TestOptions options, List<MemoryLoss> losses) {
+    return options.adversity().durability() == Durability.SURVIVORS
+        ? Deaths.of(losses)
+        : Deaths.NONE;
+  }
+
+  /** Returns false for an imported history, which does not record its faults. */
+  private boolean isKnownToBeFaultFree() {
+    Traffic network = run.network();
+    return !run.isDisturbed()
+        && network.all().sendCount() > 0
+        && network.duplicates() + network.retries() == 0
+        && options.load().patienceSeconds().isEmpty();
+  }
+
+  /**
+   * Returns the functions that are exempt from {@code never-ok}. With a recovery deadline, a
+   * function fails that rule only if it did not succeed until the deadline either.
+   */
+  private Set<String> functionsThatMayAlwaysFail() {
+    Demands demands = options.demands();
+    boolean mayAllFail =
+        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
+    if (!mayAllFail && options.load().recoveryDeadlineSeconds().isEmpty()) {
+      return workload.functionsThatMayAlwaysFail();
+    }
+    Set<String> functions = new HashSet<>(history.stream().map(Operation::function).toList());
+    run.unresolved()
+        .filter(unresolved -> !unresolved.hasEverSucceeded())
+        .ifPresent(_ -> functions.remove(lastAttempt().function()));
+    return functions;
+  }
+
+  private Operation lastAttempt() {
+    int index = run.unresolved().orElseThrow().operation();
+    return history.stream().filter(one -> one.index() == index).findFirst().orElseThrow();
+  }
+
+  private Verdict missedRecovery() {
+    Operation last = lastAttempt();
+    AnomalyList found = new AnomalyList();
+    found
+        .add(
+            AnomalyType.ours("no-recovery"),
+            "after all faults had ended, a client retried its %s request for %s s without success; last failure: %s",
+            last.name(),
+            Flags.text(options.load().recoveryDeadlineSeconds().orElseThrow()),
+            last.failure())
+        .shownBy(last);
+    return found.toVerdict(Map.of());
+  }
+
+  /**
+   * Leaves a run undecided if a function never succeeded, and the workload has no operations with
+   * which to retry it. The faults alone could explain such failures.
+   */
+  private Verdict untestedRecovery(List<Operation> history) {
+    Set<String> settled = new HashSet<>(workload.functionsThatMayAlwaysFail());
+    history.stream().filter(Operation::isOk).map(Operation::function).forEach(settled::add);
+    AnomalyList found = new AnomalyList();
+    history.stream()
+        .map(Operation::function)
+        .filter(function -> !settled.contains(function))
+        .findFirst()
+        .ifPresent(function ->
+            found.addUndecided(
+                "no %s operation succeeded, and the workload has no recoveryProbes() to retry it"
+                    .formatted(function),
+                Rule.MAELSTROM));
+    return found.toVerdict(Map.of());
+  }
+
+  private Verdict observedViolations(List<Operation> history) {
+    AnomalyList found = new AnomalyList();
+    for (RunRecord.Violation violation : run.violations()) {
+      found
+          .add(AnomalyType.ours(violation.type()), "%s", violation.description())
+          .shownBy(
+              history.stream()
+                  .filter(one -> violation.operations().contains(one.index()))
+                  .toList());
+    }
+    return found.toVerdict(Map.of());
+  }
+
+  private void check(String name, Checker checker) {
+    progress.accept(name);
+    Verdict verdict;
+    Diagnostic.Kind doubt = Diagnostic.Kind.UNDECIDED;
+    try {
+      verdict = checker.check(history);
+    } catch (RuntimeException e) {
+      // A checker throws IllegalArgumentException for a history that it cannot handle.
+      String flaw =
+          e instanceof IllegalArgumentException
+              ? "cannot check this history: " + e.getMessage()
+              : "crashed: " + e;
+      var undecided =
+          new Undecided("the " + name + " checker " + PlainText.line(flaw), Rule.MAELSTROM);
+      verdict = new Verdict(Map.of(), List.of(), Map.of(), Optional.of(undecided));
+      doubt = Diagnostic.Kind.CHECKER_CRASHED;
+    }
+    if (verdict.undecided().isPresent()) {
+      diagnostic(doubt, verdict.undecided().get().reason());
+    }
+    verdict
+        .warnings()
+        .forEach((type, description) -> diagnostics.add(Diagnostic.warning(type, description)));
+    anomalies.addAll(verdict.anomalies());
+    verdict.anomalyCounts().forEach((type, count) -> anomalyCounts.merge(type, count, Long::sum));
+    for (RuleSet rules : RuleSet.values()) {
+      Validity validity = Validity.of(verdict.outcome(rules));
+      validities.merge(rules, validity, BinaryOperator.maxBy(naturalOrder()));
+    }
+    Map<String, Object> metrics = new LinkedHashMap<>();
+    Outcome outcome = verdict.outcome(options.demands().rules());
+    metrics.put("valid", outcome == Outcome.UNKNOWN ? "unknown" : outcome == Outcome.VALID);
+    metrics.putAll(verdict.figures());
+    if (!verdict.anomalyCounts().isEmpty()) {
+      metrics.putIfAbsent("anomaly-counts", verdict.anomalyCounts());
+    }
+    results.put(name, metrics);
+  }
+
+  /**
+   * Combines the checkers' verdicts. A node crash aborts the run, as it does on Maelstrom, unless
+   * an overloaded machine kept the nodes from starting. A message storm is a limit of the
+   * simulation, so only the anomalies that precede it can decide the verdict. On an overloaded
+   * machine, late or missing replies leave a run undecided.
+   */
+  private RunVerdict summedUp(Optional<Diagnostic> smallMachine) {
+    if (run.failure().isPresent()) {
+      for (RuleSet rules : RuleSet.values()) {
+        validities.put(
+            rules, validityOfAbort(run.failure().get(), rules, smallMachine.isPresent()));
+      }
+      diagnostics.clear();
+      diagnostic(Diagnostic.Kind.ABORTED, run.failure().get().sentence());
+    } else if (smallMachine.isPresent()) {
+      validities.replaceAll((rules, validity) ->
+          validity.isFailure() && SmallMachine.dependOnSpeed(anomalies, rules)
+              ? Validity.UNKNOWN
+              : validity);
+    }
+    smallMachine.ifPresent(diagnostics::add);
+    List<String> harsh = HarshCondition.in(run).stream().map(HarshCondition::name).toList();
+    if (validities.get(options.demands().rules()).isFailure() && !harsh.isEmpty()) {
+      diagnostic(
+          Diagnostic.Kind.HARSHER_THAN_MAELSTROM,
+          "this run had conditions that Maelstrom never produces: " + String.join(", ", harsh));
+    }
+    return new RunVerdict(
+        options.demands().rules(),
+        validities,
+        List.copyOf(diagnostics),
+        anomalies,
+        anomalyCounts,
+        results);
+  }
+
+  private Validity validityOfAbort(RunRecord.Failure failure, RuleSet rules, boolean isOverloaded) {
+    if (failure.isCrash()) {
+      return isOverloaded ? Validity.UNKNOWN : Validity.CRASHED;
+    }
+    boolean isUndecided =
+        failure.runaway().equals(Optional.of(RunRecord.Runaway.STORM))
+            && WrongReplies.beforeAbort(run, anomalies, rules).isEmpty();
+    return isUndecided ? Validity.UNKNOWN : Validity.INVALID;
+  }
+
+  // -------------------------------------------------------------------------------------- messages
+
+  private void diagnostic(Diagnostic.Kind kind, String sentence) {
+    diagnostics.add(new Diagnostic(kind, sentence));
+  }
+
+  /** Adds remarks on protocol errors that fail a run on Maelstrom but not on this bench. */
+  private void reportProtocolErrors() {
+    // Report late replies only if each request is delivered once, as on Maelstrom. Otherwise, a
+    // late reply may be the reply to a retry.
+    boolean canBeLate =
+        !workload.keepsClients()
+            && options.adversity().linkFaults().retryProbability() == 0
+            && options.load().patienceSeconds().isEmpty();
+    for (ProtocolError.Kind kind : ProtocolError.Kind.values()) {
+      if (kind != ProtocolError.Kind.LATE || canBeLate) {
+        run.network()
+            .error(kind)
+            .ifPresent(
+                error -> diagnostic(Diagnostic.Kind.RISKY_ON_MAELSTROM, sentence(kind, error)));
+      }
+    }
+  }
+
+  private String sentence(ProtocolError.Kind kind, ProtocolError error) {
+    String node = error.node();
+    String stops = "Maelstrom would then stop reading the output of " + node + ". ";
+    return switch (kind) {
+      case EARLY ->
+          "%s sent %s a message before all nodes had answered init. Maelstrom may then stop reading the output of %s. Send nothing until the first request or message arrives"
+              .formatted(node, error.object(), node);
+      case LATE -> {
+        String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
+        String advice =
+            options.adversity().nemeses().contains(NemesisKind.PAUSE)
+                ? "This happens whenever a node is paused for more than 5 s"
+                : "Reply within 5 s or not at all";
+        yield node
+            + " answered "
+            + error.object()
+            + " after its timeout"
+            + count
+            + ". "
+            + stops
+            + advice;
+      }
+      case TWICE ->
+          "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves"
+              .formatted(node, stops);
+      case UNREAD ->
+          "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s"
+              .formatted(node, error.object());
+      case SHARED_FILE ->
+          "%s both wrote %s. Each simulated node has its own files, but real processes share them and may get a different verdict. Include the node ID in the file name"
+              .formatted(node, error.object());
+    };
+  }
+
+  /** Returns whether Maelstrom would also have invoked this operation. */
+  private boolean isMaelstroms(Operation operation) {
+    return operation.finalRound() == 0
+        || operation.finalRound() == 1 && workload.isFinalPhaseMaelstroms();
+  }
+
+  private Map<String, Object> networkMetrics(int operations) {
+    Traffic network = run.network();
+    Map<String, Object> metrics = new LinkedHashMap<>();
+    metrics.put("valid", true);
+    metrics.put("all", counts(network.all(), operations));
+    metrics.put("clients", counts(network.clients(), 0));
+    metrics.put("servers", counts(network.servers(), operations));
+    metrics.put("dropped-by-partition-count", network.missedCount(Fate.CUT));
+    metrics.put("lost-count", network.missedCount(Fate.LOST));
+    metrics.put("undeliverable-count", network.missedCount(Fate.GONE));
+    return metrics;
+  }
+
+  private static Map<String, Object> counts(Counts counts, int operations) {
+    Map<String, Object> metrics = new LinkedHashMap<>();
+    metrics.put("send-count", counts.sendCount());
+    metrics.put("recv-count", counts.receiveCount());
+    metrics.put("msg-count", counts.sendCount());
+    metrics.put("byte-count", counts.byteCount());
+    if (operations > 0) {
+      metrics.put("msgs-per-op", (double) counts.sendCount() / operations);
+      metrics.put("bytes-per-op", (double) counts.byteCount() / operations);
+    }
+    return metrics;
+  }
+}

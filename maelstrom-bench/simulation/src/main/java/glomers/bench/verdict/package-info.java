@@ -1,0 +1,2 @@
+/** Computes the verdict of a run from its record. */
+package glomers.bench.verdict;

@@ -1,0 +1,118 @@
+package glomers.bench.plan;
+
+import glomers.bench.nemesis.FaultSpan;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import glomers.bench.client.Invocation;
+import glomers.bench.engine.Clock;
+import glomers.bench.json.Json;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Adversity;
+import glomers.bench.options.TestOptions.NemesisKind;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that an error in an edited plan is reported with its location. */
+final class PlanFileTest {
+
+  private static final long SECOND = 1_000_000_000;
+
+  private static String text() {
+    TestOptions options = TestOptions.defaults("broadcast", 2);
+    Adversity adversity =
+        new Adversity(
+            options.adversity().latency(),
+            options.adversity().linkFaults(),
+            Set.of(NemesisKind.KILL),
+            10,
+            OptionalInt.of(1));
+    return PlanFile.write(
+        new Plan(
+            Clock.VIRTUAL,
+            options.withAdversity(adversity),
+            List.of("--step", "flood"),
+            Map.of(0, "n0"),
+            List.of(new PlannedOperation(SECOND, 0, new Invocation("broadcast", Json.number(7)))),
+            List.of(
+                new FaultSpan(NemesisKind.KILL, SECOND, 2 * SECOND, List.of("n1")),
+                new FaultSpan(NemesisKind.KILL, 3 * SECOND, 4 * SECOND, List.of("n0", "n1"))),
+            new TreeMap<>(),
+            5 * SECOND,
+            true));
+  }
+
+  @Test
+  void a_plan_round_trips_through_its_file() {
+    assertThat(PlanFile.write(PlanFile.read(text()))).isEqualTo(text());
+  }
+
+  @Test
+  void a_plan_of_version_1_keeps_its_scheduler_when_it_is_written_again() {
+    assertThat(PlanFile.read(text()).toDecisions().needFirstScheduler()).isFalse();
+    Plan old = PlanFile.read(text().replace("\"version\": 2", "\"version\": 1"));
+    assertThat(PlanFile.read(PlanFile.write(old)).toDecisions().needFirstScheduler()).isTrue();
+  }
+
+  @ParameterizedTest(name = "{2}")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "\"version\": 2         | \"version\": 3       | version: only versions 1 to 2 are supported",
+        "\"endSeconds\": 5       | \"endSeconds\": -1   | endSeconds must not be -1",
+        "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known keys:"
+            + " [ask, atSeconds, client, with]",
+        "\"client\":0            | \"client\":3         | operations[0].client: there is no client"
+            + " 3",
+        "{\"0\":\"n0\"}          | {\"0\":\"n7\"}       | nodesByClient: unknown node 'n7'",
+        "[\"n1\"]}               | [\"n9\"]}           | faults[0]: unknown node 'n9'",
+        "\"untilSeconds\":2      | \"untilSeconds\":0   | faults[0].untilSeconds: the fault ends before",
+        "\"fromSeconds\":3       | \"fromSeconds\":2    | faults[1].fromSeconds: the fault overlaps",
+        "\"fault\":\"kill\"       | \"fault\":\"pause\"   | faults[0].fault: options.adversity.nemeses does not include",
+        "\"hasFinalPhase\": true | \"hasFinalPhase\": 1 | hasFinalPhase must not be 1",
+        "\"broadcast\"           | \"telepathy\"        | options: invalid value: unknown"
+            + " workload 'telepathy'",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"n0\"]      | options: invalid value: two nodes have"
+            + " the same name",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"c1\"]      | the node name 'c1' is reserved",
+        "[\"n0\",\"n1\"]        | [\"n0\",\"seq-kv\"]  | the node name 'seq-kv' is reserved",
+        "\"concurrency\":2       | \"concurrency\":\"2n\" | options: load.concurrency must not be"
+            + " \"2n\"",
+        "\"valueBytes\":0        | \"valueBytes\":-1      | options: invalid value:"
+            + " data.valueBytes must not be -1.0",
+      })
+  void an_invalid_field_is_reported_with_its_path(String right, String wrong, String complaint) {
+    assertThat(text()).contains(right);
+    assertThatThrownBy(() -> PlanFile.read(text().replaceFirst(quoted(right), wrong)))
+        .isInstanceOf(PlanFormatException.class)
+        .hasMessageContaining(complaint);
+  }
+
+  @Test
+  void a_plan_that_exceeds_the_parser_limits_is_rejected() {
+    for (String endless : List.of("[".repeat(200_000), "{\"version\":" + "1".repeat(5_000) + "}")) {
+      assertThatThrownBy(() -> PlanFile.read(endless))
+          .isInstanceOf(PlanFormatException.class)
+          .hasMessageContaining("more than 500 levels deep");
+    }
+  }
+
+  @Test
+  void an_empty_file_is_rejected() {
+    assertThatThrownBy(() -> PlanFile.read("\n"))
+        .isInstanceOf(PlanFormatException.class)
+        .hasMessage("it is empty");
+  }
+
+  private static String quoted(String text) {
+    return Pattern.quote(text);
+  }
+}

@@ -1,0 +1,145 @@
+package glomers.bench.store;
+
+import glomers.bench.json.Json;
+import glomers.bench.network.NetworkStatistics.Counts;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.network.Traffic;
+import glomers.bench.options.StoredOptions;
+import glomers.bench.options.TestOptions;
+import glomers.bench.recording.NodeLogs;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.recording.RunRecord.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Stores a {@link RunRecord} in {@code results.json}. The events and the plan are excluded, because
+ * they have their own files. All other components are serialized automatically, including any that
+ * are added later.
+ */
+final class StoredRecords {
+
+  /** The record's key in {@code results.json}. */
+  static final String KEY = "judged";
+
+  /**
+   * The anomalies that cannot be rechecked for runs from the earliest releases, which stored no
+   * record.
+   */
+  private static final Set<String> NEED_STORED_RECORD =
+      Set.of("stale-read", "stalled", "still-waiting", "exception");
+
+  /**
+   * The anomalies that cannot be rechecked for runs from releases that stored only a partial
+   * record.
+   */
+  private static final Set<String> NEED_COMPLETE_RECORD =
+      Set.of(Violation.NOT_REPEATABLE, Violation.FAILED_RETRY, "invariant");
+
+  private StoredRecords() {}
+
+  static JsonNode toJson(RunRecord record) {
+    return Json.tree(
+        record.withEvents(List.of(), List.of(), List.of(), List.of(), Optional.empty()));
+  }
+
+  static Optional<TestOptions> options(ObjectNode results) {
+    return results
+        .path(KEY)
+        .optional("options")
+        .map(stored -> {
+          JsonNode options = stored.deepCopy();
+          StoredOptions.upgrade(options);
+          return Json.convert(options, TestOptions.class);
+        });
+  }
+
+  static boolean isComplete(ObjectNode results) {
+    return results.path(KEY).has("violations");
+  }
+
+  /**
+   * Reads a record. Components that an earlier release did not store are reconstructed from the
+   * run's other data.
+   */
+  static RunRecord read(FinishedRun run, TestOptions options) {
+    ObjectNode stored =
+        run.results().path(KEY) instanceof ObjectNode object ? object : Json.object();
+    ObjectNode json =
+        isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
+    json.set("options", Json.tree(options));
+    return Json.convert(json, RunRecord.class)
+        .withEvents(run.history(), run.faults(), run.messages(), run.logs(), Optional.empty());
+  }
+
+  private static ObjectNode reconstruct(FinishedRun run, TestOptions options) {
+    ObjectNode results = run.results();
+    ObjectNode json =
+        (ObjectNode)
+            toJson(
+                RunRecord.ofEvents(options, run.history(), run.faults(), List.of(), run.failure()));
+    json.put("omittedMessages", results.path("omitted-message-count").asLong(0));
+    json.set(
+        "logs",
+        Json.tree(
+            new NodeLogs(List.of(), results.path("log-line-count").asLong(run.logs().size()))));
+    json.set("network", Json.tree(traffic(run)));
+    json.set("violations", Json.value(violations(results)));
+    return json;
+  }
+
+  private static Traffic traffic(FinishedRun run) {
+    JsonNode net = run.results().path("net");
+    List<TracedMessage> copies =
+        run.messages().stream()
+            .filter(message -> message.isCopy() && message.hasArrived())
+            .toList();
+    long retries = copies.stream().filter(TracedMessage::involvesClient).count();
+    // Earlier releases counted a message as lost if an adaptive partition dropped it.
+    boolean hasAdaptiveDrops =
+        run.options()
+            .filter(one ->
+                one.adversity().isAdaptive() && one.adversity().linkFaults().lossProbability() == 0)
+            .isPresent();
+    Map<Fate, Long> missed = new TreeMap<>();
+    missed.put(Fate.CUT, net.path("dropped-by-partition-count").asLong(0));
+    missed.merge(
+        hasAdaptiveDrops ? Fate.CUT : Fate.LOST, net.path("lost-count").asLong(0), Long::sum);
+    missed.put(Fate.GONE, net.path("undeliverable-count").asLong(0));
+    return new Traffic(
+        counts(net.path("clients")),
+        counts(net.path("servers")),
+        missed,
+        copies.size() - retries,
+        retries,
+        Map.of());
+  }
+
+  private static Counts counts(JsonNode group) {
+    return new Counts(
+        group.path("send-count").asLong(0),
+        group.path("recv-count").asLong(0),
+        group.path("byte-count").asLong(0));
+  }
+
+  private static List<Violation> violations(ObjectNode results) {
+    List<Violation> violations = new ArrayList<>();
+    for (JsonNode anomaly : results.path("anomalies")) {
+      String type = anomaly.path("type").asString();
+      if (NEED_COMPLETE_RECORD.contains(type)
+          || !results.has(KEY) && NEED_STORED_RECORD.contains(type)) {
+        List<Integer> operations =
+            anomaly.path("operations").valueStream().map(one -> one.path("index").asInt()).toList();
+        violations.add(new Violation(type, anomaly.path("description").asString(), operations));
+      }
+    }
+    return violations;
+  }
+}

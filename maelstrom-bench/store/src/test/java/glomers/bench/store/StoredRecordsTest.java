@@ -1,0 +1,210 @@
+package glomers.bench.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.flag.Flags;
+import glomers.bench.json.Json;
+import glomers.bench.junit.Seeds;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.runner.SeedOutcome;
+import glomers.bench.seed.Repetition;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.text.PlainText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** A property test: a stored record has the same verdict as the live run. */
+final class StoredRecordsTest {
+
+  /**
+   * The bugs that the generated programs can have. Each names the finding that at least one run
+   * must report.
+   */
+  private enum Bug {
+    NONE("valid"),
+    NEVER_GOSSIPS("stale-read"),
+    INVENTS_A_VALUE("invented"),
+    NULL_LIST("null-for-list"),
+    ERROR_13("exception"),
+    LOGS_AN_EXCEPTION("exception"),
+    MALFORMED_REPLY("malformed-reply"),
+    REFUSES("never-ok"),
+    STALLS("stalled"),
+    TWO_LEADERS("invariant"),
+    EXITS("crashed"),
+    PRINTS_GARBAGE("misbehaved"),
+    REPLIES_TWICE_TO_INIT("risky-on-maelstrom"),
+    NOT_REPEATABLE("not-repeatable");
+
+    final String finding;
+
+    Bug(String finding) {
+      this.finding = finding;
+    }
+  }
+
+  private static final List<String> LINK_FAULTS =
+      List.of("--loss 0.2", "--duplicate 0.3", "--reorder 0.3", "--retry 0.3", "--patience 0.01");
+  private static final List<String> CHECKS =
+      List.of(
+          "--rules maelstrom",
+          "--exceptions warn",
+          "--availability total",
+          "--durability survivors");
+
+  @TempDir Path folder;
+
+  private static ProgramSource broadcast(Bug bug) {
+    AtomicInteger sharedBetweenRuns = new AtomicInteger();
+    return SmallNode.program(node -> {
+      Set<JsonNode> values = new LinkedHashSet<>();
+      node.on(
+          "init",
+          request -> {
+            request.reply();
+            if (bug == Bug.REPLIES_TWICE_TO_INIT) {
+              node.after(10, request::reply);
+            }
+          });
+      node.on("gossip", message -> message.get("values").forEach(values::add));
+      node.every(
+          300,
+          () ->
+              node.others.stream()
+                  .filter(_ -> bug != Bug.NEVER_GOSSIPS)
+                  .forEach(other ->
+                      node.send(
+                          other,
+                          "gossip",
+                          "values",
+                          values,
+                          "nonce",
+                          bug == Bug.NOT_REPEATABLE ? sharedBetweenRuns.incrementAndGet() : 0)));
+      node.on(
+          "read",
+          request ->
+              request.reply(
+                  "messages",
+                  bug == Bug.NULL_LIST && values.isEmpty()
+                      ? null
+                      : bug == Bug.MALFORMED_REPLY ? "text" : values));
+      node.on(
+          "broadcast",
+          request -> {
+            boolean isOdd = request.get("message").asInt() % 2 == 1;
+            if (!misbehaves(bug, node, request, isOdd)) {
+              values.add(bug == Bug.INVENTS_A_VALUE ? Json.number(-1) : request.get("message"));
+              request.reply();
+            }
+          });
+    });
+  }
+
+  /**
+   * Applies a bug's effect when a broadcast request arrives, and returns whether the bug has
+   * consumed the request.
+   */
+  private static boolean misbehaves(
+      Bug bug, SmallNode node, SmallNode.Incoming request, boolean isOdd) {
+    if (bug == Bug.REFUSES
+        || bug == Bug.ERROR_13 && isOdd
+        || bug == Bug.STALLS && request.get("message").asInt() > 0) {
+      int code = bug == Bug.ERROR_13 ? 13 : 11;
+      node.send(
+          request.src,
+          SmallNode.body("error", "code", code, "text", "no")
+              .set("in_reply_to", request.get("msg_id")));
+      return true;
+    }
+    switch (bug) {
+      case LOGS_AN_EXCEPTION ->
+          List.of("TypeError: boom", "    at handle (node.js:7:1)").forEach(node::log);
+      case TWO_LEADERS -> node.log("@invariant leader = " + node.name);
+      case EXITS -> node.exit("boom");
+      case PRINTS_GARBAGE -> node.print("hello");
+      default -> {}
+    }
+    return bug == Bug.LOGS_AN_EXCEPTION && isOdd;
+  }
+
+  /**
+   * Generates test options. The first run for each bug injects no faults, because a fault could
+   * hide the expected finding.
+   */
+  private static TestOptions options(int round, RandomGenerator random) {
+    List<String> words =
+        new ArrayList<>(List.of("--time-limit 3 --rate 10 --recovery 1 --nemesis-interval 0.4"));
+    boolean isAdaptive = round > 0 && random.nextBoolean();
+    words.add(isAdaptive ? "--nemesis-timing adaptive" : "--max-stale 1 --max-stall 1");
+    if (round > 0) {
+      List<NemesisKind> kinds =
+          Stream.of(NemesisKind.values()).filter(_ -> random.nextInt(3) == 0).toList();
+      words.add(kinds.isEmpty() ? "" : "--nemesis " + Flags.text(kinds));
+      Stream.concat(LINK_FAULTS.stream(), CHECKS.stream())
+          .filter(_ -> random.nextInt(4) == 0)
+          .forEach(words::add);
+    }
+    return TestOptions.defaults("broadcast", 3)
+        .with(String.join(" ", words))
+        .withSeed(random.nextInt(1_000_000));
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_stored_run_has_the_record_and_the_verdict_of_the_live_run() throws IOException {
+    RandomGenerator random = new SplittableRandom(1);
+    Set<NemesisKind> faults = new TreeSet<>();
+    for (Bug bug : Bug.values()) {
+      Set<String> findings = new TreeSet<>();
+      for (int round = 0; round < 2 + Seeds.times(30); round++) {
+        TestOptions options = options(round, random);
+        SeedRun live =
+            SeedRun.of(
+                new SeedTest(options, broadcast(bug), List.of()),
+                Repetition.ALWAYS,
+                SeedRun.Detail.FULL,
+                RunObserver.NONE);
+        new RunReport("title", "command", true, live).write(RunFolder.at(folder));
+        FinishedRun files = FinishedRun.read(folder);
+        SeedRun stored = SeedRun.check(files.record(files.options().orElseThrow()), _ -> {});
+
+        assertThat(stored.record()).as("%s with %s", bug, options).isEqualTo(live.record());
+        assertThat(stored.verdict()).as("%s with %s", bug, options).isEqualTo(live.verdict());
+        assertThat(SeedOutcome.of(stored)).isEqualTo(SeedOutcome.of(live));
+        findings.addAll(findings(live));
+        live.record().faults().forEach(event -> faults.add(event.kind()));
+      }
+      assertThat(findings).as(bug.name()).contains(bug.finding);
+    }
+    assertThat(faults).containsExactly(NemesisKind.values());
+  }
+
+  private static List<String> findings(SeedRun run) {
+    return Stream.of(
+            Stream.of(run.verdict().validity().label()),
+            SeedOutcome.of(run).findings().stream(),
+            run.verdict().warnings().keySet().stream(),
+            run.verdict().diagnostics().stream()
+                .map(diagnostic -> PlainText.label(diagnostic.kind())))
+        .flatMap(some -> some)
+        .toList();
+  }
+}
