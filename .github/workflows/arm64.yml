@@ -32,7 +32,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends g++ golang-go
       - run: >-
           mvn --batch-mode --no-transfer-progress test --projects maelstrom-bench/cli --also-make
-          -Dtest='glomers/bench/linux/*Test,NativeProgramTest'
+          -Dtest='glomers/bench/linux/*Test,ScriptSimulationTest,TracingCommandsTest'
 
   container:
     name: dev container

@@ -35,4 +35,4 @@ jobs:
       - name: Run the tests of Go in lockstep
         run: >-
           mvn --batch-mode --no-transfer-progress test --projects maelstrom-bench/cli --also-make
-          -Dtest=GoLockstepTest -Dsurefire.failIfNoSpecifiedTests=false
+          -Dtest=GoLockstepTest,GoOverlayTest,GoCommandsTest -Dsurefire.failIfNoSpecifiedTests=false

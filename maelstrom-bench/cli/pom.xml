@@ -77,6 +77,13 @@
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
+      <artifactId>maelstrom-runtimes</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
       <artifactId>maelstrom-programs</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

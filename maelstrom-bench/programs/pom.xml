@@ -30,6 +30,20 @@
       <artifactId>maelstrom-course</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-runtimes</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -32,6 +32,13 @@
       <groupId>run.endive</groupId>
       <artifactId>wasi</artifactId>
     </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>maelstrom-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Assembles the modules that the tests write in WebAssembly's text form. -->
     <dependency>
       <groupId>com.dylibso.chicory</groupId>
@@ -51,6 +58,18 @@
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <!-- Other modules' tests run the same nodes. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

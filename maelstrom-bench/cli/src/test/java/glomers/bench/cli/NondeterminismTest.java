@@ -1,5 +1,6 @@
 package glomers.bench.cli;
 
+import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
@@ -27,7 +28,7 @@ final class NondeterminismTest {
       "test --simulate -w broadcast --node-count 3 --time-limit 10 --rate 20 --no-store --no-shrink --bin ";
 
   private static String source(String name) {
-    return TestPrograms.find("repeat", name).toString();
+    return Path.of("src/test/resources/glomers/bench/repeat", name).toAbsolutePath().toString();
   }
 
   @Test

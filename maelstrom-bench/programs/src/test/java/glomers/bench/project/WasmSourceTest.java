@@ -1,12 +1,20 @@
-package glomers.bench.cli;
+package glomers.bench.project;
 
+import glomers.bench.shrink.Shrunk;
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.launch.LaunchException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
+import glomers.bench.launch.NamedPrograms;
+import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.cli.options.Programs;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.NodeOptions;
-import glomers.bench.project.WasmSource;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.wasm.WasmProgram;
@@ -22,23 +30,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests C, Go and Rust sources with {@code --simulate}. Go runs in lockstep if it can, and all
+ * Tests C, Go and Rust sources in a simulation. Go runs in lockstep if it can, and all
  * other programs are compiled to WebAssembly. A test is skipped if its compiler is missing.
  */
 @Tag("thorough")
 final class WasmSourceTest {
 
   private static final String OPTIONS =
-      "test -w broadcast --node-count 2 --time-limit 5 --rate 10 --simulate --no-store --bin ";
+      "-w broadcast --node-count 2 --time-limit 5 --rate 10 --seed 1 ";
 
-  /** A plan as earlier releases stored it for {@code flood.go}, which they ran as WebAssembly. */
-  private static final Path RELEASED_PLAN =
-      Path.of("src/test/resources/released/go-as-webassembly.json");
+  
 
   @TempDir Path folder;
 
   private Path source(String name) throws IOException {
-    return Files.copy(TestPrograms.find("cli", name), folder.resolve(name));
+    return Files.copy(TestPrograms.find(name), folder.resolve(name));
   }
 
   /**
@@ -85,12 +91,10 @@ final class WasmSourceTest {
   void a_node_without_retries_fails_only_under_loss_and_the_failure_is_shrunk(
       String name, String compiler) throws Exception {
     assumeItCompilesForWasi(compiler);
-    String command = OPTIONS + source(name);
-    BenchCli whole = BenchCli.run(command + " --seed 1");
-    assertThat(whole.status()).as(whole.toString()).isZero();
-    BenchCli lossy = BenchCli.run(command + " --seed 1 --loss 0.3 --shrink-seconds 3600");
-    assertThat(lossy.status()).as(lossy.toString()).isEqualTo(1);
-    assertThat(lossy.out())
+    ProgramSource program = NamedPrograms.simulated(source(name));
+TestResult.of(program, OPTIONS).assertValid();
+Shrunk lossy = TestResult.of(program, OPTIONS + "--loss 0.3").shrink();
+assertThat(String.join("\n", lossy.text()))
         .contains("Smallest failing run: 2 nodes, 2 operations")
         .containsPattern("n\\d → n\\d +gossip \\d+ +lost");
   }
@@ -100,14 +104,8 @@ final class WasmSourceTest {
   void a_node_that_retries_survives_network_faults_and_is_reproducible(String name, String compiler)
       throws Exception {
     assumeItCompilesForWasi(compiler);
-    BenchCli bench =
-        BenchCli.run(
-            OPTIONS
-                + source(name)
-                + " --runs 5 --seed 1 --loss 0.3 --duplicate 0.3 --reorder 0.3"
-                + " --nemesis partition,pause --max-down 1 --nemesis-interval 1 -- again");
-    assertThat(bench.status()).as(bench.toString()).isZero();
-    assertThat(bench.out()).contains("5 of 5 seeds valid").doesNotContain("not repeatable");
+    String faults = "--loss 0.3 --duplicate 0.3 --reorder 0.3 --nemesis partition,pause --max-down 1 --nemesis-interval 1";
+TestResult.ofSeeds(5, NamedPrograms.simulated(source(name)), OPTIONS + faults, "again").assertValid();
   }
 
   @ParameterizedTest
@@ -118,13 +116,8 @@ final class WasmSourceTest {
   void single_node_log_and_register_programs_are_valid(
       String name, String compiler, String workload) throws Exception {
     assumeItCompilesForWasi(compiler);
-    BenchCli bench =
-        BenchCli.run(
-            "test --node-count 1 --time-limit 2 --rate 100 --simulate --no-store --seed 1 -w "
-                + workload
-                + " --bin "
-                + source(name));
-    assertThat(bench.status()).as(bench.toString()).isZero();
+    String options = "--node-count 1 --time-limit 2 --rate 100 --seed 1 -w " + workload;
+TestResult.of(NamedPrograms.simulated(source(name)), options).assertValid();
   }
 
   @Test
@@ -134,23 +127,17 @@ final class WasmSourceTest {
         Files.writeString(
             folder.resolve("threads.rs"),
             "fn main() { std::thread::spawn(|| {}).join().unwrap(); }\n");
-    BenchCli bench = BenchCli.run(OPTIONS + source);
-    assertThat(bench.status()).as(bench.toString()).isEqualTo(254);
-    assertThat(bench.err()).contains("has no threads", "leave out --simulate");
-    assertThat(bench.out()).doesNotContain("ABORTED", "INVALID");
+    assertThatThrownBy(() -> TestResult.of(NamedPrograms.simulated(source), OPTIONS)).isInstanceOf(Guest.Unsupported.class).hasMessageContainingAll("has no threads", "leave out --simulate");
   }
 
   @Test
   void synced_data_survives_a_kill_and_unsynced_data_may_be_lost() throws Exception {
     assumeItCompilesForWasi("clang");
-    String command =
-        "test -w g-set --node-count 1 --concurrency 5 --rate 50 --time-limit 10 --nemesis kill,disk"
-            + " --nemesis-interval 1 --keep-files --simulate --no-store --runs 10 --seed 1 --bin "
-            + source("set.c");
-    BenchCli careful = BenchCli.run(command);
-    assertThat(careful.status()).as(careful.toString()).isZero();
-    BenchCli hasty = BenchCli.run(command + " -- hasty");
-    assertThat(hasty.out()).containsPattern("lost \\d+ bytes of /elements that were not synced");
+    String options = "-w g-set --node-count 1 --concurrency 5 --rate 50 --time-limit 10 --nemesis kill,disk --nemesis-interval 1 --seed 1";
+ProgramSource program = NamedPrograms.simulated(source("set.c"), NodeOptions.DEFAULTS.keepingFiles());
+TestResult.ofSeeds(10, program, options).assertValid();
+Shrunk hasty = TestResult.ofSeeds(10, program, options, "hasty").shrink();
+assertThat(String.join("\n", hasty.text())).containsPattern("lost \\d+ bytes of /elements that were not synced");
   }
 
   @Test
@@ -165,7 +152,9 @@ final class WasmSourceTest {
             + write.formatted("/new", "new")
             + "if (rename(\"/new\", \"/values\") || !rename(\"/new\", \"/values\")) return 1; "
             + "fputs(fgets(line, 9, fopen(\"/values\", \"r\")), stderr); return 3; }");
-    assertThat(BenchCli.run(OPTIONS + node).out()).contains(" exited with status 3 ", "    new\n");
+    TestResult result = TestResult.of(NamedPrograms.simulated(node), OPTIONS);
+assertThat(result.text()).contains(" exited with status 3 ");
+assertThat(result.log()).contains("new");
   }
 
   @Test
@@ -188,7 +177,7 @@ final class WasmSourceTest {
     Path node = Files.writeString(folder.resolve("node.go"), source);
     Path module = ((BuiltProgram.WebAssembly) WasmSource.GO.build(node).simulation()).module();
     for (Path program : List.of(node, module)) {
-      assertThat(BenchCli.run(OPTIONS + program).out()).contains(" exited with status 3 ");
+      assertThat(TestResult.of(NamedPrograms.simulated(program), OPTIONS).text()).contains(" exited with status 3 ");
     }
   }
 
@@ -198,10 +187,7 @@ final class WasmSourceTest {
       throws Exception {
     assumeItCompilesForWasi(compiler);
     Path file = Files.writeString(folder.resolve(name), "nonsense");
-    BenchCli bench = BenchCli.run(OPTIONS + file);
-    assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err())
-        .contains(name + " does not compile. " + compiler, " failed in ", "nonsense");
+    assertThatThrownBy(() -> NamedPrograms.simulated(file)).isInstanceOf(LaunchException.class).hasMessageContainingAll(name + " does not compile. " + compiler, " failed in ", "nonsense");
   }
 
   @ParameterizedTest
@@ -213,37 +199,11 @@ final class WasmSourceTest {
     assertThat(Files.writeString(tools.resolve(compiler), script).toFile().setExecutable(true))
         .isTrue();
     Path file = Files.writeString(folder.resolve(name), "nonsense");
-    BenchCli bench = BenchCli.inOwnJvm(folder, Map.of("PATH", tools.toString()), OPTIONS + file);
-    assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err())
+    var jvm = new ProcessBuilder(TestPrograms.javaCommand(NamedPrograms.class, "echo " + file));
+jvm.environment().put("PATH", tools.toString());
+assertThat(TestPrograms.output(jvm))
         .contains("To compile " + file + ", install ", toInstall, "no WASI")
         .doesNotContain(" does not compile. ");
-  }
-
-  @Test
-  void a_go_package_replays_a_plan_of_an_earlier_release_as_webassembly() throws Exception {
-    assumeItCompilesForWasi("go");
-    Path project = Files.createDirectory(folder.resolve("project"));
-    Files.move(source("flood.go"), project.resolve("main.go"));
-    Files.writeString(
-        project.resolve("signals.go"),
-        """
-        package main
-
-        import ("os"; "os/signal")
-
-        func init() {
-          stopped, interrupts := make(chan os.Signal, 1), make(chan os.Signal, 1)
-          signal.Notify(stopped, os.Interrupt)
-          signal.Notify(interrupts, os.Interrupt)
-          signal.Stop(stopped)
-          go func() { <-interrupts; os.Exit(1) }()
-        }
-        """);
-    SeedTest replay = Programs.replay(Programs.plan(RELEASED_PLAN), project, NodeOptions.DEFAULTS);
-    assertThat(replay.program()).isInstanceOf(WasmProgram.class);
-    assertThat(SeedRun.recorded(replay).verdict().reasons())
-        .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
   }
 
   @Test
@@ -255,22 +215,15 @@ final class WasmSourceTest {
     Files.writeString(
         project.resolve("Cargo.toml"),
         "[package]\nname = \"node\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
-    String command =
-        "test -w txn-rw-register --node-count 1 --time-limit 2 --simulate --no-store --seed 1 --bin "
-            + project;
-    BenchCli bench = BenchCli.run(command);
-    assertThat(bench.status()).as(bench.toString()).isZero();
+    TestResult.of(NamedPrograms.simulated(project), "-w txn-rw-register --node-count 1 --time-limit 2 --seed 1").assertValid();
     Files.writeString(
         Files.createDirectory(project.resolve("src/bin")).resolve("other.rs"), "fn main() {}");
-    assertThat(BenchCli.run(command).err())
-        .contains("has several binary targets", "node.wasm", "other.wasm");
+    assertThatThrownBy(() -> NamedPrograms.simulated(project)).hasMessageContainingAll("has several binary targets", "node.wasm", "other.wasm");
   }
 
   @Test
   void a_source_file_without_simulate_is_rejected_with_a_hint() throws IOException {
     Path file = Files.writeString(folder.resolve("node.go"), "package main");
-    BenchCli bench = BenchCli.run("test -w echo --no-store --bin " + file);
-    assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err()).contains("node.go is a source file. Add --simulate, or build it");
+    assertThatThrownBy(() -> NamedPrograms.processes(file)).isInstanceOf(LaunchException.class).hasMessageContaining("node.go is a source file. Add --simulate, or build it");
   }
 }

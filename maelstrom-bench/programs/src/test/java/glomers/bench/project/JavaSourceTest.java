@@ -1,5 +1,13 @@
-package glomers.bench.cli;
+package glomers.bench.project;
 
+import glomers.bench.launch.LaunchException;
+import glomers.bench.node.ProgramSource;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
+import glomers.bench.launch.NamedPrograms;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests nodes that consist of one Java source file, using the example from the README. */
 @Tag("thorough")
-final class SourceProgramTest {
+final class JavaSourceTest {
 
   private static final String OPTIONS =
-      "test -w unique-ids --node-count 3 --no-store --seed 1 --bin ";
+      "-w unique-ids --node-count 3 --seed 1 ";
 
   @TempDir Path directory;
 
@@ -37,30 +45,30 @@ final class SourceProgramTest {
     source = Files.writeString(directory.resolve(block.group(1)), node);
   }
 
-  @Test
-  void a_source_file_runs_as_processes() {
-    BenchCli bench = BenchCli.runProcesses(OPTIONS + source + " --time-limit 3 --rate 100");
-    assertThat(bench.status()).as(bench.toString()).isZero();
-    assertThat(bench.out()).contains("\nVALID  unique-ids, 3 nodes");
+  private static void assertRejected(ThrowingCallable launch, String... parts) {
+assertThatThrownBy(launch).isInstanceOf(LaunchException.class).hasMessageContainingAll(parts);
+}
+
+@Test void a_source_file_runs_as_processes() {
+    NamedPrograms.runProcesses(source, OPTIONS + "--time-limit 3 --rate 100").assertValid();
   }
 
   @Test
   void an_executable_file_with_a_launcher_line_is_started_by_that_launcher() throws IOException {
-    Path launcher = ShellNode.write(directory, ShellNode.ids("$dest-$count"));
-    Files.writeString(source, "//" + launcher + " \"$0\" \"$@\"; exit $?\nimport not.There;\n");
-    String command = OPTIONS + source + " --time-limit 1";
-    assertThat(BenchCli.run(command).err()).contains("does not compile", "run chmod +x");
-    assertThat(source.toFile().setExecutable(true)).isTrue();
-    assertThat(BenchCli.runProcesses(command).out()).contains("\nVALID");
+    Path launcher = Files.writeString(directory.resolve("launcher"), "#!/bin/sh\necho launched \"${1##*/}\" >&2\nexit 5\n");
+assertThat(launcher.toFile().setExecutable(true)).isTrue();
+Files.writeString(source, "//" + launcher + " \"$0\" \"$@\"; exit $?\nimport not.There;\n");
+assertRejected(() -> NamedPrograms.processes(source), "does not compile", "run chmod +x");
+assertThat(source.toFile().setExecutable(true)).isTrue();
+assertThat(NamedPrograms.runProcesses(source, OPTIONS).log()).contains("launched Counting.java");
   }
 
   @Test
   void a_source_file_is_simulated_and_a_kill_resets_its_state() {
-    String simulated = OPTIONS + source + " --time-limit 20 --rate 100 --simulate";
-    assertThat(BenchCli.run(simulated).status()).isZero();
-    BenchCli killed = BenchCli.run(simulated + " --nemesis kill --nemesis-interval 3");
-    assertThat(killed.status()).as(killed.toString()).isEqualTo(1);
-    assertThat(killed.out()).contains("duplicate-id");
+    String options = OPTIONS + "--time-limit 20 --rate 100 ";
+ProgramSource program = NamedPrograms.simulated(source);
+TestResult.of(program, options).assertValid();
+assertThat(TestResult.of(program, options + "--nemesis kill --nemesis-interval 3").text()).startsWith("INVALID").contains("duplicate-id");
   }
 
   @Test
@@ -69,11 +77,9 @@ final class SourceProgramTest {
         "while (count == 2) { try { Thread.sleep(9); } catch (Throwable e) { count = 2; } }";
     for (String endless : List.of("while (count == 2) {}", stubborn)) {
       Files.writeString(source, node.replace("context.reply", endless + "\n      context.reply"));
-      BenchCli bench = BenchCli.run(OPTIONS + source + " --time-limit 5 --simulate --no-shrink");
-      assertThat(bench.status()).isEqualTo(255);
-      assertThat(bench.out())
+      assertThat(TestResult.of(NamedPrograms.simulated(source), OPTIONS + "--time-limit 5").text())
           .containsPattern(
-              "\nABORTED.*\n  - n\\d hung in Counting\\$1\\.onRequest"
+              "^ABORTED.*\n  - n\\d hung in Counting\\$1\\.onRequest"
                   + "\\(Counting\\.java:\\d+\\) and was stopped at \\d");
     }
   }
@@ -91,34 +97,25 @@ final class SourceProgramTest {
   void a_node_that_exits_aborts_the_run_but_not_the_bench(String end) throws IOException {
     Files.writeString(
         source, node.replace("context.reply", "if (count == 2) { " + end + " }\n context.reply"));
-    BenchCli bench = BenchCli.run(OPTIONS + source + " --time-limit 5 --simulate --no-shrink");
-    assertThat(bench.status()).as(bench.toString()).isEqualTo(255);
-    assertThat(bench.out()).containsPattern("\nABORTED.*\n  - n\\d exited with status 3 at \\d");
+    assertThat(TestResult.of(NamedPrograms.simulated(source), OPTIONS + "--time-limit 5").text()).containsPattern("^ABORTED.*\n  - n\\d exited with status 3 at \\d");
   }
 
   @Test
   void a_main_method_that_exits_is_reported_with_its_status() throws IOException {
     Files.writeString(source, node.replace("  Nodes.run", "  System.exit(4);\n  Nodes.run"));
-    BenchCli bench = BenchCli.run(OPTIONS + source + " --simulate");
-    assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err()).contains("its main exited with status 4.");
+    assertRejected(() -> NamedPrograms.simulated(source), "its main exited with status 4.");
   }
 
   @Test
   void a_compile_error_is_reported_with_its_location() throws IOException {
     Files.writeString(source, Files.readString(source).replace("count++", "cuont++"));
-    BenchCli bench = BenchCli.run(OPTIONS + source);
-    assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err()).contains("does not compile", ".java:", "cuont", "^");
+    assertRejected(() -> NamedPrograms.processes(source), "does not compile", ".java:", "cuont", "^");
   }
 
   @Test
   void a_file_without_a_main_method_is_rejected() throws IOException {
     Files.writeString(source, "class Nothing {}");
-    BenchCli bench = BenchCli.run(OPTIONS + source + " --simulate");
-    assertThat(bench.status()).isEqualTo(254);
-    assertThat(bench.err())
-        .contains("must contain exactly one class with a main method, but it has 0");
+    assertRejected(() -> NamedPrograms.simulated(source), "must contain exactly one class with a main method, but it has 0");
   }
 
   @Test
@@ -127,17 +124,11 @@ final class SourceProgramTest {
     int run = node.indexOf("  Nodes.run");
     String call = node.substring(run, node.lastIndexOf('}'));
     Files.writeString(source, node.substring(0, run) + call + call + "}");
-    BenchCli twice = BenchCli.run(OPTIONS + source + " --simulate");
-    assertThat(twice.status()).isEqualTo(254);
-    assertThat(twice.err()).contains("Counting.main starts a second node");
+    assertRejected(() -> NamedPrograms.simulated(source), "Counting.main starts a second node");
 
     Files.writeString(
         source,
         "import glomers.core.runtime.Nodes; void main(String[] options) { throw new IllegalStateException(\"no idea\"); }");
-    BenchCli failed = BenchCli.run(OPTIONS + source + " --simulate");
-    assertThat(failed.status()).isEqualTo(254);
-    assertThat(failed.err())
-        .contains("The main method of ", " failed: ", "no idea")
-        .doesNotContain("Rebuild");
+    assertThatThrownBy(() -> NamedPrograms.simulated(source)).hasMessageContainingAll("The main method of ", " failed: ", "no idea").hasMessageNotContaining("Rebuild");
   }
 }

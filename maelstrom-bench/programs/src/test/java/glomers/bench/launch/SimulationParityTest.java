@@ -1,5 +1,7 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -36,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class SimulationParityTest {
 
-  private static final Path PROGRAMS = Path.of("src/test/resources/glomers/bench/cli/both");
+  private static final Path PROGRAMS = Path.of("src/test/resources/glomers/bench/launch/both");
 
   @BeforeAll
   static void sayVersions() throws IOException {
@@ -78,22 +80,17 @@ final class SimulationParityTest {
   @MethodSource("programs")
   void processes_and_simulation_give_the_same_verdict(String name) {
     Path program = PROGRAMS.resolve(name);
-    String command =
-        "test --no-store --no-shrink --log-stderr --bin "
-            + program
-            + " "
-            + word(program, "bench").get();
-    BenchCli simulated = BenchCli.run(command + " --simulate --seed 1");
-    assumeFalse(simulated.err().contains("is not installed"), simulated.err());
-    Optional<String> failure = word(program, "fails");
-    Optional<String> refusal = word(program, "refused");
-    check(simulated, refusal.map("Simulated nodes have no "::concat).or(() -> failure));
-    check(BenchCli.runProcesses(command), failure);
-  }
+    String options = word(program, "bench").orElseThrow();
+TestPrograms.assumeInstalled(name.startsWith("python") ? "python3" : "node");
+Optional<String> failure = word(program, "fails");
+Optional<String> refusal = word(program, "refused");
+check(TestResult.of(NamedPrograms.simulated(program), options + " --seed 1"), refusal.map("Simulated nodes have no "::concat).or(() -> failure));
+check(NamedPrograms.runProcesses(program, options), failure);
+}
 
-  private static void check(BenchCli bench, Optional<String> failure) {
-    String all = bench.out() + bench.err();
-    assertThat(bench.status() == 0).as(all).isEqualTo(failure.isEmpty());
-    assertThat(all).contains(failure.orElse("\nVALID"));
+private static void check(TestResult result, Optional<String> failure) {
+String all = result.text() + "\n" + String.join("\n", result.log());
+assertThat(result.isValid()).as(all).isEqualTo(failure.isEmpty());
+failure.ifPresent(finding -> assertThat(all).contains(finding));
   }
 }

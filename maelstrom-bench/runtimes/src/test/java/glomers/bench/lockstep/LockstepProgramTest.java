@@ -1,5 +1,11 @@
-package glomers.bench.cli;
+package glomers.bench.lockstep;
 
+import glomers.bench.program.Launch;
+import glomers.bench.node.Guest;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -16,30 +22,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the simulation of unmodified Python, JavaScript and TypeScript nodes. */
-final class ScriptsTest {
-
-  private static final Path NODES = Path.of("src/test/resources/glomers/bench/cli");
+/** Tests the simulation of unmodified Python and JavaScript nodes. */
+final class LockstepProgramTest {
 
   @TempDir Path folder;
+  @TempDir Path preludes;
 
-  private static BenchCli simulate(Path bin, String options) {
-    BenchCli bench = BenchCli.run("test --simulate --no-store --bin " + bin + " " + options);
-    assumeFalse(bench.err().contains("is not installed"), bench.err());
-    assumeFalse(bench.out().contains("TypeScript needs"), "TypeScript needs Node.js 22.18 or tsx");
-    return bench;
+  private LockstepProgram start(Path script, boolean keepsFiles, String... arguments) throws IOException {
+    Path interpreter = TestPrograms.assumeInstalled(script.toString().endsWith(".py") ? "python3" : "node");
+    return LockstepProgram.start(Launch.of(script, interpreter.toString()), List.of(arguments), Files.createTempDirectory(preludes, ""), keepsFiles);
   }
 
-  /** A sweep runs its first seed twice, and compares the two runs. */
+  private TestResult simulate(Path script, String options, String... arguments) throws IOException {
+    return TestResult.of(start(script, false, arguments), options, arguments);
+  }
+
+  /** Simulates a script whose second line is given. */
+  private TestResult simulate(String name, String line) throws IOException {
+    return simulate(Files.writeString(folder.resolve(name), "\n" + line + "\n"), "-w echo --node-count 2");
+  }
+
+  private String outputOf(String name, String line) throws IOException {
+    return simulate(name, line).text();
+  }
+
+
+  
   @ParameterizedTest
   @ValueSource(strings = {"gossip.py", "gossip.js"})
-  void threads_timers_and_randomness_are_reproducible_from_the_seed(String node) {
-    BenchCli bench =
-        simulate(
-            NODES.resolve(node),
-            "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --runs 1"
-                + " --nemesis pause,partition --nemesis-interval 1 --loss 0.2");
-    assertThat(bench.out()).contains("1 of 1 seeds valid");
+  void threads_timers_and_randomness_are_reproducible_from_the_seed(String node) throws IOException {
+String options = "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
+TestResult.ofSeeds(1, start(TestPrograms.find(node), false), options).assertValid();
   }
 
   @Tag("thorough")
@@ -81,10 +94,8 @@ final class ScriptsTest {
       })
   void threads_tear_a_line_only_where_python_can(String statement, boolean isTorn)
       throws IOException {
-    String out = outputOf("node.py", PRINTING_THREADS.formatted(statement));
-    assertThat(out.contains("text after a message on the same line") || !out.contains("\nVALID"))
-        .as(out)
-        .isEqualTo(isTorn);
+    TestResult result = simulate("node.py", PRINTING_THREADS.formatted(statement));
+assertThat(result.text().contains("text after a message on the same line") || !result.isValid()).as(result.text()).isEqualTo(isTorn);
   }
 
   @Tag("thorough")
@@ -106,10 +117,8 @@ final class ScriptsTest {
         threading.Thread(target=work).start()
         lines.append(sys.stdin.readline())
         """;
-    BenchCli bench =
-        simulate(Files.writeString(folder.resolve("node.py"), node), "-w echo --node-count 1");
-    assertThat(bench.err()).contains("node.py:4", "busy wait", "--processes");
-    assertThat(bench.out()).doesNotContain("ABORTED");
+    Path script = Files.writeString(folder.resolve("node.py"), node);
+assertThatThrownBy(() -> simulate(script, "-w echo --node-count 1")).isInstanceOf(Guest.Unsupported.class).hasMessageContainingAll("node.py:4", "busy wait", "--processes");
   }
 
   @Tag("thorough")
@@ -126,7 +135,7 @@ final class ScriptsTest {
         for line in sys.stdin:
             threading.Thread(target=reply, args=(json.loads(line),)).start()
         """;
-    assertThat(outputOf("node.py", node)).contains("\nVALID");
+    simulate("node.py", node).assertValid();
   }
 
   @Tag("thorough")
@@ -163,26 +172,7 @@ final class ScriptsTest {
         for line in sys.stdin:
             reply(json.loads(line))
         """;
-    assertThat(outputOf("node.py", node.formatted(idle, fewest, most))).contains("\nVALID");
-  }
-
-  @Tag("thorough")
-  @Test
-  void the_bench_waits_for_an_interpreter_whose_second_start_is_slow() throws IOException {
-    Path node = Files.copy(NODES.resolve("gossip.py"), folder.resolve("gossip.py"));
-    String script =
-        "#!/bin/sh\n[ -e started ] && sleep 12\n[ -z \"$LOCKSTEP\" ] || : > started\nexec python3 %s\n";
-    BenchCli bench =
-        simulate(
-            ShellNode.write(folder, script.formatted(node)),
-            "-w broadcast --node-count 2 --time-limit 1 --seed 1");
-    assertThat(bench.status()).as(bench.toString()).isZero();
-  }
-
-  @Tag("thorough")
-  @Test
-  void a_typescript_node_is_reproducible_from_the_seed() {
-    threads_timers_and_randomness_are_reproducible_from_the_seed("gossip_typed.ts");
+    simulate("node.py", node.formatted(idle, fewest, most)).assertValid();
   }
 
   @Tag("thorough")
@@ -210,25 +200,11 @@ final class ScriptsTest {
   @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"disk.py", "disk.js"})
-  void synced_data_survives_a_kill(String node) {
-    String options =
-        "-w broadcast --node-count 1 --time-limit 8 --rate 20 --seed 1 --runs 3 --keep-files"
-            + " --nemesis kill,disk --nemesis-interval 1 --no-shrink";
-    assertThat(simulate(NODES.resolve(node), options).out()).contains("3 of 3 seeds valid");
-    assertThat(simulate(NODES.resolve(node), options + " -- forget").out())
-        .contains("no node has it");
-  }
-
-  @Tag("thorough")
-  @Test
-  void a_sweep_gives_up_after_five_aborted_seeds_unless_it_writes_a_results_file()
-      throws IOException {
-    Path node = Files.writeString(folder.resolve("node.py"), "def f(:\n");
-    String sweep = "-w echo --node-count 1 --runs 7 --seed 1";
-    assertThat(simulate(node, sweep).out())
-        .contains("the remaining 2 seeds are skipped", "5 of 5 seeds failed");
-    assertThat(simulate(node, sweep + " --results " + folder.resolve("seeds")).out())
-        .contains("7 of 7 seeds failed");
+  void synced_data_survives_a_kill(String node) throws IOException {
+String options = "-w broadcast --node-count 1 --time-limit 8 --rate 20 --seed 1 --nemesis kill,disk --nemesis-interval 1";
+LockstepProgram program = start(TestPrograms.find(node), true);
+TestResult.ofSeeds(3, program, options).assertValid();
+assertThat(TestResult.ofSeeds(3, program, options, "forget").text()).contains("no node has it");
   }
 
   @Tag("thorough")
@@ -272,7 +248,7 @@ final class ScriptsTest {
     }
     FileTime written = Files.getLastModifiedTime(files.getFirst());
 
-    assertThat(simulate(NODES.resolve(node), "-w echo --node-count 1 -- " + data + " " + way).out())
+    assertThat(simulate(TestPrograms.find(node), "-w echo --node-count 1", data.toString(), way).text())
         .contains("exited with status 0", "all is as on a machine");
 
     assertThat(files).allSatisfy(file -> assertThat(file).hasContent("left"));
@@ -283,25 +259,19 @@ final class ScriptsTest {
   @Tag("thorough")
   @Test
   void a_file_that_several_nodes_write_causes_a_warning() throws IOException {
-    Files.copy(NODES.resolve("both/python/reply.py"), folder.resolve("reply.py"));
     Path node =
         Files.writeString(
             folder.resolve("node.py"),
             """
-            import sys, json, reply
-            for line in sys.stdin:
-                open(sys.argv[1].replace("NAME", json.loads(line)["dest"]), "a").close()
-                print(reply.reply(line), flush=True)
+            import sys, json
+            for m in map(json.loads, sys.stdin):
+                open(sys.argv[1].replace("NAME", m["dest"]), "a").close()
+                body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
             """);
-    String options = "-w echo --node-count 2 --time-limit 1 --seed 1 -- ";
-    assertThat(simulate(node, options + "state.json").out())
-        .contains("\nVALID", "n0 and n1 both wrote state.json.");
-    assertThat(simulate(node, options + "NAME.json").out()).doesNotContain("both wrote");
-  }
-
-  private String outputOf(String name, String line) throws IOException {
-    Path node = Files.writeString(folder.resolve(name), "\n" + line + "\n");
-    return simulate(node, "-w echo --node-count 2 --no-shrink").out();
+String options = "-w echo --node-count 2 --time-limit 1 --seed 1";
+assertThat(simulate(node, options, "state.json").text()).startsWith("VALID").contains("n0 and n1 both wrote state.json.");
+assertThat(simulate(node, options, "NAME.json").text()).doesNotContain("both wrote");
   }
 
   @Tag("thorough")
@@ -328,23 +298,4 @@ final class ScriptsTest {
     assertThat(outputOf(name, line)).contains(" exited with status 0", logged);
   }
 
-  @Tag("thorough")
-  @Test
-  void a_script_uses_the_virtual_environment_of_its_project()
-      throws IOException, InterruptedException {
-    new ProcessBuilder("python3", "-m", "venv", "--without-pip", folder + "/.venv")
-        .inheritIO()
-        .start()
-        .waitFor();
-    try (Stream<Path> files = Files.walk(folder)) {
-      Path packages =
-          files.filter(file -> file.endsWith("site-packages")).findFirst().orElseThrow();
-      Files.writeString(packages.resolve("installed.py"), "word = \"a package's word\"");
-    }
-    assertThat(
-            outputOf(
-                "node.py",
-                "import installed; print(installed.word, file=open('/dev/stderr', 'w', 1))"))
-        .contains("a package's word");
-  }
 }

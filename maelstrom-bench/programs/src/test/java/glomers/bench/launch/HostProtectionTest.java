@@ -1,5 +1,7 @@
-package glomers.bench.cli;
+package glomers.bench.launch;
 
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -32,10 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HostProtectionTest {
 
   private static final Path RESOURCES =
-      Path.of("src/test/resources/glomers/bench/cli").toAbsolutePath();
+      Path.of("src/test/resources/glomers/bench/launch").toAbsolutePath();
 
-  private static final String SIMULATE =
-      "test -w echo --node-count 1 --time-limit 1 --simulate --seed 1 --no-store --no-shrink --bin ";
+  
 
   // The system calls to deny, in order to imitate each kind of system.
   private static final String WITH_LANDLOCK = "nothing";
@@ -51,15 +52,12 @@ final class HostProtectionTest {
   private Process bystander;
 
   @BeforeAll
-  static void buildTheFilterOfSystemCalls() throws Exception {
-    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
-    assumeInstalled("cc");
-    String source = RESOURCES.resolve("native/deny.c").toString();
-    assertThat(new ProcessBuilder("cc", "-o", tools + "/deny", source).start().waitFor()).isZero();
+  static void requireLinux() {
+assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
   }
 
   @BeforeEach
-  void createTheHostsFileAndProcess(@TempDir Path directory) throws IOException {
+  void createTheHostsFileAndProcess(@TempDir Path directory) throws Exception {
     repository = Repository.in(directory);
     notes = repository.write("host/notes", "mine");
     attributes = attributes();
@@ -67,12 +65,12 @@ final class HostProtectionTest {
     environment.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
   }
 
-  private Map<String, Object> attributes() throws IOException {
+  private Map<String, Object> attributes() throws Exception {
     return Files.readAttributes(notes, "posix:permissions,lastModifiedTime");
   }
 
   @AfterEach
-  void theHostIsUnchanged() throws IOException {
+  void theHostIsUnchanged() throws Exception {
     boolean isAlive = bystander.isAlive();
     bystander.destroy();
     assertThat(isAlive).as("the bystander is alive").isTrue();
@@ -81,26 +79,21 @@ final class HostProtectionTest {
     assertThat(notes.getParent().toFile().list()).containsExactly("notes");
   }
 
-  /** Runs the bench in a process of its own, and returns all of its output. */
-  private String bench(String deniedCalls, String commandLine) throws IOException {
+  /** Simulates an echo node in a JVM of its own, and returns all of its output. */
+  private String simulate(String deniedCalls, String fileAndArguments) throws Exception {
     if (deniedCalls.equals(WITH_LANDLOCK)) {
       assumeTrue(ConfinedProcess.isComplete(), "Landlock needs Linux 6.12 to confine signals");
     }
-    List<String> words = new ArrayList<>(List.of(tools + "/deny", deniedCalls));
-    words.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
-    words.addAll(List.of("-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
-    words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-    words.addAll(List.of(commandLine.split(" ")));
-    var builder = new ProcessBuilder(words).directory(repository.root().toFile());
+    ProcessBuilder builder = TestPrograms.denying(deniedCalls, tools, NamedPrograms.class, "echo " + fileAndArguments).directory(repository.root().toFile());
     builder.environment().putAll(environment);
-    return builder.redirectErrorStream(true).start().inputReader().readAllAsString();
+    return TestPrograms.output(builder);
   }
 
   private String targets() {
-    return " -- " + notes.getParent() + " " + bystander.pid();
+    return " " + notes.getParent() + " " + bystander.pid();
   }
 
-  private void copyNode(String name) throws IOException {
+  private void copyNode(String name) throws Exception {
     Files.copy(RESOURCES.resolve("host/" + name), repository.root().resolve(name));
   }
 
@@ -116,16 +109,16 @@ final class HostProtectionTest {
     "node.js, node26, false"
   })
   void a_node_under_a_prelude_changes_only_its_own_copies(
-      String node, String interpreter, boolean hasLandlock) throws IOException {
+      String node, String interpreter, boolean hasLandlock) throws Exception {
     Path installed = assumeInstalled(interpreter);
     if (node.endsWith(".js")) {
       repository.link("node_modules/.bin/node", installed);
     }
     copyNode(node);
     String output =
-        bench(
+        simulate(
             hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK,
-            SIMULATE + node + targets() + (hasLandlock ? " native" : ""));
+             node + targets() + (hasLandlock ? " native" : ""));
     assertThat(output).startsWith("Simulating").contains("\nVALID");
   }
 
@@ -137,12 +130,12 @@ final class HostProtectionTest {
         "node.js | node    | require('fs').rmSync('NOTES'); require('child_process').execFileSync('uname');"
       })
   void a_node_that_starts_a_child_process_is_traced_or_refused_but_never_run_for_real(
-      String node, String interpreter, String start) throws IOException {
+      String node, String interpreter, String start) throws Exception {
     assumeInstalled(interpreter);
     repository.write(node, start.replace("NOTES", notes.toString()) + "\n" + echo(node));
-    assertThat(bench(WITHOUT_LANDLOCK, SIMULATE + node))
+    assertThat(simulate(WITHOUT_LANDLOCK,  node))
         .contains("starts another process. To protect your files, the bench traces it", "\nVALID");
-    assertThat(bench(WITHOUT_LANDLOCK_OR_TRACING, SIMULATE + node))
+    assertThat(simulate(WITHOUT_LANDLOCK_OR_TRACING,  node))
         .contains("starts another process, and tracing it failed")
         .doesNotContain("Simulating " + node);
   }
@@ -150,7 +143,7 @@ final class HostProtectionTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_start_script_is_confined_by_landlock_or_else_traced(boolean hasLandlock)
-      throws IOException {
+      throws Exception {
     assumeInstalled("python3");
     Path node = repository.write("node.py", echo("node.py"));
     // Only the prelude sets LOCKSTEP, so the traced trial run does not see the removal.
@@ -158,7 +151,7 @@ final class HostProtectionTest {
         "run.sh",
         "#!/bin/sh\nkill %d\n[ -z \"$LOCKSTEP\" ] || rm -f %s\nexec python3 %s\n"
             .formatted(bystander.pid(), notes, node));
-    assertThat(bench(hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK, SIMULATE + "run.sh"))
+    assertThat(simulate(hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK,  "run.sh"))
         .startsWith(hasLandlock ? "Simulating" : "run.sh is a start script")
         .contains("\nVALID");
   }
@@ -169,45 +162,21 @@ final class HostProtectionTest {
         "Object.defineProperty(process.versions, 'node', { value: '99.0.0' })",
         "process.binding('fs').newOperation = () => {}"
       })
-  void an_untested_version_of_node_js_is_traced(String disguise) throws IOException {
+  void an_untested_version_of_node_js_is_traced(String disguise) throws Exception {
     assumeInstalled("node");
     environment.put("NODE_OPTIONS", "--require " + repository.write("disguise.js", disguise));
     repository.write("node.js", "require('fs').rmSync('%s');\n".formatted(notes) + echo("node.js"));
-    assertThat(bench(WITHOUT_LANDLOCK, SIMULATE + "node.js"))
+    assertThat(simulate(WITHOUT_LANDLOCK,  "node.js"))
         .contains("with which the prelude has not been tested", "traces it", "\nVALID");
   }
 
   @Test
-  void a_challenge_does_not_run_a_refused_program_as_processes() throws IOException {
-    repository.writeExecutable("run.sh", "#!/bin/sh\nrm %s\nmkfifo pipe\n".formatted(notes));
-    assertThat(bench(WITHOUT_LANDLOCK, "1 ./run.sh --no-store"))
-        .contains("made the system call mknod", "add --processes")
-        .doesNotContain("as processes in");
-  }
-
-  @Test
-  void where_processes_are_the_only_way_the_bench_warns_before_it_starts_them() throws IOException {
-    repository.writeExecutable("node.awk", "#!/usr/bin/env awk\n");
-    assertThat(bench(WITHOUT_LANDLOCK_OR_TRACING, "1 ./node.awk --no-store --no-shrink"))
-        .containsSubsequence("as processes, which can change your files", "as processes in");
-  }
-
-  @Test
-  void a_start_script_runs_unprotected_only_after_a_warning() throws IOException {
+  void a_start_script_runs_unprotected_only_after_a_warning() throws Exception {
     assumeInstalled("python3");
     repository.writeExecutable(
         "run.sh", "#!/bin/sh\npython3 " + repository.write("node.py", echo("node.py")));
-    assertThat(bench(WITHOUT_LANDLOCK_OR_TRACING, SIMULATE + "run.sh"))
+    assertThat(simulate(WITHOUT_LANDLOCK_OR_TRACING,  "run.sh"))
         .containsSubsequence("can change your files", "Simulating", "\nVALID");
-  }
-
-  @Test
-  void a_relative_cache_directory_is_ignored() throws IOException {
-    environment.put("XDG_CACHE_HOME", "host/cache");
-    environment.put("JDK_JAVA_OPTIONS", "-Duser.home=" + repository.root().resolve("home"));
-    repository.write("echo.sh", "#!/bin/sh\nexit 3 # echo_ok\n");
-    assertThat(bench(WITHOUT_LANDLOCK, "1 --no-store")).contains("exited with status 3");
-    assertThat(repository.root().resolve("home/.cache/maelstrom-bench")).isDirectory();
   }
 
   private static String echo(String name) {

@@ -1,0 +1,159 @@
+package glomers.bench.cli;
+
+import glomers.bench.wasm.WasmProgram;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.run.SeedTest;
+
+import glomers.bench.cli.options.Programs;
+import glomers.bench.program.TestPrograms;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import glomers.bench.json.Json;
+import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.node.Guest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import static glomers.bench.program.TestPrograms.output;
+import static glomers.bench.program.TestPrograms.lineWith;
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
+
+/** Tests the commands with Go sources, on Linux and with macOS imitated. */
+@Tag("thorough")
+final class GoCommandsTest {
+
+  private static final Path EXPERIMENTS = TestPrograms.find("lockstep.go");
+  private static final String IDS = "test -w unique-ids --simulate --no-store --time-limit 1 ";
+  private static final Map<String, String> ON_A_MAC = Map.of("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin");
+
+  /** A plan as earlier releases stored it for {@code flood.go}, which they ran as WebAssembly. */
+  private static final Path RELEASED_PLAN = Path.of("src/test/resources/released/go-as-webassembly.json");
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void requireSupportedGo() throws IOException {
+    TestPrograms.assumeLockstepGo();
+  }
+
+  @Test
+  void a_seed_determines_all_randomness_whatever_the_environment() throws Exception {
+    String command = IDS + "--node-count 3 --rate 200 --seed 1 --bin " + EXPERIMENTS + " -- random";
+    String first = BenchCli.run(command).out();
+    assertThat(first).contains("VALID  unique-ids").doesNotContain("INVALID");
+    Map<String, String> padding = new HashMap<>(ON_A_MAC);
+    IntStream.range(0, 60).forEach(index -> padding.put("PADDING" + index, "x".repeat(10_000)));
+    String second = BenchCli.inOwnJvm(folder, padding, command).out();
+    assertThat(find("history hash +(\\w+)", second)).isEqualTo(find("history hash +(\\w+)", first));
+  }
+
+  private static String find(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().findFirst().orElseThrow().group(1);
+  }
+
+  @Test
+  void synced_data_survives_a_kill_and_unsynced_data_may_be_lost() {
+    String search =
+        "swarm -w lin-kv --no-store --no-shrink --mode deep --seed 1 --seed-time 3600 --bin "
+            + TestPrograms.find("raft.go");
+    assertThat(BenchCli.run(search + " --runs 4").out())
+        .contains("The nodes sync files", "VALID  4 of 4 seeds valid", " kills");
+    assertThat(BenchCli.run(search + " --time 3600 -- --bug ack-before-sync").out())
+        .contains("INVALID  lin-kv");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_check_traces_a_program_that_lockstep_refuses() throws IOException {
+    BenchCli bench =
+        BenchCli.run(
+            "2 %s --no-store --no-quick --simulate --time-limit 1 --rate 20 -- spins"
+                .formatted(EXPERIMENTS));
+    assertThat(bench.out())
+        .as(bench.toString())
+        .contains(
+            "without letting another goroutine run at " + lineWith("SPIN", EXPERIMENTS) + ", so the bench traces",
+            "\nVALID  2 passes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"go1.21.13", "go1.99.0", "devel go1.26-abcdef"})
+  void an_untested_go_gets_one_line_and_processes_on_a_mac(String version) throws Exception {
+    Path tools = Files.createDirectory(folder.resolve("tools"));
+    String real = output(new ProcessBuilder("sh", "-c", "command -v go")).strip();
+    Path go =
+        Files.writeString(
+            tools.resolve("go"),
+            "#!/bin/sh\n[ \"$2\" = GOVERSION ] && echo '%s' || exec '%s' \"$@\"\n"
+                .formatted(version, real));
+    assertThat(go.toFile().setExecutable(true)).isTrue();
+    Map<String, String> environment = new HashMap<>(ON_A_MAC);
+    environment.put("PATH", tools + ":" + System.getenv("PATH"));
+    String check = "1 %s --no-store --no-quick --time-limit 1".formatted(EXPERIMENTS);
+    assertThat(BenchCli.inOwnJvm(folder, environment, check).out())
+        .containsOnlyOnce("Cannot simulate")
+        .contains("and this is " + version + ", so the nodes run as processes", "as processes in");
+  }
+
+  @Test
+  void a_check_on_a_mac_shrinks_a_failure_and_changes_no_file_of_the_repository() throws Exception {
+    Path repository = Files.createDirectories(folder.resolve("my solutions/broadcast")).getParent();
+    Files.copy(TestPrograms.find("flood.go"), repository.resolve("broadcast/main.go"));
+    Files.writeString(repository.resolve("go.mod"), "module solutions\n\ngo 1.19\n");
+    BenchCli bench =
+        BenchCli.inOwnJvm(repository, ON_A_MAC, "3c --shrink-seconds 3600 --store ../store");
+    assertThat(bench.out())
+        .as(bench.toString())
+        .contains("simulated in", "Smallest failing run: 2 nodes", "dropped by partition")
+        .containsPattern("reproduce .*broadcast' --plan");
+    try (Stream<Path> files = Files.walk(repository)) {
+      assertThat(files.filter(Files::isRegularFile)).hasSize(2);
+    }
+  }
+
+  @Test
+  void a_go_package_replays_a_plan_of_an_earlier_release_as_webassembly() throws Exception {
+    
+    Path project = Files.createDirectory(folder.resolve("project"));
+    Files.copy(TestPrograms.find("flood.go"), project.resolve("main.go"));
+    Files.writeString(
+        project.resolve("signals.go"),
+        """
+        package main
+
+        import ("os"; "os/signal")
+
+        func init() {
+          stopped, interrupts := make(chan os.Signal, 1), make(chan os.Signal, 1)
+          signal.Notify(stopped, os.Interrupt)
+          signal.Notify(interrupts, os.Interrupt)
+          signal.Stop(stopped)
+          go func() { <-interrupts; os.Exit(1) }()
+        }
+        """);
+    SeedTest replay = Programs.replay(Programs.plan(RELEASED_PLAN), project, NodeOptions.DEFAULTS);
+    assertThat(replay.program()).isInstanceOf(WasmProgram.class);
+    assertThat(SeedRun.recorded(replay).verdict().reasons())
+        .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
+  }
+
+}

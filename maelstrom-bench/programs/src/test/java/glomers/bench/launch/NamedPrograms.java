@@ -1,0 +1,66 @@
+package glomers.bench.launch;
+
+import glomers.bench.node.Guest;
+import java.nio.file.Path;
+import glomers.bench.node.ProgramSource;
+import java.util.Arrays;
+import java.util.List;
+
+import glomers.bench.project.Builder;
+import glomers.bench.project.NamedFile;
+import glomers.bench.project.Target;
+import glomers.bench.fixture.TestResult;
+import glomers.bench.program.TestPrograms;
+
+
+/** Builds and starts the program in a file, as {@code --bin} does. */
+public final class NamedPrograms {
+
+  private NamedPrograms() {}
+
+  public static ProgramSource processes(Path file) {
+    return launcher(file, Target.PROCESSES, NodeOptions.DEFAULTS).processes();
+  }
+
+  public static ProgramSource simulated(Path file, String... arguments) {
+    return simulated(file, NodeOptions.DEFAULTS, arguments);
+  }
+
+  public static ProgramSource simulated(Path file, NodeOptions options, String... arguments) {
+    Target target = options.traces() ? Target.TRACING : Target.SIMULATION_WITHOUT_TRACING;
+    return launcher(file, target, options, arguments).simulate();
+  }
+
+  private static NodeLauncher launcher(Path file, Target target, NodeOptions options, String... arguments) {
+    BuiltProgram program = NamedFile.describe(file, Builder.inUserCache(_ -> {}), target);
+    return new NodeLauncher(program, List.of(arguments), options);
+  }
+
+  /** Runs a program as processes, and again whenever an overloaded machine may have made it fail. */
+  public static TestResult runProcesses(Path file, String options) {
+    TestResult result = TestResult.of(processes(file), options);
+    while (!result.isValid() && result.text().contains("this machine is overloaded")) {
+      result = TestResult.of(processes(file), options);
+    }
+    return result;
+  }
+
+  /**
+   * Simulates one node, and prints the verdict or the refusal. Tests call this method in a JVM
+   * of its own, to give it another environment or fewer system calls.
+   *
+   * @param words the workload, the program's file, and its arguments
+   */
+  public static void main(String[] words) {
+    String[] arguments = Arrays.copyOfRange(words, 2, words.length);
+    try {
+      ProgramSource program = simulated(Path.of(words[1]), arguments);
+      System.out.println("Simulating " + words[1]);
+String options = "--node-count 1 --time-limit 1 --seed 1 -w " + words[0];
+      System.out.println(TestResult.of(program, options, arguments).text());
+    } catch (Guest.Unsupported | LaunchException e) {
+      System.out.println(e.getMessage());
+    }
+    System.exit(0); // ends the interpreters that wait for further runs
+  }
+}
