@@ -50,7 +50,7 @@ interface FullTest extends Test {
   seeds: number;
 }
 
-/** A screen, as `Tutorial.java` writes it. docs/web-site.md describes the file that it comes from. */
+/** A screen, as `Tutorial.java` writes it. `ScreenFile.java` describes the file that it comes from. */
 interface TutorialScreen {
   id: string;
   chapter: { id: string; title: string };

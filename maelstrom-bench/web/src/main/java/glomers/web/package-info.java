@@ -6,6 +6,11 @@
  * playground. {@code EditorWorker} is the entry point of the WebAssembly build. {@code WorkerTest}
  * compares the JavaScript build with the JVM, and {@code WebAssemblyTest} compares the two builds.
  *
+ * <p>The tutorial uses the WebAssembly build, which is faster, with one worker per core, up to
+ * four. It falls back to the JavaScript build in a browser that lacks WebAssembly GC. The reader's
+ * program runs in a frame that has no origin, and whose content security policy blocks all network
+ * requests. {@code NodeParityTest} compares the emulation of Node.js with the real one.
+ *
  * <p>The resource folder {@code write} runs the reader's program. {@code compile.js}, {@code
  * life.js} and {@code modules.js} emulate Node.js, and {@code join.js} bundles a program's files.
  * {@code sandbox.js} and {@code check.js} run the program and its checks, and {@code workspace.js}

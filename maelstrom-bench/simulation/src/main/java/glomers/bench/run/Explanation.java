@@ -8,6 +8,10 @@ import java.util.Optional;
  * A statement about a failed run, and the events that the statement is about. The trace shows all
  * of these events, and the report's timeline opens at the first one.
  *
+ * <p>The sentence must be true for every program. Check every message before you claim that
+ * something never happened. Do not interpret the contents of messages between nodes, which may use
+ * any encoding, and do not infer the structure or the intention of a program from a symptom.
+ *
  * @param sentence the statement. Further lines give details
  * @param control for a cause, the same run without that cause, which was simulated and passed.
  *     Empty if the sentence states only what the run recorded

@@ -9,6 +9,9 @@ import java.util.function.DoubleSupplier;
  * whether a run is deep or broad. A broad run can cost as much as hundreds of deep runs, so a
  * search with a time limit skips broad seeds whenever broad runs have used more than their share of
  * the time. Thread-safe.
+ *
+ * <p>Every seed is independent of the others. The search uses no coverage feedback, because fresh
+ * seeds find Raft bugs at least as soon as variations of earlier runs.
  */
 public final class SwarmSchedule {
 

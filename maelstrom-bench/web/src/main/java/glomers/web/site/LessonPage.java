@@ -15,7 +15,7 @@ import org.commonmark.node.Node;
 /**
  * Arranges a lesson's Markdown as a page of the course. The explanations and the live clusters are
  * visible, and the code and the commands are collapsed. Comments in the README, which {@code
- * docs/web-site.md} lists, control the arrangement.
+ * CONTRIBUTING.md} lists, control the arrangement.
  */
 final class LessonPage {
 

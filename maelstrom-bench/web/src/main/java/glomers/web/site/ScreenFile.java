@@ -21,8 +21,67 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
 /**
- * A Markdown file of the tutorial, split into its front matter, its title and its sections. {@code
- * docs/web-site.md} describes the format.
+ * A Markdown file of the tutorial, split into its front matter, its title and its sections.
+ *
+ * <p>A screen starts with settings in YAML front matter:
+ *
+ * <ul>
+ *   <li>{@code id}: the screen's address, and the key of its saved program, so never change it. The
+ *       screen that completes a challenge has that challenge's number.
+ *   <li>{@code challenge}: the challenge whose full test the screen offers, and whose options its
+ *       runs start from.
+ *   <li>{@code section} and {@code step}: the anchor in the chapter's lesson, and the Java step.
+ *   <li>{@code moves} and {@code nodes}: the moves with which the cluster opens, in the syntax of a
+ *       playground link, and its size if that is not the challenge's or 3.
+ *   <li>{@code runs}: a list of {@code quick}, {@code full}, or options of {@code test} that
+ *       override the challenge's. The default is {@code quick}, or no runs if the screen has a
+ *       script.
+ *   <li>{@code seeds} and {@code limits}: the number of seeds for each entry of {@code runs} other
+ *       than {@code quick}, and the options of {@code limits} for the first entry.
+ *   <li>{@code expects}: the kinds of failure that reach the goal, if the goal is to break the
+ *       program.
+ *   <li>{@code ignores}: the kinds of failure that only the full test reports.
+ * </ul>
+ *
+ * <p>The title and the text follow, with at most 150 words including the goal, and then these
+ * second-level sections:
+ *
+ * <ul>
+ *   <li>{@code Goal}: one or two sentences.
+ *   <li>{@code Messages}: a code block of example bodies, after {@code >} if the node receives them
+ *       and after {@code <} if it sends them. Completion uses them too.
+ *   <li>{@code Start}: a {@code js} block with a new program, or {@code diff} blocks that change
+ *       the previous screen's solution. The page applies those to the reader's program too, so
+ *       their context should be code that we gave.
+ *   <li>{@code Check}: a {@code js} block, the body of an async function that gets a {@code
+ *       Scenario} named {@code cluster}. It makes moves, and calls {@code
+ *       cluster.require(condition, sentence, kind)}.
+ *   <li>{@code Solution}: {@code js} or {@code diff} blocks, which apply to the starting code. With
+ *       a {@code moves} block, the reader plays instead of writing, and {@code Check} only looks at
+ *       the cluster.
+ *   <li>{@code Hints}: a list. Each item starts with the kinds of failure that it is for, in one
+ *       code span, and a colon.
+ * </ul>
+ *
+ * <p>A {@code diff} block is one hunk without a header. Its context and its removed lines must
+ * occur exactly once in the program.
+ *
+ * <p>A chapter's {@code chapter.md} has its title, its {@code id}, the path of its {@code lesson},
+ * and the {@code Messages}, {@code Hints} and {@code ignores} that its screens share. A chapter
+ * without steps names a {@code java} file instead, and one without challenges gives the options of
+ * its {@code test} and their {@code seeds}. The file {@code hints.md} has the hints for all
+ * chapters.
+ *
+ * <p>A failure has several kinds, and the first that has a hint is used:
+ *
+ * <ul>
+ *   <li>A combination, such as {@code loss+divergence}, if the failure has all of its parts.
+ *   <li>The cause: {@code store-race}, {@code protocol}, {@code no-reply}, {@code storm}, {@code
+ *       growth}, {@code shared-key}, {@code refused-commit}, {@code no-replication}, {@code loss},
+ *       {@code duplication}, {@code restart}, {@code stale-read}, {@code race} or {@code delay}.
+ *   <li>The anomaly, such as {@code lost-write}. A valid run that exceeds a limit is {@code
+ *       too-many-messages} or {@code too-slow}, and a script names its own kinds.
+ * </ul>
  *
  * @param sections the blocks below each second-level heading. Those below the title have the empty
  *     name
@@ -101,7 +160,7 @@ record ScreenFile(
 
   IllegalArgumentException error(String problem) {
     return new IllegalArgumentException(
-        "%s %s See maelstrom-bench/docs/web-site.md#adding-a-screen.".formatted(path, problem));
+        "%s %s The Javadoc of ScreenFile describes the format.".formatted(path, problem));
   }
 
   List<String> values(String setting) {
