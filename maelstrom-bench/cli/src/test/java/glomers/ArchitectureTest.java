@@ -3,6 +3,7 @@ package glomers;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -42,6 +44,37 @@ class ArchitectureTest {
               Stream.of("core.crdt", "core.gossip", "core.log", "core.message", "core.node"))
           .map(ArchitectureTest::below)
           .toArray(String[]::new);
+
+  /** The packages of the module {@code simulation}, from the highest layer to the lowest. */
+  private static final List<List<String>> LAYERS =
+      List.of(
+          List.of("junit", "script"),
+          List.of("runner"),
+          List.of("shrink", "swarm"),
+          List.of("seed"),
+          List.of("explain"),
+          List.of("run"),
+          List.of("verdict"),
+          List.of("recording"),
+          List.of("plan"),
+          List.of("nemesis", "workload"),
+          List.of("client", "node", "options"),
+          List.of("network"),
+          List.of("engine", "flag"));
+
+  private record BenchModule(List<String> packages, List<String> dependencies) {}
+
+  private static final Map<String, BenchModule> MODULES =
+      Map.ofEntries(
+          module("checkers", List.of("checker", "history", "json", "text")),
+          module("simulation", LAYERS.stream().flatMap(List::stream).toList(), "checkers"),
+          module("runtimes", List.of("linux", "lockstep", "program", "wasm"), "simulation"),
+          module("course", List.of("course"), "simulation"),
+          module("programs", List.of("launch", "project"), "course", "runtimes"),
+          module("store", List.of("exchange", "store", "suite"), "simulation"),
+          module("reports", List.of("page", "serve"), "store"),
+          module("playground", List.of("play"), "reports"),
+          module("cli", List.of("cli", "perf", "terminal"), "programs", "playground"));
 
   /** The APIs that could make two runs of the same seed differ. */
   private static final List<String> FORBIDDEN =
@@ -122,6 +155,52 @@ class ArchitectureTest {
   }
 
   @Test
+  void each_module_of_the_bench_uses_only_the_modules_below_it() {
+    MODULES.forEach((name, module) -> {
+      String[] own = packagesOf(Stream.of(name));
+      classes()
+          .that()
+          .resideInAnyPackage(own)
+          .should()
+          .onlyDependOnClassesThat(
+              areOutsideOrIn(packagesOf(withDependencies(name)))
+                  .or(JavaClass.Predicates.resideInAPackage(below("core"))))
+          .check(CLASSES);
+    });
+  }
+
+  @Test
+  void every_package_of_the_bench_belongs_to_a_module() {
+    classes()
+        .that()
+        .resideInAPackage(below("bench"))
+        .should()
+        .resideInAnyPackage(packagesOf(MODULES.keySet().stream()))
+        .check(CLASSES);
+  }
+
+  @Test
+  void each_package_of_the_simulation_uses_only_the_layers_below_it() {
+    for (int index = 0; index < LAYERS.size(); index++) {
+      for (String name : LAYERS.get(index)) {
+        String[] forbidden =
+            LAYERS.subList(0, index + 1).stream()
+                .flatMap(List::stream)
+                .filter(not(name::equals))
+                .map(other -> below("bench." + other))
+                .toArray(String[]::new);
+        noClasses()
+            .that()
+            .resideInAPackage(below("bench." + name))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(forbidden)
+            .check(CLASSES);
+      }
+    }
+  }
+
+  @Test
   void launching_only_reads_the_description_of_a_built_program() {
     noClasses()
         .that()
@@ -132,15 +211,23 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  @Test
-  void finding_building_and_launching_do_not_depend_on_the_command_line() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(below("bench.project"), below("bench.launch"))
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(below("bench.cli"), below("bench.terminal"), "picocli..")
-        .check(CLASSES);
+  private static Map.Entry<String, BenchModule> module(
+      String name, List<String> packages, String... dependencies) {
+    return Map.entry(name, new BenchModule(packages, List.of(dependencies)));
+  }
+
+  private static Stream<String> withDependencies(String module) {
+    return Stream.concat(
+        Stream.of(module),
+        MODULES.get(module).dependencies().stream().flatMap(ArchitectureTest::withDependencies));
+  }
+
+  private static String[] packagesOf(Stream<String> modules) {
+    return modules
+        .flatMap(name -> MODULES.get(name).packages().stream())
+        .distinct()
+        .map(name -> below("bench." + name))
+        .toArray(String[]::new);
   }
 
   private static void checkDeterministic(String... packages) {

@@ -1,8 +1,7 @@
 package glomers.web;
 
-import glomers.bench.page.Template;
 import glomers.bench.json.Json;
-import glomers.bench.page.PageWriter;
+import glomers.bench.page.Template;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -30,8 +30,16 @@ record BenchCli(int status, String out, String err) {
   /** Runs a command line in a new JVM, with additional environment variables. */
   static BenchCli inOwnJvm(Path directory, Map<String, String> environment, String commandLine)
       throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
- words.addAll(List.of(commandLine.split(" ")));
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+    words.addAll(List.of(commandLine.split(" ")));
     Path err = Files.createTempFile("bench-", ".err");
     try {
       var builder = new ProcessBuilder(words).directory(directory.toFile());

@@ -2,12 +2,13 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.cli.CounterNodes.Correct;
 import glomers.bench.cli.CounterNodes.Crashing;
 import glomers.bench.cli.CounterNodes.Overwriting;
+import glomers.bench.cli.CounterNodes.Unreplicated;
 import glomers.bench.junit.Seeds;
 import glomers.bench.options.Settings;
 import glomers.core.runtime.Nodes;
+import glomers.counter.CounterProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,28 +25,42 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class CallersTest {
 
-  /** The scenario of challenge 4, on one node and shortened. */
-  private static final String CHANGES = " --node-count 1 --time-limit 1 --rules maelstrom --seed 1";
+  /** Shortens the scenario of challenge 4. */
+  private static final String CHANGES = " --time-limit 1 --rules maelstrom --seed 1 --node-count ";
 
-  private static final String OPTIONS = " -w g-counter --rate 100 --nemesis partition" + CHANGES;
+  private static final String SCENARIO = " -w g-counter --rate 100 --nemesis partition";
 
   @TempDir Path directory;
 
   @Test
   void every_caller_passes_a_correct_node() throws IOException {
-    assertThat(outputs(Correct.class, Correct::main))
+    assertThat(outputs(CounterProgram.class, CounterProgram::main, 3))
         .hasSize(5)
         .allSatisfy((_, output) -> assertThat(verdict(output)).isEqualTo("VALID"));
   }
 
   @Test
   void every_caller_shrinks_a_wrong_result_to_the_same_run() throws IOException {
-    assertSameFailure("INVALID", outputs(Overwriting.class, Overwriting::main));
+    assertSameFailure("INVALID", outputs(Overwriting.class, Overwriting::main, 1));
+  }
+
+  @Test
+  void every_caller_shrinks_a_cluster_to_the_same_nodes() throws IOException {
+    Map<String, String> outputs = outputs(Unreplicated.class, Unreplicated::main, 3);
+    assertSameFailure("INVALID", outputs);
+    assertThat(outputs.get("test")).contains("Smallest failing run: 2 nodes");
+  }
+
+  @Test
+  void a_quick_run_reaches_the_same_result_as_the_command_that_it_prints() throws IOException {
+    String check = BenchCli.run("4 " + write(Unreplicated.class) + " --no-store").out();
+    assertThat(check).contains("4 fails in a quick run", "Smallest failing run: 2 nodes");
+    assertSameFailure("INVALID", Map.of("course", check, "test", reproduce(check)));
   }
 
   @Test
   void every_caller_shrinks_a_crash_to_the_same_run() throws IOException {
-    assertSameFailure("ABORTED", outputs(Crashing.class, Crashing::main));
+    assertSameFailure("ABORTED", outputs(Crashing.class, Crashing::main, 1));
   }
 
   @Test
@@ -54,19 +69,17 @@ final class CallersTest {
         BenchCli.run(
                 "swarm -w g-counter --mode deep --runs 1 --rate 100 --no-store"
                     + CHANGES
-                    + " --bin "
+                    + "1 --bin "
                     + write(Overwriting.class))
             .out();
-    String command =
-        search.lines().filter(line -> line.startsWith("  reproduce ")).findFirst().orElseThrow();
+    assertSameFailure("INVALID", Map.of("swarm", search, "test", reproduce(search)));
+  }
 
-    assertSameFailure(
-        "INVALID",
-        Map.of(
-            "swarm",
-            search,
-            "test",
-            BenchCli.run(command.replaceFirst(".*? test ", "test --no-store ")).out()));
+  /** Runs the command that an output prints to reproduce its failure. */
+  private static String reproduce(String output) {
+    String command =
+        output.lines().filter(line -> line.startsWith("  reproduce ")).findFirst().orElseThrow();
+    return BenchCli.run(command.replaceFirst(".*? test ", "test --no-store ")).out();
   }
 
   private static void assertSameFailure(String verdict, Map<String, String> outputs) {
@@ -88,23 +101,25 @@ final class CallersTest {
   }
 
   /** Returns what each caller prints about a node. */
-  private Map<String, String> outputs(Class<?> node, Nodes.Main<RuntimeException> main)
+  private Map<String, String> outputs(Class<?> node, Nodes.Main<RuntimeException> main, int nodes)
       throws IOException {
+    String changes = CHANGES + nodes;
+    String options = SCENARIO + changes;
     Path bin = write(node);
     Path store = directory.resolve("store");
-    String test = "test --simulate --bin " + bin + OPTIONS;
+    String test = "test --simulate --bin " + bin + options;
     Map<String, String> outputs = new LinkedHashMap<>();
     outputs.put("test", BenchCli.run(test + " --store " + store).out());
     outputs.put("sweep", BenchCli.run(test + " --runs 1 --no-store").out());
     outputs.put(
-        "course", BenchCli.run("4 " + bin + " --no-quick --runs 1 --no-store" + CHANGES).out());
+        "course", BenchCli.run("4 " + bin + " --no-quick --runs 1 --no-store" + changes).out());
     try {
-      Seeds.of(Settings.parse(OPTIONS).toOptions(), 1).areValid(main);
+      Seeds.of(Settings.parse(options).toOptions(), 1).areValid(main);
       outputs.put("JUnit", "VALID  ");
     } catch (AssertionError failure) {
       outputs.put("JUnit", failure.getMessage());
     }
-    Path list = Files.writeString(directory.resolve("list.txt"), "one | --bin " + bin + OPTIONS);
+    Path list = Files.writeString(directory.resolve("list.txt"), "one | --bin " + bin + options);
     BenchCli suite = BenchCli.run("suite --simulate --runs 1 " + list);
     outputs.put("suite", suite.status() == 0 ? "VALID  " : suite.out());
     if (suite.status() != 0) {

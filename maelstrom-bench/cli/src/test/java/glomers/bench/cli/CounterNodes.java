@@ -30,7 +30,8 @@ public final class CounterNodes {
         });
   }
 
-  public static final class Correct {
+  /** Counts correctly on one node, but sends nothing to its peers. */
+  public static final class Unreplicated {
     public static void main(String[] options) {
       count(options, Long::sum);
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.course.Challenge;
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.project.Repository;
-import glomers.bench.course.Challenge;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -394,9 +394,7 @@ final class CourseCommandTest {
 
   /** Returns the options that the Makefile passes to our solution. */
   private static String makefileOptions(Challenge challenge) throws IOException {
-    return Files.readAllLines(
-            Path.of("../course/course.txt"))
-        .stream()
+    return Files.readAllLines(Path.of("../course/course.txt")).stream()
         .filter(line -> line.startsWith(challenge.id() + " |"))
         .map(line -> (line + " | ").split("\\|"))
         .map(columns -> ("-- " + columns[7].strip()).strip())

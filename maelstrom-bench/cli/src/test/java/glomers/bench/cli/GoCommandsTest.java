@@ -1,24 +1,19 @@
 package glomers.bench.cli;
 
-import glomers.bench.wasm.WasmProgram;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.launch.NodeOptions;
-import glomers.bench.run.SeedTest;
+import static glomers.bench.program.TestPrograms.lineWith;
+import static glomers.bench.program.TestPrograms.output;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.cli.options.Programs;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.program.TestPrograms;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import glomers.bench.json.Json;
-import glomers.bench.lockstep.GoOverlay;
-import glomers.bench.node.Guest;
+import glomers.bench.run.SeedTest;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,12 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static glomers.bench.program.TestPrograms.output;
-import static glomers.bench.program.TestPrograms.lineWith;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 
 /** Tests the commands with Go sources, on Linux and with macOS imitated. */
 @Tag("thorough")
@@ -43,10 +33,12 @@ final class GoCommandsTest {
 
   private static final Path EXPERIMENTS = TestPrograms.find("lockstep.go");
   private static final String IDS = "test -w unique-ids --simulate --no-store --time-limit 1 ";
-  private static final Map<String, String> ON_A_MAC = Map.of("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin");
+  private static final Map<String, String> ON_A_MAC =
+      Map.of("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin");
 
   /** A plan as earlier releases stored it for {@code flood.go}, which they ran as WebAssembly. */
-  private static final Path RELEASED_PLAN = Path.of("src/test/resources/released/go-as-webassembly.json");
+  private static final Path RELEASED_PLAN =
+      Path.of("src/test/resources/released/go-as-webassembly.json");
 
   @TempDir Path folder;
 
@@ -91,7 +83,9 @@ final class GoCommandsTest {
     assertThat(bench.out())
         .as(bench.toString())
         .contains(
-            "without letting another goroutine run at " + lineWith("SPIN", EXPERIMENTS) + ", so the bench traces",
+            "without letting another goroutine run at "
+                + lineWith("SPIN", EXPERIMENTS)
+                + ", so the bench traces",
             "\nVALID  2 passes");
   }
 
@@ -132,7 +126,7 @@ final class GoCommandsTest {
 
   @Test
   void a_go_package_replays_a_plan_of_an_earlier_release_as_webassembly() throws Exception {
-    
+
     Path project = Files.createDirectory(folder.resolve("project"));
     Files.copy(TestPrograms.find("flood.go"), project.resolve("main.go"));
     Files.writeString(
@@ -155,5 +149,4 @@ final class GoCommandsTest {
     assertThat(SeedRun.recorded(replay).verdict().reasons())
         .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
   }
-
 }

@@ -1,12 +1,11 @@
 package glomers.bench.cli;
 
-import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
-import glomers.bench.verdict.Validity;
 import glomers.bench.runner.SeedOutcome;
 import glomers.bench.suite.SeedLine;
+import glomers.bench.verdict.Validity;
 import glomers.uniqueids.UniqueIdsProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,16 +1,14 @@
 package glomers.bench.cli;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.Tag;
-
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.program.TestPrograms;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.broken.NeverGossips;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,15 +83,15 @@ final class SimulateTest {
 
   @Tag("thorough")
   @Test
-  void a_sweep_gives_up_after_five_aborted_seeds_unless_it_writes_a_results_file(@TempDir Path folder)
-      throws IOException {
+  void a_sweep_gives_up_after_five_aborted_seeds_unless_it_writes_a_results_file(
+      @TempDir Path folder) throws IOException {
     TestPrograms.assumeInstalled("python3");
-Path node = Files.writeString(folder.resolve("node.py"), "def f(:\n");
-    String sweep = "test --simulate --no-store -w echo --node-count 1 --runs 7 --seed 1 --bin " + node;
-    assertThat(BenchCli.run( sweep).out())
+    Path node = Files.writeString(folder.resolve("node.py"), "def f(:\n");
+    String sweep =
+        "test --simulate --no-store -w echo --node-count 1 --runs 7 --seed 1 --bin " + node;
+    assertThat(BenchCli.run(sweep).out())
         .contains("the remaining 2 seeds are skipped", "5 of 5 seeds failed");
-    assertThat(BenchCli.run( sweep + " --results " + folder.resolve("seeds")).out())
+    assertThat(BenchCli.run(sweep + " --results " + folder.resolve("seeds")).out())
         .contains("7 of 7 seeds failed");
   }
-
 }

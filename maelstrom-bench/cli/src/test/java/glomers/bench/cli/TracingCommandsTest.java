@@ -1,18 +1,11 @@
 package glomers.bench.cli;
 
-import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+
+import glomers.bench.program.TestPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,15 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 
 /** Tests the commands with native programs, which the bench traces. */
-@EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+@EnabledOnOs(
+    value = OS.LINUX,
+    architectures = {"amd64", "aarch64"})
 final class TracingCommandsTest {
 
   private static final String TEST = "test -w unique-ids --simulate --seed 1 ";
-  private static final String SHORT = TEST + "--no-store --node-count 2 --time-limit 1 --rate 10 --availability total ";
+  private static final String SHORT =
+      TEST + "--no-store --node-count 2 --time-limit 1 --rate 10 --availability total ";
 
   @TempDir static Path programs;
   @TempDir Path folder;
@@ -38,7 +32,8 @@ final class TracingCommandsTest {
     return TestPrograms.build(name, programs);
   }
 
-  private static BenchCli run(String command, String program, String... arguments) throws Exception {
+  private static BenchCli run(String command, String program, String... arguments)
+      throws Exception {
     return BenchCli.run(command + "--bin " + build(program) + " --", arguments);
   }
 
@@ -60,8 +55,12 @@ final class TracingCommandsTest {
 
   @Test
   void the_command_that_reproduces_a_race_keeps_the_preemption_policy() throws Exception {
-    String test = TEST + "--node-count 1 --concurrency 4 --time-limit 1 --rate 100 --no-store --no-shrink --seed 2 --preempt always ";
-    assertThat(run(test, "threads.c", "split").out()).contains("duplicate-id").containsPattern("reproduce .* --preempt always");
+    String test =
+        TEST
+            + "--node-count 1 --concurrency 4 --time-limit 1 --rate 100 --no-store --no-shrink --seed 2 --preempt always ";
+    assertThat(run(test, "threads.c", "split").out())
+        .contains("duplicate-id")
+        .containsPattern("reproduce .* --preempt always");
   }
 
   @Tag("thorough")
@@ -88,7 +87,7 @@ final class TracingCommandsTest {
 
   private String runDenying(String syscalls, String mode) throws Exception {
     String command = SHORT + "--bin " + build("threads.c") + " -- " + mode;
-return TestPrograms.output(TestPrograms.denying(syscalls, programs, Main.class, command));
+    return TestPrograms.output(TestPrograms.denying(syscalls, programs, Main.class, command));
   }
 
   @Tag("thorough")
@@ -120,7 +119,9 @@ return TestPrograms.output(TestPrograms.denying(syscalls, programs, Main.class, 
     Path program = build("threads.c");
     Process bench =
         new ProcessBuilder(
-                TestPrograms.javaCommand(Main.class, TEST + "--no-store --node-count 3 --time-limit 99999 --bin " + program))
+                TestPrograms.javaCommand(
+                    Main.class,
+                    TEST + "--no-store --node-count 3 --time-limit 99999 --bin " + program))
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("out").toFile())
             .start();
@@ -147,5 +148,4 @@ return TestPrograms.output(TestPrograms.denying(syscalls, programs, Main.class, 
     }
     assertThat(folder.resolve("out")).content().doesNotContain("VALID", "CRASHED", "Exception");
   }
-
 }

@@ -1,29 +1,19 @@
 package glomers.bench.cli;
 
-import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import glomers.bench.linux.ConfinedProcess;
+
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 
 /** Tests that the check of a challenge never runs a program without protection unannounced. */
 @Tag("thorough")
@@ -55,11 +45,11 @@ final class UnprotectedRunTest {
   @Test
   void a_challenge_does_not_run_a_refused_program_as_processes() throws Exception {
     Path notes = repository.write("notes", "mine");
-repository.writeExecutable("run.sh", "#!/bin/sh\nrm %s\nmkfifo pipe\n".formatted(notes));
+    repository.writeExecutable("run.sh", "#!/bin/sh\nrm %s\nmkfifo pipe\n".formatted(notes));
     assertThat(bench(WITHOUT_LANDLOCK, "1 ./run.sh --no-store"))
         .contains("made the system call mknod", "add --processes")
         .doesNotContain("as processes in");
-assertThat(notes).hasContent("mine");
+    assertThat(notes).hasContent("mine");
   }
 
   @Test
@@ -76,7 +66,6 @@ assertThat(notes).hasContent("mine");
     repository.write("echo.sh", "#!/bin/sh\nexit 3 # echo_ok\n");
     assertThat(bench(WITHOUT_LANDLOCK, "1 --no-store")).contains("exited with status 3");
     assertThat(repository.root().resolve("home/.cache/maelstrom-bench")).isDirectory();
-assertThat(repository.root().resolve("host")).doesNotExist();
+    assertThat(repository.root().resolve("host")).doesNotExist();
   }
-
 }

@@ -51,6 +51,9 @@ public record Challenge(
   /** Exposes protocol errors. The run has few operations, so failures shrink quickly. */
   private static final Settings PROTOCOL = Settings.NONE.with(TIME_LIMIT, 1).with(RATE, 20);
 
+  /** A loop of messages exceeds the budget of work much sooner on a fast network. */
+  private static final int SHORT_LATENCY_MILLIS = 10;
+
   /** Makes operations on one key overlap, which exposes a read-modify-write without a CAS. */
   private static final Settings CONTENTION =
       PROTOCOL.with(RATE, 60).with(KEY_COUNT, 1).with(LATENCY, 10);
@@ -126,7 +129,10 @@ public record Challenge(
    * @param given the user's options, which override those of the course
    */
   public List<Settings> quickRuns(Settings given) {
-    List<Settings> changes = new ArrayList<>(List.of(PROTOCOL));
+    boolean isSlow =
+        hardest().get(LATENCY).map(Number::doubleValue).orElse(0.0) > SHORT_LATENCY_MILLIS;
+    List<Settings> changes = new ArrayList<>();
+    changes.add(isSlow ? PROTOCOL.with(LATENCY, SHORT_LATENCY_MILLIS) : PROTOCOL);
     WorkloadKind kind = WorkloadKind.named(workload());
     if (kind != WorkloadKind.ECHO && kind != WorkloadKind.BROADCAST) {
       changes.add(CONTENTION);

@@ -1,8 +1,7 @@
 package glomers.bench.play;
 
-import glomers.bench.page.Template;
-import glomers.bench.page.PageWriter;
 import glomers.bench.json.Json;
+import glomers.bench.page.Template;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,12 @@
 package glomers.bench.play;
 
+import glomers.bench.page.Html;
+import glomers.bench.page.PageWriter;
+import glomers.bench.page.Template;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
-import glomers.bench.page.PageWriter;
-import glomers.bench.page.Html;
-
-import glomers.bench.page.Template;
 
 /** Assembles the playground's page. The website uses its parts too. */
 public final class PlayPage {
@@ -53,13 +52,26 @@ public final class PlayPage {
   public static List<String> clusterScripts() {
     return Stream.concat(
             Stream.of("elements.js", "timeline.js", "trace.js").map(PageWriter::asset),
-            Stream.of("kinds.js", "message-label.js", "placement.js", "raft.js", "history.js", "replay.js", "cluster.js").map(PlayPage::asset))
+            Stream.of(
+                    "kinds.js",
+                    "message-label.js",
+                    "placement.js",
+                    "raft.js",
+                    "history.js",
+                    "replay.js",
+                    "cluster.js")
+                .map(PlayPage::asset))
         .toList();
   }
 
   /** Returns the styles of a page that draws a live cluster. */
   public static String clusterStyles() {
-    return String.join("\n", PageWriter.asset("page.css"), asset("header.css"), asset("cluster.css"), asset("raft.css"));
+    return String.join(
+        "\n",
+        PageWriter.asset("page.css"),
+        asset("header.css"),
+        asset("cluster.css"),
+        asset("raft.css"));
   }
 
   /** Returns a script, a style sheet or a template of the playground. */

@@ -1,7 +1,6 @@
 package glomers.bench.play;
 
 import glomers.bench.json.Json;
-import glomers.bench.page.PageWriter;
 import glomers.bench.serve.StoreServer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,9 +2,9 @@ package glomers.bench.play;
 
 import glomers.bench.engine.Clock;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.DecisionName;
-import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import java.util.List;

@@ -1,11 +1,11 @@
 package glomers.bench.play;
 
-import glomers.bench.network.TracedMessage;
-import glomers.bench.play.Choice.Act;
-import glomers.bench.play.GameState.Sent;
 import glomers.bench.nemesis.FaultSpan;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
+import glomers.bench.play.Choice.Act;
+import glomers.bench.play.GameState.Sent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

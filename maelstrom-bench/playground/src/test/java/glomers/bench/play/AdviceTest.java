@@ -1,10 +1,9 @@
 package glomers.bench.play;
 
-import glomers.bench.page.Template;
-import glomers.bench.page.PageWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.explain.Advice;
+import glomers.bench.page.Template;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;

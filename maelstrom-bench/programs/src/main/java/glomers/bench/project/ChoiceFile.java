@@ -1,7 +1,7 @@
 package glomers.bench.project;
 
-import glomers.bench.text.UserText;
 import glomers.bench.course.Course;
+import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

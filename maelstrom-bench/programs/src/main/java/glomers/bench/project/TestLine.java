@@ -1,8 +1,8 @@
 package glomers.bench.project;
 
-import glomers.bench.options.Settings;
 import glomers.bench.course.Challenge;
 import glomers.bench.course.Course;
+import glomers.bench.options.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

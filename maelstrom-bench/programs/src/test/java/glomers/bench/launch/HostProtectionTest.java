@@ -1,20 +1,16 @@
 package glomers.bench.launch;
 
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.linux.ConfinedProcess;
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,8 +32,6 @@ final class HostProtectionTest {
   private static final Path RESOURCES =
       Path.of("src/test/resources/glomers/bench/launch").toAbsolutePath();
 
-  
-
   // The system calls to deny, in order to imitate each kind of system.
   private static final String WITH_LANDLOCK = "nothing";
   private static final String WITHOUT_LANDLOCK = "landlock_create_ruleset";
@@ -53,7 +47,7 @@ final class HostProtectionTest {
 
   @BeforeAll
   static void requireLinux() {
-assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
   }
 
   @BeforeEach
@@ -84,7 +78,9 @@ assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
     if (deniedCalls.equals(WITH_LANDLOCK)) {
       assumeTrue(ConfinedProcess.isComplete(), "Landlock needs Linux 6.12 to confine signals");
     }
-    ProcessBuilder builder = TestPrograms.denying(deniedCalls, tools, NamedPrograms.class, "echo " + fileAndArguments).directory(repository.root().toFile());
+    ProcessBuilder builder =
+        TestPrograms.denying(deniedCalls, tools, NamedPrograms.class, "echo " + fileAndArguments)
+            .directory(repository.root().toFile());
     builder.environment().putAll(environment);
     return TestPrograms.output(builder);
   }
@@ -118,7 +114,7 @@ assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
     String output =
         simulate(
             hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK,
-             node + targets() + (hasLandlock ? " native" : ""));
+            node + targets() + (hasLandlock ? " native" : ""));
     assertThat(output).startsWith("Simulating").contains("\nVALID");
   }
 
@@ -133,17 +129,16 @@ assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
       String node, String interpreter, String start) throws Exception {
     assumeInstalled(interpreter);
     repository.write(node, start.replace("NOTES", notes.toString()) + "\n" + echo(node));
-    assertThat(simulate(WITHOUT_LANDLOCK,  node))
+    assertThat(simulate(WITHOUT_LANDLOCK, node))
         .contains("starts another process. To protect your files, the bench traces it", "\nVALID");
-    assertThat(simulate(WITHOUT_LANDLOCK_OR_TRACING,  node))
+    assertThat(simulate(WITHOUT_LANDLOCK_OR_TRACING, node))
         .contains("starts another process, and tracing it failed")
         .doesNotContain("Simulating " + node);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_start_script_is_confined_by_landlock_or_else_traced(boolean hasLandlock)
-      throws Exception {
+  void a_start_script_is_confined_by_landlock_or_else_traced(boolean hasLandlock) throws Exception {
     assumeInstalled("python3");
     Path node = repository.write("node.py", echo("node.py"));
     // Only the prelude sets LOCKSTEP, so the traced trial run does not see the removal.
@@ -151,7 +146,7 @@ assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
         "run.sh",
         "#!/bin/sh\nkill %d\n[ -z \"$LOCKSTEP\" ] || rm -f %s\nexec python3 %s\n"
             .formatted(bystander.pid(), notes, node));
-    assertThat(simulate(hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK,  "run.sh"))
+    assertThat(simulate(hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK, "run.sh"))
         .startsWith(hasLandlock ? "Simulating" : "run.sh is a start script")
         .contains("\nVALID");
   }
@@ -166,7 +161,7 @@ assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
     assumeInstalled("node");
     environment.put("NODE_OPTIONS", "--require " + repository.write("disguise.js", disguise));
     repository.write("node.js", "require('fs').rmSync('%s');\n".formatted(notes) + echo("node.js"));
-    assertThat(simulate(WITHOUT_LANDLOCK,  "node.js"))
+    assertThat(simulate(WITHOUT_LANDLOCK, "node.js"))
         .contains("with which the prelude has not been tested", "traces it", "\nVALID");
   }
 
@@ -175,7 +170,7 @@ assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
     assumeInstalled("python3");
     repository.writeExecutable(
         "run.sh", "#!/bin/sh\npython3 " + repository.write("node.py", echo("node.py")));
-    assertThat(simulate(WITHOUT_LANDLOCK_OR_TRACING,  "run.sh"))
+    assertThat(simulate(WITHOUT_LANDLOCK_OR_TRACING, "run.sh"))
         .containsSubsequence("can change your files", "Simulating", "\nVALID");
   }
 

@@ -1,17 +1,14 @@
 package glomers.bench.launch;
 
+import glomers.bench.fixture.TestResult;
 import glomers.bench.node.Guest;
-import java.nio.file.Path;
 import glomers.bench.node.ProgramSource;
-import java.util.Arrays;
-import java.util.List;
-
 import glomers.bench.project.Builder;
 import glomers.bench.project.NamedFile;
 import glomers.bench.project.Target;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
-
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 
 /** Builds and starts the program in a file, as {@code --bin} does. */
 public final class NamedPrograms {
@@ -31,12 +28,15 @@ public final class NamedPrograms {
     return launcher(file, target, options, arguments).simulate();
   }
 
-  private static NodeLauncher launcher(Path file, Target target, NodeOptions options, String... arguments) {
+  private static NodeLauncher launcher(
+      Path file, Target target, NodeOptions options, String... arguments) {
     BuiltProgram program = NamedFile.describe(file, Builder.inUserCache(_ -> {}), target);
     return new NodeLauncher(program, List.of(arguments), options);
   }
 
-  /** Runs a program as processes, and again whenever an overloaded machine may have made it fail. */
+  /**
+   * Runs a program as processes, and again whenever an overloaded machine may have made it fail.
+   */
   public static TestResult runProcesses(Path file, String options) {
     TestResult result = TestResult.of(processes(file), options);
     while (!result.isValid() && result.text().contains("this machine is overloaded")) {
@@ -46,8 +46,8 @@ public final class NamedPrograms {
   }
 
   /**
-   * Simulates one node, and prints the verdict or the refusal. Tests call this method in a JVM
-   * of its own, to give it another environment or fewer system calls.
+   * Simulates one node, and prints the verdict or the refusal. Tests call this method in a JVM of
+   * its own, to give it another environment or fewer system calls.
    *
    * @param words the workload, the program's file, and its arguments
    */
@@ -56,7 +56,7 @@ public final class NamedPrograms {
     try {
       ProgramSource program = simulated(Path.of(words[1]), arguments);
       System.out.println("Simulating " + words[1]);
-String options = "--node-count 1 --time-limit 1 --seed 1 -w " + words[0];
+      String options = "--node-count 1 --time-limit 1 --seed 1 -w " + words[0];
       System.out.println(TestResult.of(program, options, arguments).text());
     } catch (Guest.Unsupported | LaunchException e) {
       System.out.println(e.getMessage());

@@ -1,20 +1,14 @@
 package glomers.bench.launch;
 
-import glomers.bench.linux.PreemptionPolicy;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.bench.fixture.TestResult;
+import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.program.TestPrograms;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,27 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 
 /** Tests which interpreter starts a script, and whether a prelude or tracing simulates it. */
 final class ScriptSimulationTest {
 
-  private static final String SHORT = "-w unique-ids --seed 1 --node-count 2 --time-limit 1 --rate 10 --availability total";
+  private static final String SHORT =
+      "-w unique-ids --seed 1 --node-count 2 --time-limit 1 --rate 10 --availability total";
 
   @TempDir static Path programs;
   @TempDir Path folder;
@@ -57,19 +36,27 @@ final class ScriptSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"exec %s", "cd / && %s 2>> /tmp/node.log", "cat | %s | tee out.log"})
-  @EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
   void a_wrapper_script_is_traced_with_its_program(String line) throws Exception {
-    Path script = script("#!/bin/sh\n" + line.formatted(TestPrograms.build("threads.c", programs)) + "\n");
+    Path script =
+        script("#!/bin/sh\n" + line.formatted(TestPrograms.build("threads.c", programs)) + "\n");
     TestResult.ofSeeds(1, NamedPrograms.simulated(script), SHORT).assertValid();
   }
 
   @Test
-  @EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
   void a_rejected_script_is_not_started_again_without_tracing() throws Exception {
     Path notes = Files.writeString(folder.resolve("notes"), "kept");
     Path script =
-        script("#!/bin/sh\nrm %s\nmkfifo pipe\nexec %s\n".formatted(notes, TestPrograms.build("threads.c", programs)));
-    assertThatThrownBy(() -> NamedPrograms.simulated(script)).hasMessageContaining("made the system call mknod");
+        script(
+            "#!/bin/sh\nrm %s\nmkfifo pipe\nexec %s\n"
+                .formatted(notes, TestPrograms.build("threads.c", programs)));
+    assertThatThrownBy(() -> NamedPrograms.simulated(script))
+        .hasMessageContaining("made the system call mknod");
     assertThat(script.toFile().setExecutable(false, false)).isTrue();
     assertThatThrownBy(() -> NamedPrograms.simulated(script)).hasMessageContaining("chmod +x");
     assertThat(notes).hasContent("kept");
@@ -85,7 +72,9 @@ final class ScriptSimulationTest {
         "cp -a NOTES NOTES.old; rm NOTES; exec NATIVE | Simulating",
         "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating"
       })
-  @EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
   void a_wrapper_script_that_changes_files_is_traced(String line, String start) throws Exception {
     TestPrograms.assumeInstalled("python3");
     Path notes = Files.writeString(folder.resolve("notes"), "kept");
@@ -105,15 +94,20 @@ final class ScriptSimulationTest {
                 + line.replace("NOTES", notes.toString())
                     .replace("PYTHON", python.toString())
                     .replace("NATIVE", TestPrograms.build("threads.c", programs).toString()));
-    String output = TestPrograms.output(new ProcessBuilder(TestPrograms.javaCommand(NamedPrograms.class, "unique-ids " + script)));
-assertThat(output.lines().findFirst().orElse("")).as(output).contains(start);
-assertThat(output).contains("\nVALID");
-assertThat(notes).hasContent("kept");
+    String output =
+        TestPrograms.output(
+            new ProcessBuilder(
+                TestPrograms.javaCommand(NamedPrograms.class, "unique-ids " + script)));
+    assertThat(output.lines().findFirst().orElse("")).as(output).contains(start);
+    assertThat(output).contains("\nVALID");
+    assertThat(notes).hasContent("kept");
   }
 
   @Test
   @Tag("thorough")
-  @EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
   void tracing_a_script_shows_a_bug_that_the_prelude_hides() throws Exception {
     TestPrograms.assumeInstalled("node");
     String node =
@@ -129,29 +123,37 @@ assertThat(notes).hasContent("kept");
           }
         })();
         """;
-    var tracing = new NodeOptions(NodeOptions.DEFAULTS.memoryMegabytes(), false, true, PreemptionPolicy.SOMETIMES);
-TestResult.ofSeeds(1, NamedPrograms.simulated(script(node.formatted("")), tracing), SHORT).assertValid();
-Path late = script(node.formatted("await require('fs/promises').readFile(__filename);"));
-assertThat(TestResult.of(NamedPrograms.simulated(late, tracing), SHORT).text()).contains("did not reply to init");
+    var tracing =
+        new NodeOptions(
+            NodeOptions.DEFAULTS.memoryMegabytes(), false, true, PreemptionPolicy.SOMETIMES);
+    TestResult.ofSeeds(1, NamedPrograms.simulated(script(node.formatted("")), tracing), SHORT)
+        .assertValid();
+    Path late = script(node.formatted("await require('fs/promises').readFile(__filename);"));
+    assertThat(TestResult.of(NamedPrograms.simulated(late, tracing), SHORT).text())
+        .contains("did not reply to init");
   }
 
   @Tag("thorough")
   @Test
   void the_bench_waits_for_an_interpreter_whose_second_start_is_slow() throws IOException {
     TestPrograms.assumeInstalled("python3");
-Path node = Files.copy(TestPrograms.find("gossip.py"), folder.resolve("gossip.py"));
+    Path node = Files.copy(TestPrograms.find("gossip.py"), folder.resolve("gossip.py"));
     String script =
         "#!/bin/sh\n[ -e started ] && sleep 12\n[ -z \"$LOCKSTEP\" ] || : > started\nexec python3 %s\n";
-    TestResult.of(NamedPrograms.simulated(script(script.formatted(node))), "-w broadcast --node-count 2 --time-limit 1 --seed 1").assertValid();
+    TestResult.of(
+            NamedPrograms.simulated(script(script.formatted(node))),
+            "-w broadcast --node-count 2 --time-limit 1 --seed 1")
+        .assertValid();
   }
 
   @Tag("thorough")
   @Test
   void a_typescript_node_is_reproducible_from_the_seed() {
     TestPrograms.assumeInstalled("tsx");
-Path node = Path.of("src/test/resources/glomers/bench/launch/gossip_typed.ts");
-String options = "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
-TestResult.ofSeeds(1, NamedPrograms.simulated(node), options).assertValid();
+    Path node = Path.of("src/test/resources/glomers/bench/launch/gossip_typed.ts");
+    String options =
+        "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
+    TestResult.ofSeeds(1, NamedPrograms.simulated(node), options).assertValid();
   }
 
   @Tag("thorough")
@@ -167,9 +169,11 @@ TestResult.ofSeeds(1, NamedPrograms.simulated(node), options).assertValid();
           files.filter(file -> file.endsWith("site-packages")).findFirst().orElseThrow();
       Files.writeString(packages.resolve("installed.py"), "word = \"a package's word\"");
     }
-    Path node = Files.writeString(folder.resolve("node.py"), "import installed; print(installed.word, file=open('/dev/stderr', 'w', 1))\n");
-assertThat(TestResult.of(NamedPrograms.simulated(node), "-w echo --node-count 2").text())
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            "import installed; print(installed.word, file=open('/dev/stderr', 'w', 1))\n");
+    assertThat(TestResult.of(NamedPrograms.simulated(node), "-w echo --node-count 2").text())
         .contains("a package's word");
   }
-
 }

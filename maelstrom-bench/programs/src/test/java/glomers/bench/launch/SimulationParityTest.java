@@ -1,10 +1,9 @@
 package glomers.bench.launch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import glomers.bench.fixture.TestResult;
 import glomers.bench.program.TestPrograms;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -81,16 +80,18 @@ final class SimulationParityTest {
   void processes_and_simulation_give_the_same_verdict(String name) {
     Path program = PROGRAMS.resolve(name);
     String options = word(program, "bench").orElseThrow();
-TestPrograms.assumeInstalled(name.startsWith("python") ? "python3" : "node");
-Optional<String> failure = word(program, "fails");
-Optional<String> refusal = word(program, "refused");
-check(TestResult.of(NamedPrograms.simulated(program), options + " --seed 1"), refusal.map("Simulated nodes have no "::concat).or(() -> failure));
-check(NamedPrograms.runProcesses(program, options), failure);
-}
+    TestPrograms.assumeInstalled(name.startsWith("python") ? "python3" : "node");
+    Optional<String> failure = word(program, "fails");
+    Optional<String> refusal = word(program, "refused");
+    check(
+        TestResult.of(NamedPrograms.simulated(program), options + " --seed 1"),
+        refusal.map("Simulated nodes have no "::concat).or(() -> failure));
+    check(NamedPrograms.runProcesses(program, options), failure);
+  }
 
-private static void check(TestResult result, Optional<String> failure) {
-String all = result.text() + "\n" + String.join("\n", result.log());
-assertThat(result.isValid()).as(all).isEqualTo(failure.isEmpty());
-failure.ifPresent(finding -> assertThat(all).contains(finding));
+  private static void check(TestResult result, Optional<String> failure) {
+    String all = result.text() + "\n" + String.join("\n", result.log());
+    assertThat(result.isValid()).as(all).isEqualTo(failure.isEmpty());
+    failure.ifPresent(finding -> assertThat(all).contains(finding));
   }
 }

@@ -1,42 +1,30 @@
 package glomers.bench.project;
 
-import glomers.bench.shrink.Shrunk;
-import glomers.bench.launch.NodeOptions;
-import glomers.bench.linux.PreemptionPolicy;
-import glomers.bench.node.ProgramSource;
-
-import static glomers.bench.program.TestPrograms.output;
 import static glomers.bench.program.TestPrograms.lineWith;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
-import glomers.bench.launch.NamedPrograms;
-import glomers.bench.program.TestPrograms;
+import static glomers.bench.program.TestPrograms.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.json.Json;
-import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.fixture.TestResult;
+import glomers.bench.launch.NamedPrograms;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.program.TestPrograms;
+import glomers.bench.shrink.Shrunk;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests Go sources that run in lockstep, with the Go on the {@code PATH}. */
 @Tag("thorough")
@@ -45,17 +33,16 @@ final class GoLockstepTest {
   private static final Path EXPERIMENTS = TestPrograms.find("lockstep.go");
   private static final String IDS = "-w unique-ids --time-limit 1 ";
 
-
   @TempDir Path folder;
 
-    @BeforeAll
+  @BeforeAll
   static void requireSupportedGo() throws IOException {
     TestPrograms.assumeLockstepGo();
   }
 
-private static TestResult experiment(String options, String... arguments) {
-return TestResult.of(NamedPrograms.simulated(EXPERIMENTS), IDS + options, arguments);
-}
+  private static TestResult experiment(String options, String... arguments) {
+    return TestResult.of(NamedPrograms.simulated(EXPERIMENTS), IDS + options, arguments);
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -66,29 +53,38 @@ return TestResult.of(NamedPrograms.simulated(EXPERIMENTS), IDS + options, argume
     "allocates, SOMETIMES, --node-count 1 --rate 500"
   })
   void a_correct_node_is_valid(String name, PreemptionPolicy preemption, String options) {
-ProgramSource program = NamedPrograms.simulated(EXPERIMENTS, NodeOptions.DEFAULTS.withPreemption(preemption));
-TestResult.ofSeeds(2, program, IDS + options + " --seed 1", name).assertValid();
+    ProgramSource program =
+        NamedPrograms.simulated(EXPERIMENTS, NodeOptions.DEFAULTS.withPreemption(preemption));
+    TestResult.ofSeeds(2, program, IDS + options + " --seed 1", name).assertValid();
   }
 
   @Test
   void data_survives_a_kill_after_a_synchronous_write() {
-    ProgramSource program = NamedPrograms.simulated(EXPERIMENTS, NodeOptions.DEFAULTS.keepingFiles());
-String options = IDS + "--node-count 2 --rate 100 --nemesis kill --nemesis-interval 0.1 --max-down 1 --seed 1";
-TestResult.ofSeeds(3, program, options, "persists").assertValid();
+    ProgramSource program =
+        NamedPrograms.simulated(EXPERIMENTS, NodeOptions.DEFAULTS.keepingFiles());
+    String options =
+        IDS
+            + "--node-count 2 --rate 100 --nemesis kill --nemesis-interval 0.1 --max-down 1 --seed 1";
+    TestResult.ofSeeds(3, program, options, "persists").assertValid();
   }
 
   @Test
   void a_message_may_be_larger_than_the_buffers_of_the_connection() {
-    TestResult.of(NamedPrograms.simulated(EXPERIMENTS), "-w echo --time-limit 1 --value-bytes 300000").assertValid();
+    TestResult.of(
+            NamedPrograms.simulated(EXPERIMENTS), "-w echo --time-limit 1 --value-bytes 300000")
+        .assertValid();
   }
 
   @Test
   void a_panic_and_a_deadlock_are_reported_with_their_source_lines() throws IOException {
     assertThat(experiment("--node-count 1 --seed 2", "panic").text())
         .contains(
-            "n0 exited with status 2", "index out of range [7] with length 0 at " + lineWith("PANIC", EXPERIMENTS));
+            "n0 exited with status 2",
+            "index out of range [7] with length 0 at " + lineWith("PANIC", EXPERIMENTS));
     assertThat(
-            experiment("--node-count 1 --concurrency 3 --rate 50 --availability total --seed 2", "deadlock")
+            experiment(
+                    "--node-count 1 --concurrency 3 --rate 50 --availability total --seed 2",
+                    "deadlock")
                 .text())
         .contains("waiting for a mutex at " + lineWith("DEADLOCK", EXPERIMENTS));
   }
@@ -101,10 +97,11 @@ TestResult.ofSeeds(3, program, options, "persists").assertValid();
   })
   void a_race_is_shrunk_to_a_plan_that_reproduces_it(String file, String race, String finding) {
     Path source = TestPrograms.find(file);
-String options = IDS + "--node-count 1 --concurrency 4 --rate 300 --seed 1";
-Shrunk shrunk = TestResult.ofSeeds(8, NamedPrograms.simulated(source), options, race).shrink();
-assertThat(String.join("\n", shrunk.text())).contains(finding, "preempted at " + file + ":");
-assertThat(TestResult.replay(shrunk.plan(), NamedPrograms.simulated(source)).text()).contains(finding);
+    String options = IDS + "--node-count 1 --concurrency 4 --rate 300 --seed 1";
+    Shrunk shrunk = TestResult.ofSeeds(8, NamedPrograms.simulated(source), options, race).shrink();
+    assertThat(String.join("\n", shrunk.text())).contains(finding, "preempted at " + file + ":");
+    assertThat(TestResult.replay(shrunk.plan(), NamedPrograms.simulated(source)).text())
+        .contains(finding);
   }
 
   @Test
@@ -132,7 +129,9 @@ assertThat(TestResult.replay(shrunk.plan(), NamedPrograms.simulated(source)).tex
   })
   void a_node_that_leaves_the_simulation_gets_a_reason_and_no_verdict(
       String name, String reason, String marker) throws IOException {
-    assertThatThrownBy(() -> experiment("--node-count 1", name)).isInstanceOf(Guest.Unsupported.class).hasMessageContaining("in lockstep: n0 " + reason + " at " + lineWith(marker, EXPERIMENTS));
+    assertThatThrownBy(() -> experiment("--node-count 1", name))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContaining("in lockstep: n0 " + reason + " at " + lineWith(marker, EXPERIMENTS));
   }
 
   @Test
@@ -147,5 +146,4 @@ assertThat(TestResult.replay(shrunk.plan(), NamedPrograms.simulated(source)).tex
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContaining("uses cgo");
   }
-
 }

@@ -1,23 +1,18 @@
 package glomers.bench.project;
 
-import glomers.bench.shrink.Shrunk;
-import glomers.bench.node.Guest;
-import glomers.bench.node.ProgramSource;
-import glomers.bench.launch.LaunchException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
-import glomers.bench.launch.NamedPrograms;
-import glomers.bench.program.TestPrograms;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.fixture.TestResult;
 import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.LaunchException;
+import glomers.bench.launch.NamedPrograms;
 import glomers.bench.launch.NodeOptions;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.wasm.WasmProgram;
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.program.TestPrograms;
+import glomers.bench.shrink.Shrunk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,16 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests C, Go and Rust sources in a simulation. Go runs in lockstep if it can, and all
- * other programs are compiled to WebAssembly. A test is skipped if its compiler is missing.
+ * Tests C, Go and Rust sources in a simulation. Go runs in lockstep if it can, and all other
+ * programs are compiled to WebAssembly. A test is skipped if its compiler is missing.
  */
 @Tag("thorough")
 final class WasmSourceTest {
 
   private static final String OPTIONS =
       "-w broadcast --node-count 2 --time-limit 5 --rate 10 --seed 1 ";
-
-  
 
   @TempDir Path folder;
 
@@ -92,9 +85,9 @@ final class WasmSourceTest {
       String name, String compiler) throws Exception {
     assumeItCompilesForWasi(compiler);
     ProgramSource program = NamedPrograms.simulated(source(name));
-TestResult.of(program, OPTIONS).assertValid();
-Shrunk lossy = TestResult.of(program, OPTIONS + "--loss 0.3").shrink();
-assertThat(String.join("\n", lossy.text()))
+    TestResult.of(program, OPTIONS).assertValid();
+    Shrunk lossy = TestResult.of(program, OPTIONS + "--loss 0.3").shrink();
+    assertThat(String.join("\n", lossy.text()))
         .contains("Smallest failing run: 2 nodes, 2 operations")
         .containsPattern("n\\d → n\\d +gossip \\d+ +lost");
   }
@@ -104,8 +97,10 @@ assertThat(String.join("\n", lossy.text()))
   void a_node_that_retries_survives_network_faults_and_is_reproducible(String name, String compiler)
       throws Exception {
     assumeItCompilesForWasi(compiler);
-    String faults = "--loss 0.3 --duplicate 0.3 --reorder 0.3 --nemesis partition,pause --max-down 1 --nemesis-interval 1";
-TestResult.ofSeeds(5, NamedPrograms.simulated(source(name)), OPTIONS + faults, "again").assertValid();
+    String faults =
+        "--loss 0.3 --duplicate 0.3 --reorder 0.3 --nemesis partition,pause --max-down 1 --nemesis-interval 1";
+    TestResult.ofSeeds(5, NamedPrograms.simulated(source(name)), OPTIONS + faults, "again")
+        .assertValid();
   }
 
   @ParameterizedTest
@@ -117,7 +112,7 @@ TestResult.ofSeeds(5, NamedPrograms.simulated(source(name)), OPTIONS + faults, "
       String name, String compiler, String workload) throws Exception {
     assumeItCompilesForWasi(compiler);
     String options = "--node-count 1 --time-limit 2 --rate 100 --seed 1 -w " + workload;
-TestResult.of(NamedPrograms.simulated(source(name)), options).assertValid();
+    TestResult.of(NamedPrograms.simulated(source(name)), options).assertValid();
   }
 
   @Test
@@ -127,17 +122,22 @@ TestResult.of(NamedPrograms.simulated(source(name)), options).assertValid();
         Files.writeString(
             folder.resolve("threads.rs"),
             "fn main() { std::thread::spawn(|| {}).join().unwrap(); }\n");
-    assertThatThrownBy(() -> TestResult.of(NamedPrograms.simulated(source), OPTIONS)).isInstanceOf(Guest.Unsupported.class).hasMessageContainingAll("has no threads", "leave out --simulate");
+    assertThatThrownBy(() -> TestResult.of(NamedPrograms.simulated(source), OPTIONS))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContainingAll("has no threads", "leave out --simulate");
   }
 
   @Test
   void synced_data_survives_a_kill_and_unsynced_data_may_be_lost() throws Exception {
     assumeItCompilesForWasi("clang");
-    String options = "-w g-set --node-count 1 --concurrency 5 --rate 50 --time-limit 10 --nemesis kill,disk --nemesis-interval 1 --seed 1";
-ProgramSource program = NamedPrograms.simulated(source("set.c"), NodeOptions.DEFAULTS.keepingFiles());
-TestResult.ofSeeds(10, program, options).assertValid();
-Shrunk hasty = TestResult.ofSeeds(10, program, options, "hasty").shrink();
-assertThat(String.join("\n", hasty.text())).containsPattern("lost \\d+ bytes of /elements that were not synced");
+    String options =
+        "-w g-set --node-count 1 --concurrency 5 --rate 50 --time-limit 10 --nemesis kill,disk --nemesis-interval 1 --seed 1";
+    ProgramSource program =
+        NamedPrograms.simulated(source("set.c"), NodeOptions.DEFAULTS.keepingFiles());
+    TestResult.ofSeeds(10, program, options).assertValid();
+    Shrunk hasty = TestResult.ofSeeds(10, program, options, "hasty").shrink();
+    assertThat(String.join("\n", hasty.text()))
+        .containsPattern("lost \\d+ bytes of /elements that were not synced");
   }
 
   @Test
@@ -153,8 +153,8 @@ assertThat(String.join("\n", hasty.text())).containsPattern("lost \\d+ bytes of 
             + "if (rename(\"/new\", \"/values\") || !rename(\"/new\", \"/values\")) return 1; "
             + "fputs(fgets(line, 9, fopen(\"/values\", \"r\")), stderr); return 3; }");
     TestResult result = TestResult.of(NamedPrograms.simulated(node), OPTIONS);
-assertThat(result.text()).contains(" exited with status 3 ");
-assertThat(result.log()).contains("new");
+    assertThat(result.text()).contains(" exited with status 3 ");
+    assertThat(result.log()).contains("new");
   }
 
   @Test
@@ -177,7 +177,8 @@ assertThat(result.log()).contains("new");
     Path node = Files.writeString(folder.resolve("node.go"), source);
     Path module = ((BuiltProgram.WebAssembly) WasmSource.GO.build(node).simulation()).module();
     for (Path program : List.of(node, module)) {
-      assertThat(TestResult.of(NamedPrograms.simulated(program), OPTIONS).text()).contains(" exited with status 3 ");
+      assertThat(TestResult.of(NamedPrograms.simulated(program), OPTIONS).text())
+          .contains(" exited with status 3 ");
     }
   }
 
@@ -187,7 +188,10 @@ assertThat(result.log()).contains("new");
       throws Exception {
     assumeItCompilesForWasi(compiler);
     Path file = Files.writeString(folder.resolve(name), "nonsense");
-    assertThatThrownBy(() -> NamedPrograms.simulated(file)).isInstanceOf(LaunchException.class).hasMessageContainingAll(name + " does not compile. " + compiler, " failed in ", "nonsense");
+    assertThatThrownBy(() -> NamedPrograms.simulated(file))
+        .isInstanceOf(LaunchException.class)
+        .hasMessageContainingAll(
+            name + " does not compile. " + compiler, " failed in ", "nonsense");
   }
 
   @ParameterizedTest
@@ -200,8 +204,8 @@ assertThat(result.log()).contains("new");
         .isTrue();
     Path file = Files.writeString(folder.resolve(name), "nonsense");
     var jvm = new ProcessBuilder(TestPrograms.javaCommand(NamedPrograms.class, "echo " + file));
-jvm.environment().put("PATH", tools.toString());
-assertThat(TestPrograms.output(jvm))
+    jvm.environment().put("PATH", tools.toString());
+    assertThat(TestPrograms.output(jvm))
         .contains("To compile " + file + ", install ", toInstall, "no WASI")
         .doesNotContain(" does not compile. ");
   }
@@ -215,15 +219,21 @@ assertThat(TestPrograms.output(jvm))
     Files.writeString(
         project.resolve("Cargo.toml"),
         "[package]\nname = \"node\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
-    TestResult.of(NamedPrograms.simulated(project), "-w txn-rw-register --node-count 1 --time-limit 2 --seed 1").assertValid();
+    TestResult.of(
+            NamedPrograms.simulated(project),
+            "-w txn-rw-register --node-count 1 --time-limit 2 --seed 1")
+        .assertValid();
     Files.writeString(
         Files.createDirectory(project.resolve("src/bin")).resolve("other.rs"), "fn main() {}");
-    assertThatThrownBy(() -> NamedPrograms.simulated(project)).hasMessageContainingAll("has several binary targets", "node.wasm", "other.wasm");
+    assertThatThrownBy(() -> NamedPrograms.simulated(project))
+        .hasMessageContainingAll("has several binary targets", "node.wasm", "other.wasm");
   }
 
   @Test
   void a_source_file_without_simulate_is_rejected_with_a_hint() throws IOException {
     Path file = Files.writeString(folder.resolve("node.go"), "package main");
-    assertThatThrownBy(() -> NamedPrograms.processes(file)).isInstanceOf(LaunchException.class).hasMessageContaining("node.go is a source file. Add --simulate, or build it");
+    assertThatThrownBy(() -> NamedPrograms.processes(file))
+        .isInstanceOf(LaunchException.class)
+        .hasMessageContaining("node.go is a source file. Add --simulate, or build it");
   }
 }

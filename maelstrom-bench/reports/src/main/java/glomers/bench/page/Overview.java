@@ -3,14 +3,14 @@ package glomers.bench.page;
 import static glomers.bench.text.PlainText.constant;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.text.UserText;
 import glomers.bench.history.Operation;
-import glomers.bench.verdict.Diagnostic;
-import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.text.PlainText;
+import glomers.bench.text.UserText;
+import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -5,16 +5,16 @@ import static java.util.function.Predicate.not;
 
 import glomers.bench.checker.SetChecker;
 import glomers.bench.checker.SetChecker.StableValue;
-import glomers.bench.text.UserText;
 import glomers.bench.explain.MessageLog;
 import glomers.bench.explain.MessageText;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
-import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
+import glomers.bench.text.UserText;
 import java.io.BufferedReader;
 import java.io.FileReader;
 import java.io.IOException;

@@ -1,30 +1,22 @@
 package glomers.bench.page;
 
-import glomers.bench.play.Lessons;
 import glomers.bench.json.Json;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a run's report: a single HTML file with its scripts, styles and data.
@@ -75,17 +67,21 @@ public final class PageWriter {
   }
 
   static String html(FinishedRun run, OptionalDouble focusNanos) throws IOException {
-    List<String> scripts = new ArrayList<>(List.of(Template.resource(CHARTS + "dist/chart.umd.min.js")));
+    List<String> scripts =
+        new ArrayList<>(List.of(Template.resource(CHARTS + "dist/chart.umd.min.js")));
     scripts.addAll(
-        Stream.of("elements",
-            "timeline",
-            "trace",
-            "run",
-            "summary",
-            "anomalies",
-            "plots",
-            "messages",
-            "main").map(name -> asset(name + ".js")).toList());
+        Stream.of(
+                "elements",
+                "timeline",
+                "trace",
+                "run",
+                "summary",
+                "anomalies",
+                "plots",
+                "messages",
+                "main")
+            .map(name -> asset(name + ".js"))
+            .toList());
     Overview overview = Overview.of(run);
     return Template.fill(
         asset("page.html"),
@@ -112,7 +108,9 @@ public final class PageWriter {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  /** Returns a script, a style sheet or a template of the report. Other pages use some of them too. */
+  /**
+   * Returns a script, a style sheet or a template of the report. Other pages use some of them too.
+   */
   public static String asset(String name) {
     return Template.resource("/glomers/bench/page/" + name);
   }

@@ -1,15 +1,15 @@
 package glomers.bench.page;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.util.regex.Pattern;
-import java.io.UncheckedIOException;
-import java.io.InputStream;
-import java.util.regex.Matcher;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Assembles a page that contains its own scripts and styles, and may run no others. */
 public final class Template {
@@ -24,11 +24,15 @@ public final class Template {
   /**
    * Fills in a page template. Inserted text is not searched for further placeholders.
    *
-   * @param connections the end of the content security policy, which says what the scripts may connect
-   *     to
+   * @param connections the end of the content security policy, which says what the scripts may
+   *     connect to
    */
   public static String fill(
-      String page, String connections, String style, List<String> scripts, Map<String, String> others) {
+      String page,
+      String connections,
+      String style,
+      List<String> scripts,
+      Map<String, String> others) {
     Map<String, String> parts = new HashMap<>(others);
     String hashes = scripts.stream().map(Html::hash).collect(Collectors.joining(" "));
     parts.put("policy", POLICY.formatted(Html.hash(style), hashes + connections));

@@ -4,11 +4,11 @@ import static glomers.bench.text.PlainText.label;
 import static java.util.Comparator.comparing;
 
 import glomers.bench.page.Html;
-import glomers.bench.verdict.RunMetrics;
-import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package glomers.bench.page;
 
-import glomers.bench.play.Lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.Histories;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.play.Lessons;
 import glomers.bench.store.FinishedRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

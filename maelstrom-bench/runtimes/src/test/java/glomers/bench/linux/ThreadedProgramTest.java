@@ -1,26 +1,18 @@
 package glomers.bench.linux;
 
-import glomers.bench.shrink.Shrunk;
-import glomers.bench.program.Launch;
-import glomers.bench.node.Guest;
-import glomers.bench.history.Operation;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.fixture.TestResult;
+import glomers.bench.history.Operation;
+import glomers.bench.node.Guest;
+import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
-import glomers.bench.program.TestPrograms;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import glomers.bench.shrink.Shrunk;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,8 +32,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ThreadedProgramTest {
 
   private static final String TEST = "-w unique-ids --seed 1 ";
-  private static final String SHORT = TEST + "--node-count 2 --time-limit 1 --rate 10 --availability total ";
-  private static final String CONCURRENT = TEST + "--node-count 1 --concurrency 4 --time-limit 2 --rate 300 ";
+  private static final String SHORT =
+      TEST + "--node-count 2 --time-limit 1 --rate 10 --availability total ";
+  private static final String CONCURRENT =
+      TEST + "--node-count 1 --concurrency 4 --time-limit 2 --rate 300 ";
 
   @TempDir static Path programs;
   @TempDir Path folder;
@@ -50,17 +44,18 @@ final class ThreadedProgramTest {
     return load(name, false, PreemptionPolicy.SOMETIMES);
   }
 
-  private static TracedProgram load(String name, boolean keepsFiles, PreemptionPolicy preemption) throws Exception {
+  private static TracedProgram load(String name, boolean keepsFiles, PreemptionPolicy preemption)
+      throws Exception {
     Path nodes = Files.createTempDirectory(programs, "nodes");
-    return TracedProgram.load(Launch.of(TestPrograms.build(name, programs)), nodes, keepsFiles, preemption);
+    return TracedProgram.load(
+        Launch.of(TestPrograms.build(name, programs)), nodes, keepsFiles, preemption);
   }
 
-  private static TestResult run(String options, String program, String... arguments) throws Exception {
+  private static TestResult run(String options, String program, String... arguments)
+      throws Exception {
     return TestResult.of(load(program), options, arguments);
   }
 
-
-  
   @ParameterizedTest
   @ValueSource(
       strings = {"plain", "random", "spin", "timerfd", "alarm", "fork", "child", "nonblocking"})
@@ -71,7 +66,8 @@ final class ThreadedProgramTest {
   @Test
   @Tag("thorough")
   void a_loop_that_counts_in_memory_is_not_paused_as_if_it_were_spinning() throws Exception {
-    TestResult.ofSeeds(1, load("threads.c", false, PreemptionPolicy.NEVER), SHORT, "countdown").assertValid();
+    TestResult.ofSeeds(1, load("threads.c", false, PreemptionPolicy.NEVER), SHORT, "countdown")
+        .assertValid();
   }
 
   @Test
@@ -90,8 +86,9 @@ final class ThreadedProgramTest {
   @Test
   void random_numbers_are_determined_by_the_seed() throws Exception {
     List<Operation> first = run(SHORT, "threads.c", "random").history();
-assertThat(run(SHORT, "threads.c", "random").history()).isEqualTo(first);
-assertThat(run(SHORT + "--seed 2", "threads.c", "random").history().getFirst().output()).isNotEqualTo(first.getFirst().output());
+    assertThat(run(SHORT, "threads.c", "random").history()).isEqualTo(first);
+    assertThat(run(SHORT + "--seed 2", "threads.c", "random").history().getFirst().output())
+        .isNotEqualTo(first.getFirst().output());
   }
 
   @Test
@@ -125,11 +122,14 @@ assertThat(run(SHORT + "--seed 2", "threads.c", "random").history().getFirst().o
 
   @Test
   void a_kill_loses_only_what_was_not_synced() throws Exception {
-    String kills = TEST + "--node-count 1 --concurrency 20 --time-limit 4 --rate 10 --nemesis-interval 0.5 --nemesis kill";
-TracedProgram keeping = load("threads.c", true, PreemptionPolicy.SOMETIMES);
-TestResult.ofSeeds(3, keeping, kills + ",disk", "synced").assertValid();
-assertThat(TestResult.ofSeeds(3, keeping, kills, "unsynced").text()).contains("duplicate-id");
-assertThat(TestResult.ofSeeds(3, load("threads.c"), kills, "synced").text()).contains("duplicate-id");
+    String kills =
+        TEST
+            + "--node-count 1 --concurrency 20 --time-limit 4 --rate 10 --nemesis-interval 0.5 --nemesis kill";
+    TracedProgram keeping = load("threads.c", true, PreemptionPolicy.SOMETIMES);
+    TestResult.ofSeeds(3, keeping, kills + ",disk", "synced").assertValid();
+    assertThat(TestResult.ofSeeds(3, keeping, kills, "unsynced").text()).contains("duplicate-id");
+    assertThat(TestResult.ofSeeds(3, load("threads.c"), kills, "synced").text())
+        .contains("duplicate-id");
   }
 
   @Test
@@ -155,7 +155,9 @@ assertThat(TestResult.ofSeeds(3, load("threads.c"), kills, "synced").text()).con
   })
   void a_program_that_cannot_be_simulated_is_rejected_without_a_verdict(String mode, String reason)
       throws Exception {
-    assertThatThrownBy(() -> TestResult.ofSeeds(1, load("threads.c"), SHORT, mode)).isInstanceOf(Guest.Unsupported.class).hasMessageContainingAll(reason, "leave out --simulate");
+    assertThatThrownBy(() -> TestResult.ofSeeds(1, load("threads.c"), SHORT, mode))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContainingAll(reason, "leave out --simulate");
   }
 
   @Tag("thorough")
@@ -169,28 +171,34 @@ assertThat(TestResult.ofSeeds(3, load("threads.c"), kills, "synced").text()).con
   void a_race_is_found_then_shrunk_to_a_source_line_and_replayed_from_its_plan(
       String program, String mode, String finding) throws Exception {
     Shrunk shrunk = TestResult.ofSeeds(10, load(program), CONCURRENT, mode).shrink();
-String text = String.join("\n", shrunk.text());
-assertThat(text).contains(finding).containsPattern("a thread of n0 was preempted at " + program + ":\\d+ for");
-assertThat(text.contains("needs a mutex")).as(text).isEqualTo(mode.equals("map"));
-assertThat(TestResult.replay(shrunk.plan(), load(program)).text()).contains(finding);
-}
+    String text = String.join("\n", shrunk.text());
+    assertThat(text)
+        .contains(finding)
+        .containsPattern("a thread of n0 was preempted at " + program + ":\\d+ for");
+    assertThat(text.contains("needs a mutex")).as(text).isEqualTo(mode.equals("map"));
+    assertThat(TestResult.replay(shrunk.plan(), load(program)).text()).contains(finding);
+  }
 
   @Test
   void by_default_only_every_fourth_seed_preempts_threads() throws Exception {
     String test = CONCURRENT + "--time-limit 1 --rate 100 ";
-TracedProgram never = load("threads.c", false, PreemptionPolicy.NEVER);
-TracedProgram always = load("threads.c", false, PreemptionPolicy.ALWAYS);
-assertThat(run(test, "threads.c", "split").text()).contains("duplicate-id");
-TestResult.of(never, test, "split").assertValid();
-run(test + "--seed 2", "threads.c", "split").assertValid();
-assertThat(TestResult.of(always, test + "--seed 2", "split").text()).contains("duplicate-id");
+    TracedProgram never = load("threads.c", false, PreemptionPolicy.NEVER);
+    TracedProgram always = load("threads.c", false, PreemptionPolicy.ALWAYS);
+    assertThat(run(test, "threads.c", "split").text()).contains("duplicate-id");
+    TestResult.of(never, test, "split").assertValid();
+    run(test + "--seed 2", "threads.c", "split").assertValid();
+    assertThat(TestResult.of(always, test + "--seed 2", "split").text()).contains("duplicate-id");
   }
 
   @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"threads.c", "node.go"})
   void the_corrected_node_passes_under_preemption_and_pauses(String program) throws Exception {
-    TestResult.ofSeeds(10, load(program, false, PreemptionPolicy.ALWAYS), CONCURRENT + "--nemesis pause --nemesis-interval 0.3").assertValid();
+    TestResult.ofSeeds(
+            10,
+            load(program, false, PreemptionPolicy.ALWAYS),
+            CONCURRENT + "--nemesis pause --nemesis-interval 0.3")
+        .assertValid();
   }
 
   @Tag("thorough")
@@ -204,7 +212,8 @@ assertThat(TestResult.of(always, test + "--seed 2", "split").text()).contains("d
   @Tag("thorough")
   void a_loop_that_cannot_be_preempted_reproducibly_is_rejected_with_its_source_line()
       throws Exception {
-    assertThatThrownBy(() -> run(SHORT, "node.go", "counting")).isInstanceOf(Guest.Unsupported.class).hasMessageFindingMatch("n\\d computed in node.go:\\d+ for 5 s without a system call");
+    assertThatThrownBy(() -> run(SHORT, "node.go", "counting"))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageFindingMatch("n\\d computed in node.go:\\d+ for 5 s without a system call");
   }
-
 }

@@ -1,34 +1,19 @@
 package glomers.bench.lockstep;
 
-import glomers.bench.program.TestPrograms;
+import static glomers.bench.program.TestPrograms.output;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import glomers.bench.json.Json;
-import glomers.bench.node.Guest;
+import glomers.bench.program.TestPrograms;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static glomers.bench.program.TestPrograms.output;
-import static glomers.bench.program.TestPrograms.lineWith;
-import glomers.bench.fixture.TestResult;
-import glomers.bench.program.TestPrograms;
 
 /** Tests the changes to the Go runtime, with the Go on the {@code PATH}. */
 @Tag("thorough")
@@ -77,5 +62,4 @@ final class GoOverlayTest {
     assertThat(output(build)).isEmpty();
     assertThat(folder.resolve("main")).exists();
   }
-
 }

@@ -1,20 +1,17 @@
 package glomers.bench.lockstep;
 
-import glomers.bench.program.Launch;
-import glomers.bench.node.Guest;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.fixture.TestResult;
+import glomers.bench.node.Guest;
+import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,9 +25,15 @@ final class LockstepProgramTest {
   @TempDir Path folder;
   @TempDir Path preludes;
 
-  private LockstepProgram start(Path script, boolean keepsFiles, String... arguments) throws IOException {
-    Path interpreter = TestPrograms.assumeInstalled(script.toString().endsWith(".py") ? "python3" : "node");
-    return LockstepProgram.start(Launch.of(script, interpreter.toString()), List.of(arguments), Files.createTempDirectory(preludes, ""), keepsFiles);
+  private LockstepProgram start(Path script, boolean keepsFiles, String... arguments)
+      throws IOException {
+    Path interpreter =
+        TestPrograms.assumeInstalled(script.toString().endsWith(".py") ? "python3" : "node");
+    return LockstepProgram.start(
+        Launch.of(script, interpreter.toString()),
+        List.of(arguments),
+        Files.createTempDirectory(preludes, ""),
+        keepsFiles);
   }
 
   private TestResult simulate(Path script, String options, String... arguments) throws IOException {
@@ -39,20 +42,21 @@ final class LockstepProgramTest {
 
   /** Simulates a script whose second line is given. */
   private TestResult simulate(String name, String line) throws IOException {
-    return simulate(Files.writeString(folder.resolve(name), "\n" + line + "\n"), "-w echo --node-count 2");
+    return simulate(
+        Files.writeString(folder.resolve(name), "\n" + line + "\n"), "-w echo --node-count 2");
   }
 
   private String outputOf(String name, String line) throws IOException {
     return simulate(name, line).text();
   }
 
-
-  
   @ParameterizedTest
   @ValueSource(strings = {"gossip.py", "gossip.js"})
-  void threads_timers_and_randomness_are_reproducible_from_the_seed(String node) throws IOException {
-String options = "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
-TestResult.ofSeeds(1, start(TestPrograms.find(node), false), options).assertValid();
+  void threads_timers_and_randomness_are_reproducible_from_the_seed(String node)
+      throws IOException {
+    String options =
+        "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
+    TestResult.ofSeeds(1, start(TestPrograms.find(node), false), options).assertValid();
   }
 
   @Tag("thorough")
@@ -95,7 +99,9 @@ TestResult.ofSeeds(1, start(TestPrograms.find(node), false), options).assertVali
   void threads_tear_a_line_only_where_python_can(String statement, boolean isTorn)
       throws IOException {
     TestResult result = simulate("node.py", PRINTING_THREADS.formatted(statement));
-assertThat(result.text().contains("text after a message on the same line") || !result.isValid()).as(result.text()).isEqualTo(isTorn);
+    assertThat(result.text().contains("text after a message on the same line") || !result.isValid())
+        .as(result.text())
+        .isEqualTo(isTorn);
   }
 
   @Tag("thorough")
@@ -118,7 +124,9 @@ assertThat(result.text().contains("text after a message on the same line") || !r
         lines.append(sys.stdin.readline())
         """;
     Path script = Files.writeString(folder.resolve("node.py"), node);
-assertThatThrownBy(() -> simulate(script, "-w echo --node-count 1")).isInstanceOf(Guest.Unsupported.class).hasMessageContainingAll("node.py:4", "busy wait", "--processes");
+    assertThatThrownBy(() -> simulate(script, "-w echo --node-count 1"))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContainingAll("node.py:4", "busy wait", "--processes");
   }
 
   @Tag("thorough")
@@ -201,10 +209,11 @@ assertThatThrownBy(() -> simulate(script, "-w echo --node-count 1")).isInstanceO
   @ParameterizedTest
   @ValueSource(strings = {"disk.py", "disk.js"})
   void synced_data_survives_a_kill(String node) throws IOException {
-String options = "-w broadcast --node-count 1 --time-limit 8 --rate 20 --seed 1 --nemesis kill,disk --nemesis-interval 1";
-LockstepProgram program = start(TestPrograms.find(node), true);
-TestResult.ofSeeds(3, program, options).assertValid();
-assertThat(TestResult.ofSeeds(3, program, options, "forget").text()).contains("no node has it");
+    String options =
+        "-w broadcast --node-count 1 --time-limit 8 --rate 20 --seed 1 --nemesis kill,disk --nemesis-interval 1";
+    LockstepProgram program = start(TestPrograms.find(node), true);
+    TestResult.ofSeeds(3, program, options).assertValid();
+    assertThat(TestResult.ofSeeds(3, program, options, "forget").text()).contains("no node has it");
   }
 
   @Tag("thorough")
@@ -248,7 +257,9 @@ assertThat(TestResult.ofSeeds(3, program, options, "forget").text()).contains("n
     }
     FileTime written = Files.getLastModifiedTime(files.getFirst());
 
-    assertThat(simulate(TestPrograms.find(node), "-w echo --node-count 1", data.toString(), way).text())
+    assertThat(
+            simulate(TestPrograms.find(node), "-w echo --node-count 1", data.toString(), way)
+                .text())
         .contains("exited with status 0", "all is as on a machine");
 
     assertThat(files).allSatisfy(file -> assertThat(file).hasContent("left"));
@@ -269,9 +280,11 @@ assertThat(TestResult.ofSeeds(3, program, options, "forget").text()).contains("n
                 body = dict(m["body"], type=m["body"]["type"] + "_ok", in_reply_to=m["body"]["msg_id"])
                 print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
             """);
-String options = "-w echo --node-count 2 --time-limit 1 --seed 1";
-assertThat(simulate(node, options, "state.json").text()).startsWith("VALID").contains("n0 and n1 both wrote state.json.");
-assertThat(simulate(node, options, "NAME.json").text()).doesNotContain("both wrote");
+    String options = "-w echo --node-count 2 --time-limit 1 --seed 1";
+    assertThat(simulate(node, options, "state.json").text())
+        .startsWith("VALID")
+        .contains("n0 and n1 both wrote state.json.");
+    assertThat(simulate(node, options, "NAME.json").text()).doesNotContain("both wrote");
   }
 
   @Tag("thorough")
@@ -297,5 +310,4 @@ assertThat(simulate(node, options, "NAME.json").text()).doesNotContain("both wro
     Files.writeString(library.resolve("part.mjs"), "console.warn(\"a module's part\")");
     assertThat(outputOf(name, line)).contains(" exited with status 0", logged);
   }
-
 }

@@ -1,23 +1,22 @@
 package glomers.bench.program;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.lockstep.GoOverlay;
-import java.util.stream.IntStream;
-
-import java.util.ArrayList;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.List;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Finds and builds the nodes that tests run: the documented examples and this module's fixtures. */
+/**
+ * Finds and builds the nodes that tests run: the documented examples and this module's fixtures.
+ */
 public final class TestPrograms {
 
   /** This path is valid from each of the bench's modules. */
@@ -28,7 +27,8 @@ public final class TestPrograms {
   /** Returns the example or the fixture with this file name. */
   public static Path find(String name) {
     return Stream.concat(
-            Stream.of("c", "go", "java", "javascript", "python", "rust").map(Path.of("../examples")::resolve),
+            Stream.of("c", "go", "java", "javascript", "python", "rust")
+                .map(Path.of("../examples")::resolve),
             Stream.of("linux", "lockstep", "wasm").map(FIXTURES::resolve))
         .map(folder -> folder.resolve(name).toAbsolutePath().normalize())
         .filter(Files::exists)
@@ -47,16 +47,26 @@ public final class TestPrograms {
 
   /** Returns the minor version of Go, or skips the test unless that Go can run in lockstep. */
   public static int assumeLockstepGo() throws IOException {
-    String version = output(new ProcessBuilder(assumeInstalled("go").toString(), "env", "GOVERSION"));
+    String version =
+        output(new ProcessBuilder(assumeInstalled("go").toString(), "env", "GOVERSION"));
     int minor = version.startsWith("go1.") ? Integer.parseInt(version.split("\\D+")[2]) : 0;
-    assumeTrue(minor >= GoOverlay.OLDEST_MINOR && minor <= GoOverlay.NEWEST_MINOR, "there is no Go that runs in lockstep");
+    assumeTrue(
+        minor >= GoOverlay.OLDEST_MINOR && minor <= GoOverlay.NEWEST_MINOR,
+        "there is no Go that runs in lockstep");
     return minor;
   }
 
-  /** Returns the place of the line in a fixture whose comment is the marker, as in {@code a.go:7}. */
+  /**
+   * Returns the place of the line in a fixture whose comment is the marker, as in {@code a.go:7}.
+   */
   public static String lineWith(String marker, Path source) throws IOException {
     List<String> lines = Files.readAllLines(source);
-    return source.getFileName() + ":" + IntStream.rangeClosed(1, lines.size()).filter(number -> lines.get(number - 1).endsWith("// " + marker)).findFirst().orElseThrow();
+    return source.getFileName()
+        + ":"
+        + IntStream.rangeClosed(1, lines.size())
+            .filter(number -> lines.get(number - 1).endsWith("// " + marker))
+            .findFirst()
+            .orElseThrow();
   }
 
   /** Runs a command, and returns all of its output. */
@@ -71,17 +81,20 @@ public final class TestPrograms {
    * Compiles a program in C, C++ or Go, unless the folder already has it, and returns the
    * executable. The test is skipped if the compiler is missing.
    */
-  public static synchronized Path build(String name, Path folder) throws IOException, InterruptedException {
+  public static synchronized Path build(String name, Path folder)
+      throws IOException, InterruptedException {
     Path executable = folder.resolve(name.replace('.', '-'));
     if (Files.exists(executable)) {
       return executable;
     }
-    String compiler = name.endsWith(".go") ? "go build" : name.endsWith(".c") ? "cc -g -pthread" : "c++";
+    String compiler =
+        name.endsWith(".go") ? "go build" : name.endsWith(".c") ? "cc -g -pthread" : "c++";
     List<String> command = new ArrayList<>(List.of(compiler.split(" ")));
     assumeInstalled(command.getFirst());
     command.addAll(List.of("-o", executable.toString(), name));
     Files.copy(find(name), folder.resolve(name));
-    Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+    Process process =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
     String output = process.inputReader().readAllAsString();
     assertThat(process.waitFor()).as(output).isZero();
     return executable;
@@ -94,17 +107,22 @@ public final class TestPrograms {
    * @param calls the names of the calls, separated by commas
    * @param tools the folder in which to build the filter
    */
-  public static ProcessBuilder denying(String calls, Path tools, Class<?> main, String arguments) throws IOException, InterruptedException {
+  public static ProcessBuilder denying(String calls, Path tools, Class<?> main, String arguments)
+      throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(build("deny.c", tools).toString(), calls));
     words.addAll(javaCommand(main, arguments));
     return new ProcessBuilder(words);
   }
 
-  /** Returns the command that runs a class of the tests in a new JVM. Spaces separate the arguments. */
+  /**
+   * Returns the command that runs a class of the tests in a new JVM. Spaces separate the arguments.
+   */
   public static List<String> javaCommand(Class<?> main, String arguments) {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
-    words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
+    words.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
     words.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     words.addAll(List.of(arguments.split(" ")));
     return words;

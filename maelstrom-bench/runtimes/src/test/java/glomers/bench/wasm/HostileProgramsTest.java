@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.RunObserver;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package glomers.bench.explain;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import glomers.bench.recording.RunRecord;
 import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
 import java.util.List;

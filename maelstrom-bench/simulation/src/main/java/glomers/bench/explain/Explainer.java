@@ -2,11 +2,11 @@ package glomers.bench.explain;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.engine.Clock;
+import glomers.bench.plan.Plan;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Evidence;
 import glomers.bench.verdict.Explanation;
-import glomers.bench.plan.Plan;
-import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.util.List;

@@ -3,11 +3,11 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.history.Operation;
+import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.verdict.WrongReplies;
-import glomers.bench.text.Seconds;
 import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

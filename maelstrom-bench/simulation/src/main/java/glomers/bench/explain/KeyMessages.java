@@ -1,8 +1,8 @@
 package glomers.bench.explain;
 
 import glomers.bench.json.JsonSummary;
-import glomers.bench.network.TracedMessage;
 import glomers.bench.nemesis.PhaseChanges;
+import glomers.bench.network.TracedMessage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

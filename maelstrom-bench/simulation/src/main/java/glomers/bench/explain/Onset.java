@@ -2,10 +2,10 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.verdict.WrongReplies;
-import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,9 +4,9 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.history.Operation;
 import glomers.bench.network.Packet;
+import glomers.bench.recording.RunRecord.Failure;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import glomers.bench.recording.RunRecord.Failure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package glomers.bench.explain;
 
 import glomers.bench.history.Operation;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.recording.RunRecord;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -7,11 +7,11 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import glomers.bench.text.PlainText;
+import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import glomers.bench.text.PlainText;
-import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,13 +2,13 @@ package glomers.bench.nemesis;
 
 import glomers.bench.engine.Chance;
 import glomers.bench.engine.EventLoop;
+import glomers.bench.nemesis.Strategy.Rule;
 import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.nemesis.Strategy.Rule;
 import glomers.core.node.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -116,7 +116,8 @@ public final class AdaptiveNemesis {
   private boolean isPartitioned;
 
   /** Creates a nemesis that begins after {@code --nemesis-delay}. */
-  public AdaptiveNemesis(TestOptions options, EventLoop loop, Network network, Nemesis nemesis, Chance chance) {
+  public AdaptiveNemesis(
+      TestOptions options, EventLoop loop, Network network, Nemesis nemesis, Chance chance) {
     this.nodes = options.nodes();
     this.loop = loop;
     this.network = network;

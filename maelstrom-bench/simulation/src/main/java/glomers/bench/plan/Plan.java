@@ -1,9 +1,9 @@
 package glomers.bench.plan;
 
-import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import java.util.Collection;

@@ -1,8 +1,5 @@
 package glomers.bench.plan;
 
-import glomers.bench.nemesis.FaultSpan;
-import glomers.bench.nemesis.NodeFault;
-import glomers.bench.nemesis.NodeFaults;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -13,6 +10,9 @@ import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultSpan;
+import glomers.bench.nemesis.NodeFault;
+import glomers.bench.nemesis.NodeFaults;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Partition;
 import glomers.bench.network.Services;

@@ -1,11 +1,11 @@
 package glomers.bench.recording;
 
-import glomers.bench.nemesis.FaultEvent;
 import static glomers.bench.text.PlainText.label;
 
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
 import java.io.IOException;

@@ -24,7 +24,8 @@ public record NodeLogs(List<LogLine> lines, long count, List<Invariants.Conflict
   /** The memory that the logs of all nodes may take together. */
   public static final long BUDGET_BYTES = 64_000_000;
 
-  public static NodeLogs merge(List<LogRecorder> recorders, Invariants invariants, long originNanos) {
+  public static NodeLogs merge(
+      List<LogRecorder> recorders, Invariants invariants, long originNanos) {
     return new NodeLogs(
         recorders.stream()
             .flatMap(recorder -> recorder.lines(originNanos).stream())

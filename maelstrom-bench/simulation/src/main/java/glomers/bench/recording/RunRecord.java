@@ -1,22 +1,21 @@
 package glomers.bench.recording;
 
-import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.plan.Plan;
-import glomers.bench.plan.PlanFile;
-import glomers.bench.verdict.RunChecker;
-
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import glomers.bench.engine.MachineLoad;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.Traffic;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.RunChecker;
 import glomers.bench.workload.WorkloadKind;
 import java.util.List;
 import java.util.Map;

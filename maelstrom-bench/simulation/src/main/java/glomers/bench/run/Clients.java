@@ -1,10 +1,10 @@
 package glomers.bench.run;
 
-import glomers.bench.plan.Plan;
-import glomers.bench.plan.PlannedOperation;
 import glomers.bench.client.Invocation;
 import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Chance;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlannedOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

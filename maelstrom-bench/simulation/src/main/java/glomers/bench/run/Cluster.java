@@ -1,19 +1,19 @@
 package glomers.bench.run;
 
-import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.nemesis.NodeFault;
-import glomers.bench.recording.NodeLogs;
 import glomers.bench.client.ReplyShape;
 import glomers.bench.client.RpcClient;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.nemesis.NodeFault;
 import glomers.bench.node.Invariants;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.NodeLogs;
 import glomers.bench.recording.RunRecord.Failure;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package glomers.bench.run;
 
-import glomers.bench.recording.RunRecord;
 import glomers.bench.client.RpcClient;
 import glomers.bench.client.RpcClient.Result;
 import glomers.bench.client.RpcClient.SentRequest;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

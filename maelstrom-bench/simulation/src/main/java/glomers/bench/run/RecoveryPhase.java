@@ -1,12 +1,12 @@
 package glomers.bench.run;
 
-import glomers.bench.verdict.RunChecker;
-import glomers.bench.recording.RunRecord;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.client.Invocation;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.RunChecker;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayDeque;

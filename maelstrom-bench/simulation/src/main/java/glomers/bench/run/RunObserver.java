@@ -1,7 +1,7 @@
 package glomers.bench.run;
 
-import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.history.Operation;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Network;
 import glomers.bench.node.LogSink;
 

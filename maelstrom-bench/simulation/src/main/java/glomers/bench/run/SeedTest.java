@@ -1,12 +1,12 @@
 package glomers.bench.run;
 
-import glomers.bench.plan.Plan;
-import glomers.bench.recording.RunRecord;
 import glomers.bench.engine.Clock;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.plan.Plan;
+import glomers.bench.recording.RunRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

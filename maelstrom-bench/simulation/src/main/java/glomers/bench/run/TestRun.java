@@ -1,10 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.nemesis.AdaptiveNemesis;
-import glomers.bench.plan.DecisionName;
-import glomers.bench.nemesis.Nemesis;
-import glomers.bench.plan.Plan;
-import glomers.bench.recording.RunRecord;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.engine.Chance;
@@ -12,6 +7,8 @@ import glomers.bench.engine.Decisions;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
+import glomers.bench.nemesis.AdaptiveNemesis;
+import glomers.bench.nemesis.Nemesis;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Network;
@@ -19,6 +16,9 @@ import glomers.bench.network.Services;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
+import glomers.bench.plan.DecisionName;
+import glomers.bench.plan.Plan;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.Workload;

@@ -1,6 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.recording.RunRecord;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
@@ -10,6 +9,7 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ServerNode;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,11 +2,11 @@ package glomers.bench.runner;
 
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.SeedTest;
-import glomers.bench.verdict.Validity;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.seed.SeedRun.Detail;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,7 +1,6 @@
 package glomers.bench.runner;
 
 import glomers.bench.engine.Decisions;
-import glomers.bench.verdict.HarshCondition;
 import glomers.bench.plan.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
@@ -13,6 +12,7 @@ import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.swarm.SwarmSchedule.Turn;
+import glomers.bench.verdict.HarshCondition;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;

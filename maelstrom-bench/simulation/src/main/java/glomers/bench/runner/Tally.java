@@ -3,10 +3,10 @@ package glomers.bench.runner;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.runner.SeedOutcome.Requests;
 import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.HarshCondition;
 import glomers.bench.verdict.Validity;
-import glomers.bench.runner.SeedOutcome.Requests;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.SeedPool;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.json.JsonSummary;
@@ -11,11 +9,13 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
-import glomers.bench.verdict.RunChecker;
-import glomers.bench.run.RunObserver;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
+import glomers.bench.seed.SeedPool;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.Validity;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package glomers.bench.shrink;
 
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Partition;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.plan.DecisionName;
-import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.plan.Plan;
 import java.util.ArrayList;
 import java.util.Collections;

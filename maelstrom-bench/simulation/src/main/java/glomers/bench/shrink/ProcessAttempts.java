@@ -1,7 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.ClusterPool;
-import glomers.bench.seed.SeedRun;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.engine.Decisions.Kind;
@@ -10,9 +8,11 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
-import glomers.bench.run.RunObserver;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.seed.ClusterPool;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.SeedRun;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Explainer;
@@ -10,10 +9,11 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
-import glomers.bench.verdict.RunChecker;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.verdict.RunVerdict;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk.Extent;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.SeedRun;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
@@ -9,6 +8,7 @@ import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Summary;
 import glomers.bench.explain.Trace;
 import glomers.bench.plan.Plan;
+import glomers.bench.seed.SeedRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,12 +2,12 @@ package glomers.bench.shrink;
 
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Latency;
 import glomers.bench.network.Partition;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
-import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.workload.Padding;

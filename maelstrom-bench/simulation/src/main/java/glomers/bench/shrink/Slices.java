@@ -1,6 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.SeedRun;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
@@ -8,6 +7,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.seed.SeedRun;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,6 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.SeedRun;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.Rule;
@@ -8,6 +7,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.explain.Explainer;
 import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.WrongReplies;
 import glomers.bench.workload.WorkloadKind;
 import java.util.List;

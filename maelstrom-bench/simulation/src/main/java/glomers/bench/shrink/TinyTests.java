@@ -12,11 +12,11 @@ import static glomers.bench.options.Setting.RATE;
 import static glomers.bench.options.Setting.RETRY;
 
 import glomers.bench.engine.Decisions.Kind;
+import glomers.bench.nemesis.AdaptiveNemesis;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.nemesis.AdaptiveNemesis;
 import glomers.bench.plan.Plan;
 import glomers.bench.workload.Workloads;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package glomers.bench.swarm;
 
 import glomers.bench.engine.Decisions;
-import glomers.bench.network.Packet;
-import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.nemesis.NodeFaults;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.run.RunObserver;
 import glomers.bench.text.PlainText;
 import java.util.HashSet;

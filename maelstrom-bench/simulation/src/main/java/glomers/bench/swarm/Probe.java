@@ -3,6 +3,8 @@ package glomers.bench.swarm;
 import static glomers.bench.options.Setting.NEMESIS;
 
 import glomers.bench.engine.EventLoop;
+import glomers.bench.nemesis.FaultSpan;
+import glomers.bench.nemesis.PhaseChanges;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Partition;
 import glomers.bench.network.TracedMessage.Fate;
@@ -10,8 +12,6 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.nemesis.FaultSpan;
-import glomers.bench.nemesis.PhaseChanges;
 import glomers.bench.plan.Plan;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;

@@ -1,7 +1,7 @@
 package glomers.bench.verdict;
 
-import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.history.Operation;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 
 /** Something that a run recorded, and that has a line in a trace. */

@@ -2,12 +2,12 @@ package glomers.bench.verdict;
 
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.nemesis.NodeFaults;
-import glomers.bench.recording.RunRecord;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.Setting;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.RunRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package glomers.bench.verdict;
 
-import glomers.bench.recording.RunRecord;
 import static java.util.Comparator.naturalOrder;
 
 import glomers.bench.checker.Anomaly;
@@ -32,6 +31,7 @@ import glomers.bench.network.Traffic;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;

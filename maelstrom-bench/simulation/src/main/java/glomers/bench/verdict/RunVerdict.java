@@ -1,9 +1,9 @@
 package glomers.bench.verdict;
 
-import glomers.bench.recording.RunRecord;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.recording.RunRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

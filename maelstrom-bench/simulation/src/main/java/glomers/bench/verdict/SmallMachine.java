@@ -1,6 +1,5 @@
 package glomers.bench.verdict;
 
-import glomers.bench.recording.RunRecord;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.Anomaly;
@@ -10,6 +9,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.recording.RunRecord;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

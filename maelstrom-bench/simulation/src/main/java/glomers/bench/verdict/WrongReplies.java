@@ -1,10 +1,10 @@
 package glomers.bench.verdict;
 
-import glomers.bench.recording.RunRecord;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
+import glomers.bench.recording.RunRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,5 @@
 package glomers.bench.nemesis;
 
-import glomers.bench.plan.Plan;
-import glomers.bench.plan.PlanFile;
-import glomers.bench.verdict.RunChecker;
-import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +12,11 @@ import glomers.bench.node.LogLine;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
+import glomers.bench.verdict.RunChecker;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,5 @@
 package glomers.bench.nemesis;
 
-import glomers.bench.verdict.HarshCondition;
-import glomers.bench.plan.PlanFile;
-import glomers.bench.run.RunObserver;
-import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.SmallNode;
@@ -13,7 +8,12 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.plan.PlanFile;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.HarshCondition;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,5 @@
 package glomers.bench.plan;
 
-import glomers.bench.run.RunObserver;
-import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -17,6 +14,9 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.UniqueIdsVerbs.GenerateOk;

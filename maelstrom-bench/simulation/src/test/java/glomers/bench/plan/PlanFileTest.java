@@ -1,12 +1,12 @@
 package glomers.bench.plan;
 
-import glomers.bench.nemesis.FaultSpan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;

@@ -1,9 +1,5 @@
 package glomers.bench.plan;
 
-import glomers.bench.nemesis.FaultSpan;
-import glomers.bench.run.RunObserver;
-import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.client.Invocation;
@@ -17,6 +13,7 @@ import glomers.bench.fixture.RegisterFixtures;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.junit.Seeds;
+import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.Network;
@@ -26,6 +23,9 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
 import glomers.core.node.NodeProgram;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.recording.RunRecord;
-import glomers.bench.verdict.Validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.RuleSet;
@@ -16,6 +14,8 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;

@@ -1,18 +1,18 @@
 package glomers.bench.run;
 
-import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.verdict.RunChecker;
-import glomers.bench.recording.RunRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.RunChecker;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
 import glomers.core.message.EchoVerbs.Request;

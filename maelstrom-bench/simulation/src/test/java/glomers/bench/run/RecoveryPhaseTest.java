@@ -1,8 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.plan.Plan;
-import glomers.bench.plan.PlanFile;
-import glomers.bench.verdict.Validity;
 import static glomers.bench.fixture.BuggyNodes.screen;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static glomers.bench.text.PlainText.format;
@@ -11,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Runs;
 import glomers.bench.history.Operation;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.recording.HistoryWriter;
-import glomers.bench.verdict.RunChecker;
-import glomers.bench.recording.RunRecord;
-import glomers.bench.verdict.RunVerdict;
-import glomers.bench.verdict.Validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.RuleSet;
@@ -17,6 +12,11 @@ import glomers.bench.network.LinkFaults;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.HistoryWriter;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.io.OutputStream;

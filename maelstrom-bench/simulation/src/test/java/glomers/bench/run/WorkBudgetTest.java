@@ -1,7 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.recording.RunRecord;
-import glomers.bench.verdict.Validity;
 import static glomers.bench.fixture.BuggyNodes.screen;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,8 +10,10 @@ import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk;
+import glomers.bench.verdict.Validity;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

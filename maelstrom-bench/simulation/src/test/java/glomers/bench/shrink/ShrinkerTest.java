@@ -1,7 +1,5 @@
 package glomers.bench.shrink;
 
-import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Anomaly;
@@ -26,6 +24,8 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.run.SeedTest;
+import glomers.bench.seed.Repetition;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import glomers.core.node.NodeProgram;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package glomers.bench.verdict;
 
-import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,7 +1,5 @@
 package glomers.bench.verdict;
 
-import glomers.bench.recording.NodeLogs;
-import glomers.bench.recording.RunRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.history.Operation;
@@ -11,6 +9,8 @@ import glomers.bench.json.Json;
 import glomers.bench.network.Traffic;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
+import glomers.bench.recording.NodeLogs;
+import glomers.bench.recording.RunRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

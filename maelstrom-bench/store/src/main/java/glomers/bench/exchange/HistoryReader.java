@@ -1,11 +1,11 @@
 package glomers.bench.exchange;
 
-import glomers.bench.text.UserText;
 import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.history.History;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;

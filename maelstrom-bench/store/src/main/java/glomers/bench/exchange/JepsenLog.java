@@ -1,8 +1,8 @@
 package glomers.bench.exchange;
 
-import glomers.bench.text.UserText;
 import glomers.bench.node.LogLine;
 import glomers.bench.text.PlainText;
+import glomers.bench.text.UserText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package glomers.bench.exchange;
 
-import glomers.bench.text.UserText;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.text.UserText;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;

@@ -6,11 +6,11 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.nemesis.FaultEvent;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

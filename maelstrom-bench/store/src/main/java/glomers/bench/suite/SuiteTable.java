@@ -1,9 +1,9 @@
 package glomers.bench.suite;
 
-import glomers.bench.verdict.RunMetrics;
-import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;

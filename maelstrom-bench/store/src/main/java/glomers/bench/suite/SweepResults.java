@@ -3,12 +3,12 @@ package glomers.bench.suite;
 import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.checker.RuleSet;
-import glomers.bench.verdict.RunMetrics;
-import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Metric;
 import glomers.bench.runner.SeedOutcome;
 import glomers.bench.runner.Tally;
 import glomers.bench.swarm.FaultCoverage;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -3,10 +3,10 @@ package glomers.bench.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import glomers.bench.verdict.RunMetrics;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.FinishedRun;
+import glomers.bench.verdict.RunMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

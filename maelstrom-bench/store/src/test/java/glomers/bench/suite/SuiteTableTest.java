@@ -2,9 +2,9 @@ package glomers.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.runner.Limits;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
-import glomers.bench.runner.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;

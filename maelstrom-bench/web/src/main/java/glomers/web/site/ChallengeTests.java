@@ -4,12 +4,12 @@ import static glomers.bench.options.Setting.NODE_COUNT;
 import static glomers.bench.options.Setting.RATE;
 import static glomers.bench.options.Setting.TIME_LIMIT;
 
+import glomers.bench.course.Challenge;
+import glomers.bench.course.Course;
 import glomers.bench.flag.Flags;
 import glomers.bench.json.Json;
 import glomers.bench.options.Settings;
 import glomers.bench.runner.Limits;
-import glomers.bench.course.Challenge;
-import glomers.bench.course.Course;
 import glomers.bench.text.PlainText;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

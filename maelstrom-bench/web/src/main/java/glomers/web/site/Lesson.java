@@ -1,8 +1,8 @@
 package glomers.web.site;
 
+import glomers.bench.course.Challenge;
 import glomers.bench.page.Html;
 import glomers.bench.play.Lessons;
-import glomers.bench.course.Challenge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

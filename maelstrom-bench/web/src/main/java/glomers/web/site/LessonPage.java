@@ -1,7 +1,7 @@
 package glomers.web.site;
 
-import glomers.bench.page.Html;
 import glomers.bench.course.Challenge;
+import glomers.bench.page.Html;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

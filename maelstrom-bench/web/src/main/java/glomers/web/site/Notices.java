@@ -1,9 +1,8 @@
 package glomers.web.site;
 
-import glomers.bench.page.Template;
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
-import glomers.bench.page.PageWriter;
+import glomers.bench.page.Template;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

@@ -1,13 +1,12 @@
 package glomers.web.site;
 
-import glomers.bench.play.PlayPage;
 import static glomers.bench.page.Template.resource;
 
+import glomers.bench.course.Course;
 import glomers.bench.json.Json;
 import glomers.bench.page.Html;
 import glomers.bench.play.Lessons;
-import glomers.bench.page.PageWriter;
-import glomers.bench.course.Course;
+import glomers.bench.play.PlayPage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -154,8 +153,7 @@ public final class Site {
   private void writePlayground(ObjectNode lessons) throws IOException {
     write("play.css", PlayPage.asset("play.css"));
     write("play.js", String.join("\n", PlayPage.scripts("worker")) + own("navigation.js"));
-    String content =
-        "<link rel=\"stylesheet\" href=\"play.css\">\n" + PlayPage.content(lessons);
+    String content = "<link rel=\"stylesheet\" href=\"play.css\">\n" + PlayPage.content(lessons);
     write("play.html", layout.page(Layout.Type.PLAYGROUND, "play.html", "Playground", content));
   }
 

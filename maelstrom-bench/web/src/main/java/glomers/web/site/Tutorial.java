@@ -1,9 +1,9 @@
 package glomers.web.site;
 
-import glomers.bench.json.Json;
-import glomers.bench.play.Lessons;
 import glomers.bench.course.Challenge;
 import glomers.bench.course.Course;
+import glomers.bench.json.Json;
+import glomers.bench.play.Lessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

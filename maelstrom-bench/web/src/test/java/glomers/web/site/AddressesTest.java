@@ -1,11 +1,10 @@
 package glomers.web.site;
 
-import glomers.bench.page.Template;
 import static glomers.web.site.SiteBrowser.SITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.page.PageWriter;
+import glomers.bench.page.Template;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,12 @@
 package glomers.web.site;
 
-import glomers.bench.page.Template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import glomers.bench.json.Json;
-import glomers.bench.page.PageWriter;
+import glomers.bench.page.Template;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.io.OutputStream;

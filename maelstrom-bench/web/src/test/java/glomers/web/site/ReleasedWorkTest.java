@@ -2,8 +2,8 @@ package glomers.web.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.json.Json;
 import glomers.bench.course.Course;
+import glomers.bench.json.Json;
 import glomers.web.Programs;
 import java.io.IOException;
 import java.nio.file.Path;

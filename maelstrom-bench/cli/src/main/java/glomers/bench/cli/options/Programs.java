@@ -1,22 +1,22 @@
 package glomers.bench.cli.options;
 
 import glomers.bench.engine.Clock;
-import glomers.bench.text.UserText;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
+import glomers.bench.plan.PlanFormatException;
 import glomers.bench.project.Builder;
 import glomers.bench.project.NamedFile;
 import glomers.bench.project.Staleness;
 import glomers.bench.project.Target;
 import glomers.bench.project.WasmSource;
-import glomers.bench.plan.Plan;
-import glomers.bench.plan.PlanFile;
-import glomers.bench.plan.PlanFormatException;
 import glomers.bench.run.SeedTest;
 import glomers.bench.terminal.UsageException;
+import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package glomers.bench.cli.options;
 
-import glomers.bench.verdict.Validity;
 import glomers.bench.terminal.Terminal;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.concurrent.Callable;
 

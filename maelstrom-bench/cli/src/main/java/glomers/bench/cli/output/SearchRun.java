@@ -12,7 +12,6 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
-import glomers.bench.verdict.Validity;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
@@ -23,6 +22,7 @@ import glomers.bench.swarm.SearchSpace;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Validity;
 import java.util.Optional;
 import java.util.function.Supplier;
 
