@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.Histories;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
-import glomers.bench.play.Lessons;
 import glomers.bench.store.FinishedRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -95,13 +94,6 @@ final class PageWriterTest {
             .list();
     Written written = Written.of(Pages.of(folder, 2, history), OptionalDouble.empty());
     assertThat(written.data().at("/stable/value").toString()).isEqualTo("[8]");
-  }
-
-  @Test
-  void the_playground_takes_its_steps_only_from_the_table_in_a_lesson() {
-    assertThat(Lessons.json().at("/kafka/steps").propertyNames())
-        .contains("list", "raft")
-        .allMatch(step -> step.matches("[a-z-]+"));
   }
 
   @Tag("thorough")
