@@ -46,7 +46,10 @@ final class WorkBudget implements Network.Observer {
   private static final int FREE_PER_LINK_SECOND = 40;
   private static final int CHAINED_FREE_PER_SECOND = 1_000;
 
-  /** Each request may cause this many messages, and an exchange on every link in use. */
+  /**
+   * Each request may cause this many messages, and one on every link in use. About half of the
+   * requests are reads, so each write may cause an exchange on every link.
+   */
   private static final int PER_REQUEST = 400;
 
   private static final int CHAINED_PER_REQUEST = 200;
@@ -157,7 +160,7 @@ final class WorkBudget implements Network.Observer {
       earn(size);
     } else if (fate == Fate.PENDING) {
       if (links.add(packet.link())) {
-        all.perRequest += 2;
+        all.perRequest++;
         all.freePerSecond += FREE_PER_LINK_SECOND;
         chained.freePerSecond += pacedPerLinkSecond();
       }
