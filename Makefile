@@ -231,7 +231,7 @@ find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot
 need-jdk:
 	@sh maelstrom-core/src/main/packaging/need-jdk.sh
 
-SOURCES := pom.xml $(wildcard */pom.xml */*/pom.xml) $(shell find . -path './maelstrom-bench/web' -prune -o -path './*/src/main/*' -type f -print)
+SOURCES := pom.xml $(COURSE) $(wildcard */pom.xml */*/pom.xml) $(shell find . -path './maelstrom-bench/web' -prune -o -path './*/src/main/*' -type f -print)
 
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
 

@@ -1,4 +1,4 @@
-package glomers.web.instead.glomers.bench.search;
+package glomers.web.instead.glomers.bench.seed;
 
 import java.util.Iterator;
 import java.util.Optional;
