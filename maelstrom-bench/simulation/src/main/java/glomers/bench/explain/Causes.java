@@ -132,7 +132,7 @@ final class Causes {
     List<String> sentences = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     if (starts.size() > MAX_NAMED) {
-      sentences.add(format("The nemesis injected %s.", count(plan.faults().size(), "fault")));
+      sentences.add(format("The run had %s.", count(plan.faults().size(), "fault")));
     } else {
       starts.forEach(start -> sentences.add(describe(start)));
       starts.forEach(start -> events.add(new Event.Fault(start)));
@@ -164,9 +164,11 @@ final class Causes {
   private static String describe(FaultEvent start) {
     String nodes = PlainText.list(start.nodes(), start.nodes().size());
     String time = Seconds.of(start.timeNanos());
+    // The sentence names no actor, because in the playground the reader injects the faults.
+    String verb = start.nodes().size() == 1 ? "was" : "were";
     return switch (start.kind()) {
-      case KILL -> format("The nemesis killed %s at %s.", nodes, time);
-      case PAUSE -> format("The nemesis paused %s at %s.", nodes, time);
+      case KILL -> format("%s %s killed at %s.", nodes, verb, time);
+      case PAUSE -> format("%s %s paused at %s.", nodes, verb, time);
       default -> format("A fault began at %s (%s).", time, start.effect());
     };
   }

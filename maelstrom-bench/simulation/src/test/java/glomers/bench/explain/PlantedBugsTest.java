@@ -507,7 +507,7 @@ final class PlantedBugsTest {
                   node.on("generate", message -> message.reply("id", node.name + "-" + count[0]++));
                 })
             .says(
-                "The nemesis killed n1 at 0.001 s. Without this fault, the same run passes.",
+                "n1 was killed at 0.001 s. Without this fault, the same run passes.",
                 "n1 restarted with empty memory"));
   }
 
@@ -606,8 +606,7 @@ final class PlantedBugsTest {
                         message.reply();
                       });
                 })
-            .says(
-                "The nemesis killed n1", "n1 received only init after its restart", "no topology"),
+            .says("n1 was killed at", "n1 received only init after its restart", "no topology"),
         bug(
                 "a value that is received but not stored",
                 "broadcast --time-limit 3",
