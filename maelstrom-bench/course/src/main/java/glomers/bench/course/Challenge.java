@@ -129,8 +129,7 @@ public record Challenge(
    * @param given the user's options, which override those of the course
    */
   public List<Settings> quickRuns(Settings given) {
-    boolean isSlow =
-        hardest().get(LATENCY).map(Number::doubleValue).orElse(0.0) > SHORT_LATENCY_MILLIS;
+    boolean isSlow = hardest().overriddenBy(given).number(LATENCY) > SHORT_LATENCY_MILLIS;
     List<Settings> changes = new ArrayList<>();
     changes.add(isSlow ? PROTOCOL.with(LATENCY, SHORT_LATENCY_MILLIS) : PROTOCOL);
     WorkloadKind kind = WorkloadKind.named(workload());

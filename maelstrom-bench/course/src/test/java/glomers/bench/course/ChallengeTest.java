@@ -1,5 +1,6 @@
 package glomers.bench.course;
 
+import static glomers.bench.options.Setting.LATENCY;
 import static glomers.bench.options.Setting.NEMESIS;
 import static glomers.bench.options.Setting.NODE_COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,17 @@ final class ChallengeTest {
       assertThat(runs.stream().anyMatch(run -> !run.get(NEMESIS).orElse(Set.of()).isEmpty()))
           .isEqualTo(challenge.hardest().has(NEMESIS) || challenge.id().matches("3[de]"));
     }
+  }
+
+  @Test
+  void the_first_quick_run_has_at_most_10_ms_of_latency() {
+    assertThat(firstLatency("3d", Settings.NONE)).isEqualTo(10);
+    assertThat(firstLatency("3b", Settings.parse("--latency 100"))).isEqualTo(10);
+    assertThat(firstLatency("3d", Settings.parse("--latency 2"))).isEqualTo(2);
+  }
+
+  private static double firstLatency(String id, Settings given) {
+    return challenge(id).quickRuns(given).getFirst().number(LATENCY);
   }
 
   @Test
