@@ -63,6 +63,18 @@ final class GoCommandsTest {
   }
 
   @Test
+  void a_plan_that_was_recorded_in_lockstep_is_replayed_in_lockstep() {
+    BenchCli bench =
+        BenchCli.run(
+            "test -w unique-ids --simulate --time-limit 1 --node-count 1 --concurrency 4 --rate 300"
+                + " --runs 8 --seed 1 --shrink-seconds 3600 --store %s --bin %s -- append"
+                    .formatted(folder, EXPERIMENTS));
+    String plan = find("reproduce .*--plan (\\S+)", bench.out());
+    assertThat(BenchCli.run("test --no-store --bin " + EXPERIMENTS + " --plan " + plan).out())
+        .contains("duplicate-id");
+  }
+
+  @Test
   void synced_data_survives_a_kill_and_unsynced_data_may_be_lost() {
     String search =
         "swarm -w lin-kv --no-store --no-shrink --mode deep --seed 1 --seed-time 3600 --bin "

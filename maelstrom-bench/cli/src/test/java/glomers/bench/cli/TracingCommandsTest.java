@@ -65,6 +65,17 @@ final class TracingCommandsTest {
 
   @Tag("thorough")
   @Test
+  void the_option_that_keeps_files_reaches_the_nodes() throws Exception {
+    String kills =
+        TEST
+            + "--no-store --no-shrink --node-count 1 --concurrency 20 --time-limit 4 --rate 10 --runs 3 --nemesis-interval 0.5 --nemesis kill";
+    assertThat(run(kills + ",disk --keep-files ", "threads.c", "synced").out())
+        .contains("3 of 3 seeds valid");
+    assertThat(run(kills + " ", "threads.c", "synced").out()).contains("duplicate-id");
+  }
+
+  @Tag("thorough")
+  @Test
   void a_search_kills_raft_nodes_that_sync_files_and_finds_no_bug_in_a_correct_raft()
       throws Exception {
     BenchCli bench =
