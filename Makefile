@@ -337,7 +337,7 @@ maelstrom:
 	tar --extract --bzip2 --file target/maelstrom.tar.bz2
 
 clean:
-	rm -rf target */target
+	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target
 
 .DEFAULT:
 	@echo "There is no target '$@'. Run make without arguments to list the targets." >&2; exit 2
