@@ -1,13 +1,11 @@
 package glomers.bench.play;
 
-import org.junit.jupiter.api.Test;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.explain.Advice;
-import glomers.bench.page.Template;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,8 +17,6 @@ final class LessonsTest {
         .contains("list", "raft")
         .allMatch(step -> step.matches("[a-z-]+"));
   }
-
-
 
   @ParameterizedTest
   @EnumSource
