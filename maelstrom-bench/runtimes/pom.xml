@@ -12,7 +12,12 @@
 
   <artifactId>maelstrom-runtimes</artifactId>
   <name>Maelstrom runtimes</name>
-  <description>Runs nodes in other languages on virtual time: Linux executables, WebAssembly, Python and JavaScript.</description>
+  <description>Runs nodes in other languages on virtual time: Linux executables, WebAssembly, Go, Python and JavaScript.</description>
+
+  <properties>
+    <!-- Many tests wait for a compiler or a node. -->
+    <tests.perCore>3</tests.perCore>
+  </properties>
 
   <dependencies>
     <dependency>

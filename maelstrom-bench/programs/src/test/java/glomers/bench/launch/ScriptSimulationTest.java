@@ -1,5 +1,7 @@
 package glomers.bench.launch;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -149,11 +151,13 @@ final class ScriptSimulationTest {
   @Tag("thorough")
   @Test
   void a_typescript_node_is_reproducible_from_the_seed() {
-    TestPrograms.assumeInstalled("tsx");
+    TestPrograms.assumeInstalled("node");
     Path node = Path.of("src/test/resources/glomers/bench/launch/gossip_typed.ts");
     String options =
         "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
-    TestResult.ofSeeds(1, NamedPrograms.simulated(node), options).assertValid();
+    TestResult result = TestResult.ofSeeds(1, NamedPrograms.simulated(node), options);
+assumeFalse(result.text().contains("TypeScript needs"), "TypeScript needs Node.js 22.18 or tsx");
+result.assertValid();
   }
 
   @Tag("thorough")

@@ -1,5 +1,8 @@
 package glomers.bench.lockstep;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the simulation of unmodified Python and JavaScript nodes. */
+@Execution(ExecutionMode.CONCURRENT) // several tests wait for a node to be stopped
 final class LockstepProgramTest {
 
   @TempDir Path folder;
