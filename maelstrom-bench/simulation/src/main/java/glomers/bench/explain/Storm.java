@@ -188,7 +188,7 @@ final class Storm {
         new StringBuilder(
             format(
                 "Message storm of %s: %s",
-                count(countOfType(first.type(), run), first.type() + " message"), first.asSent()));
+                size(countOfType(first.type(), run), first.type(), run), first.asSent()));
     List<Message> shown = lap.subList(0, Math.min(lap.size() - 1, MAX_SHOWN_LAP));
     for (Message next : shown.subList(1, shown.size())) {
       sentence.append(
@@ -212,6 +212,11 @@ final class Storm {
     shown.stream().map(Message::event).forEach(events::add);
     events.add(lap.getLast().event("the loop begins again"));
     return new Explanation(Topic.STORM, sentence.toString(), events);
+  }
+
+  /** Describes the size of a storm, of which a full journal has recorded only the beginning. */
+  private static String size(long recorded, String type, RecordedRun run) {
+    return (run.isComplete() ? "" : "at least ") + count(recorded, type + " message");
   }
 
   private static long countOfType(String type, RecordedRun run) {
@@ -260,7 +265,7 @@ final class Storm {
             .sorted()
             .toList();
     String sentence =
-        format("Message storm of %s: %s", count(ofType, first.type() + " message"), first.asSent())
+        format("Message storm of %s: %s", size(ofType, first.type(), run), first.asSent())
             + (copies.size() == 1
                 ? "."
                 : format(", and %s.", count(copies.size() - 1, "more time")))

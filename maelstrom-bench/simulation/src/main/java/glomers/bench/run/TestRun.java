@@ -48,6 +48,10 @@ public final class TestRun {
   final Decisions decisions;
   final EventLoop loop;
   final Network network;
+
+/** Null until the clients begin. */
+WorkBudget budget;
+
   final Workload workload;
   final Nemesis nemesis;
   private final boolean isRecorded;
@@ -201,7 +205,8 @@ public final class TestRun {
     phase = "";
     startNanos = loop.nowNanos();
     observer.began(startNanos);
-    network.observe(new WorkBudget(this));
+    budget = new WorkBudget(this);
+network.observe(budget);
     clients.start();
     test.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), this::startRandomFaults);
     options

@@ -33,6 +33,9 @@ import java.util.function.ToLongFunction;
  * <p>A loop among a few nodes can be slower than the gossip of a correct cluster. Messages at the
  * end of a long chain of reactions are therefore also charged to a second, smaller account. A chain
  * of requests to a service that ends in a reply to a client was no loop, and clears both accounts.
+ *
+ * <p>The free rate of a large cluster is high enough to hide nodes that resend every value forever.
+ * Such {@link Resends} are charged to a third account.
  */
 final class WorkBudget implements Network.Observer {
 
@@ -45,6 +48,7 @@ final class WorkBudget implements Network.Observer {
   private static final int MAX_NODES_WITH_SHARE = 10;
   private static final int FREE_PER_LINK_SECOND = 40;
   private static final int CHAINED_FREE_PER_SECOND = 1_000;
+private static final int RESENT_FREE_PER_SECOND = 4_000;
 
   /**
    * Each request may cause this many messages, and one on every link in use. About half of the
@@ -105,6 +109,8 @@ final class WorkBudget implements Network.Observer {
   private final Map<String, ServerNode> nodes;
   private final Account all;
   private final Account chained;
+private final Account resent = new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, RESENT_FREE_PER_SECOND);
+private final Resends resends = new Resends();
   private final Set<Decisions.Subject> links = Collections.newSetFromMap(new IdentityHashMap<>());
   private final byte[] chainByMessage = new byte[RECENT_MESSAGES];
 
@@ -154,7 +160,8 @@ final class WorkBudget implements Network.Observer {
         servedByService.add(packet.dest());
       } else {
         servedByService.remove(packet.dest());
-      }
+chargeIfResent(packet);
+}
     } else if (fate == Fate.PENDING && Packet.isClient(packet.src())) {
       chainByMessage[slot] = 0;
       earn(size);
@@ -198,6 +205,11 @@ final class WorkBudget implements Network.Observer {
     }
   }
 
+  /** Adds the budget for requests after the main phase, once, however often they are retried. */
+  void allowFor(int laterRequests) {
+    requests += laterRequests;
+  }
+
   private void charge(int size, boolean isChained) {
     long nanos = run.elapsedNanos();
     messages++;
@@ -212,8 +224,21 @@ final class WorkBudget implements Network.Observer {
     }
     if (growsExponentially()) {
       abort(RunRecord.Runaway.GROWTH, "the messages between nodes grew exponentially");
-    } else if (run.test.isSimulated()) {
-      // Processes go on, because contention for the processors limits their rate of messages.
+    } else {
+      abortStorm();
+    }
+  }
+
+  private void chargeIfResent(Packet packet) {
+    boolean isCandidate = nodes.size() > MAX_NODES_WITH_SHARE && nodes.containsKey(packet.src()) && nodes.containsKey(packet.dest()) && packet.copy() == 0;
+    if (isCandidate && resends.isResent(packet) && resent.charge(1, run.elapsedNanos(), requests)) {
+      abortStorm();
+    }
+  }
+
+  /** Processes go on, because contention for the processors limits their rate of messages. */
+  private void abortStorm() {
+    if (run.test.isSimulated()) {
       abort(RunRecord.Runaway.STORM, "the nodes exceeded the simulation's budget of work");
     }
   }

@@ -130,6 +130,48 @@ final class WorkBudgetTest {
     node.ask(peer, _ -> sync(node, peer), "sync");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, UNKNOWN", "false, VALID"})
+  void a_large_cluster_may_repeat_its_latest_message_but_not_every_value(boolean rotates, Validity expected) {
+    Consumer<SmallNode> resends =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          node.on("value", _ -> {});
+          int[] round = {0};
+          node.every(
+              10,
+              () -> {
+                int value = rotates ? round[0]++ % 10 : 0;
+                node.others.forEach(peer -> node.ask(peer, _ -> {}, "value", "value", value));
+              });
+        };
+
+    SeedTest test = test("echo", 12, "--time-limit 1 --rate 2", resends);
+
+    assertThat(Runs.outcome(test).validity()).isEqualTo(expected);
+  }
+
+  @Test
+  void recovery_probes_may_be_flooded_like_any_other_value() {
+    Consumer<SmallNode> floods =
+        node -> {
+          Set<JsonNode> values = new LinkedHashSet<>();
+          node.on("read", read -> read.reply("messages", values));
+          node.on(
+              "broadcast",
+              request -> {
+                if (values.add(request.get("message"))) {
+                  node.others.forEach(peer -> node.ask(peer, _ -> {}, "broadcast", "message", request.get("message")));
+                }
+                request.reply();
+              });
+        };
+
+    SeedTest test = test("broadcast", 17, "--time-limit 1 --rate 1 --latency 10 --recovery-deadline 5", floods);
+
+    assertThat(test.run(RunObserver.NONE).isRunaway()).isFalse();
+  }
+
   @Test
   void periodic_gossip_is_no_loop() {
     int nodes = 5;
