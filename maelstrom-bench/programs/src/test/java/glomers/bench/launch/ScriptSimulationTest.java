@@ -1,9 +1,8 @@
 package glomers.bench.launch;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import glomers.bench.fixture.TestResult;
 import glomers.bench.linux.PreemptionPolicy;
@@ -156,8 +155,9 @@ final class ScriptSimulationTest {
     String options =
         "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
     TestResult result = TestResult.ofSeeds(1, NamedPrograms.simulated(node), options);
-assumeFalse(result.text().contains("TypeScript needs"), "TypeScript needs Node.js 22.18 or tsx");
-result.assertValid();
+    assumeFalse(
+        result.text().contains("TypeScript needs"), "TypeScript needs Node.js 22.18 or tsx");
+    result.assertValid();
   }
 
   @Tag("thorough")

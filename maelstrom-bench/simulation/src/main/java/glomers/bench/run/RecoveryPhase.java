@@ -165,7 +165,7 @@ final class RecoveryPhase {
     for (int node = 0; node < nodes; node++) {
       Queue<Invocation> pending = new ArrayDeque<>(finalReads);
       pending.addAll(run.workload.recoveryProbes(unused + node));
-run.budget.allowFor(pending.size());
+      run.budget.allowFor(pending.size());
       Runnable onEnd =
           () -> {
             if (running.decrementAndGet() == 0) {

@@ -1,15 +1,14 @@
 package glomers.bench.run;
 
-import java.util.HashSet;
-import java.util.ArrayDeque;
+import glomers.bench.engine.Decisions;
 import glomers.bench.network.Packet;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.Map;
-
-import glomers.bench.engine.Decisions;
+import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Recognizes messages that their receiver has already received, apart from their {@code msg_id}.

@@ -49,8 +49,8 @@ public final class TestRun {
   final EventLoop loop;
   final Network network;
 
-/** Null until the clients begin. */
-WorkBudget budget;
+  /** Null until the clients begin. */
+  WorkBudget budget;
 
   final Workload workload;
   final Nemesis nemesis;
@@ -206,7 +206,7 @@ WorkBudget budget;
     startNanos = loop.nowNanos();
     observer.began(startNanos);
     budget = new WorkBudget(this);
-network.observe(budget);
+    network.observe(budget);
     clients.start();
     test.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), this::startRandomFaults);
     options

@@ -48,7 +48,7 @@ final class WorkBudget implements Network.Observer {
   private static final int MAX_NODES_WITH_SHARE = 10;
   private static final int FREE_PER_LINK_SECOND = 40;
   private static final int CHAINED_FREE_PER_SECOND = 1_000;
-private static final int RESENT_FREE_PER_SECOND = 4_000;
+  private static final int RESENT_FREE_PER_SECOND = 4_000;
 
   /**
    * Each request may cause this many messages, and one on every link in use. About half of the
@@ -109,8 +109,9 @@ private static final int RESENT_FREE_PER_SECOND = 4_000;
   private final Map<String, ServerNode> nodes;
   private final Account all;
   private final Account chained;
-private final Account resent = new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, RESENT_FREE_PER_SECOND);
-private final Resends resends = new Resends();
+  private final Account resent =
+      new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, RESENT_FREE_PER_SECOND);
+  private final Resends resends = new Resends();
   private final Set<Decisions.Subject> links = Collections.newSetFromMap(new IdentityHashMap<>());
   private final byte[] chainByMessage = new byte[RECENT_MESSAGES];
 
@@ -160,8 +161,8 @@ private final Resends resends = new Resends();
         servedByService.add(packet.dest());
       } else {
         servedByService.remove(packet.dest());
-chargeIfResent(packet);
-}
+        chargeIfResent(packet);
+      }
     } else if (fate == Fate.PENDING && Packet.isClient(packet.src())) {
       chainByMessage[slot] = 0;
       earn(size);
@@ -230,7 +231,11 @@ chargeIfResent(packet);
   }
 
   private void chargeIfResent(Packet packet) {
-    boolean isCandidate = nodes.size() > MAX_NODES_WITH_SHARE && nodes.containsKey(packet.src()) && nodes.containsKey(packet.dest()) && packet.copy() == 0;
+    boolean isCandidate =
+        nodes.size() > MAX_NODES_WITH_SHARE
+            && nodes.containsKey(packet.src())
+            && nodes.containsKey(packet.dest())
+            && packet.copy() == 0;
     if (isCandidate && resends.isResent(packet) && resent.charge(1, run.elapsedNanos(), requests)) {
       abortStorm();
     }

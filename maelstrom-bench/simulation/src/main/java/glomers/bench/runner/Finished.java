@@ -78,6 +78,18 @@ public record Finished(
         : this;
   }
 
+  /**
+   * Returns this run without a verdict if its nodes may have failed for lack of processor time.
+   * Call it for a program that is known to need more than this machine has.
+   */
+  Finished excusingOwnLoad() {
+    return outcome.validity().isFailure() && mayBeDueToBusyMachine()
+        ? undecided(
+            "the nodes need more processor time than this machine has, and requests were slow or failed. Add --simulate for a verdict, which takes longer. The run showed: "
+                + outcome.reason())
+        : this;
+  }
+
   private Finished undecided(String reason) {
     long seed = outcome.seed();
     return new Finished(

@@ -71,6 +71,7 @@ public final class Runner {
 
   private List<Series> all = List.of();
   private Optional<ProgramSource> processes = Optional.empty();
+  private boolean isTooSlowToSimulate;
   private boolean isOneAtATime;
   private boolean isStopped;
 
@@ -155,7 +156,7 @@ public final class Runner {
           if (fallsBackAfter(run) || slowsDownAfter(run)) {
             break;
           }
-          add(run.excusingBusyMachine());
+          add((isTooSlowToSimulate ? run.excusingOwnLoad() : run).excusingBusyMachine());
         }
       } catch (Guest.Unsupported e) {
         processes = Optional.of(policy.fallback().orElseThrow(() -> e).afterRefusal(e));
@@ -289,6 +290,7 @@ public final class Runner {
             ? "Simulating a program that polls a key-value service without a pause is slower than running it"
             : "Simulating this program is slower than running it";
     processes = Optional.of(policy.fallback().get().processes(reason));
+    isTooSlowToSimulate = !isPolling;
     isOneAtATime = true; // one cluster of these nodes already uses all cores
     return true;
   }

@@ -132,7 +132,8 @@ final class WorkBudgetTest {
 
   @ParameterizedTest
   @CsvSource({"true, UNKNOWN", "false, VALID"})
-  void a_large_cluster_may_repeat_its_latest_message_but_not_every_value(boolean rotates, Validity expected) {
+  void a_large_cluster_may_repeat_its_latest_message_but_not_every_value(
+      boolean rotates, Validity expected) {
     Consumer<SmallNode> resends =
         node -> {
           node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
@@ -161,13 +162,15 @@ final class WorkBudgetTest {
               "broadcast",
               request -> {
                 if (values.add(request.get("message"))) {
-                  node.others.forEach(peer -> node.ask(peer, _ -> {}, "broadcast", "message", request.get("message")));
+                  node.others.forEach(peer ->
+                      node.ask(peer, _ -> {}, "broadcast", "message", request.get("message")));
                 }
                 request.reply();
               });
         };
 
-    SeedTest test = test("broadcast", 17, "--time-limit 1 --rate 1 --latency 10 --recovery-deadline 5", floods);
+    SeedTest test =
+        test("broadcast", 17, "--time-limit 1 --rate 1 --latency 10 --recovery-deadline 5", floods);
 
     assertThat(test.run(RunObserver.NONE).isRunaway()).isFalse();
   }

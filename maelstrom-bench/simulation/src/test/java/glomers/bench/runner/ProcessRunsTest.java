@@ -149,13 +149,40 @@ final class ProcessRunsTest {
 
   @Test
   void a_simulation_that_takes_too_much_processor_time_is_replaced_by_processes() {
-    ProgramSource neverIdle = SmallNode.program(node -> node.every(1, () -> {}));
+    Result result =
+        fallBack(
+            ECHO.with("--time-limit 100000000 --rate 0.000001"),
+            new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
+
+    assertThat(notes).containsExactly("Simulating this program is slower than running it");
+    assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
+    assertThat(result.validity()).isEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void a_program_that_is_too_slow_to_simulate_gets_no_verdict_from_its_overloaded_processes() {
+    Result result =
+        fallBack(
+            PARTITIONED.with("--recovery 100000000"),
+            new ImitatedProcesses(flooding(600), BUSY, false));
+
+    assertThat(result.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(result.failures().getFirst().outcome().reason()).contains("--simulate", "lost");
+  }
+
+  /** Simulates nodes that never finish, so that the runner falls back to the given processes. */
+  private Result fallBack(TestOptions options, ProgramSource processes) {
+    ProgramSource neverIdle =
+        SmallNode.program(node -> {
+          node.on("topology", SmallNode.Incoming::reply);
+          node.every(1, () -> {});
+        });
     var fallback =
         new Policy.Fallback() {
           @Override
           public ProgramSource processes(String reason) {
             notes.add(reason);
-            return new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false);
+            return processes;
           }
 
           @Override
@@ -163,14 +190,8 @@ final class ProcessRunsTest {
             return 0;
           }
         };
-    var endless =
-        new SeedTest(ECHO.with("--time-limit 100000000 --rate 0.000001"), neverIdle, List.of());
-
-    Result result = run(endless, Policy.CHECK.fallingBackTo(fallback), Limits.NONE);
-
-    assertThat(notes).containsExactly("Simulating this program is slower than running it");
-    assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
-    assertThat(result.validity()).isEqualTo(Validity.VALID);
+    var endless = new SeedTest(options, neverIdle, List.of());
+    return run(endless, Policy.CHECK.fallingBackTo(fallback), Limits.NONE);
   }
 
   private static void poll(SmallNode node) {
