@@ -25,7 +25,6 @@ record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOpt
   private static final String WRAPPERS = "(ba|da|z|k|fi)?sh|env|uv|npx|poetry|pipenv";
 
   ProgramSource load() throws IOException {
-
     try {
       if (node.traces()) {
         return traced();

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +46,8 @@ final class GoLockstepBuild {
     this.name = name;
     this.program = program;
     this.builder = builder;
-    List<String> query = List.of("go", "env", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS");
-    String[] values = (program.runGo(builder, query, Map.of()) + "\n\n\n").split("\n", -1);
+    String lines = program.goEnv(builder, "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS");
+    String[] values = (lines + "\n\n\n").split("\n", -1);
     version = values[0];
     installedRoot = Path.of(values[1]);
     moduleCache = Path.of(values[2]);
@@ -70,8 +69,7 @@ final class GoLockstepBuild {
       Path root = overlayableRoot(folder);
       List<String> options =
           List.of("-tags", tags(), "-overlay", writeOverlay(overlay, root, folder).toString());
-      program.runGo(
-          builder, goBuild(root, executable, options, program.targets()), variables(root));
+      program.runGo(builder, goBuild(root, executable, options), variables(root));
       // A later build must not replace the executable while its nodes run.
       Path copy =
           Files.copy(executable, TemporaryFolder.create().resolve(executable.getFileName()));
@@ -115,9 +113,7 @@ final class GoLockstepBuild {
    * not enough, because some libraries then compile to a stub that fails at run time.
    */
   private void requireNoCgo() {
-    List<String> command =
-        new ArrayList<>(List.of("go", "list", "-e", "-deps", "-f", CGO_PACKAGES));
-    command.addAll(program.targets());
+    List<String> command = List.of("go", "list", "-e", "-deps", "-f", CGO_PACKAGES);
     Optional<String> user = program.runGo(builder, command, Map.of()).strip().lines().findFirst();
     if (user.isPresent()) {
       throw refusal("the package " + user.get() + " uses cgo");
@@ -167,19 +163,19 @@ final class GoLockstepBuild {
       Map<String, String> variables = variables(root);
       // The settings of the user's module do not apply to this program.
       variables.putAll(Map.of("GO111MODULE", "off", "GOFLAGS", "-buildvcs=false"));
-      List<String> command = goBuild(root, draft, List.of(), List.of("supervisor.go"));
+      List<String> command = goBuild(root, draft, List.of("supervisor.go"));
       builder.run(folder, command, variables, GoProgram.INSTALLATION);
       draft.toFile().renameTo(executable.toFile());
     }
     return executable;
   }
 
-  private List<String> goBuild(Path root, Path output, List<String> options, List<String> targets) {
+  private List<String> goBuild(Path root, Path output, List<String> arguments) {
     String go = root.equals(installedRoot) ? "go" : root.resolve("bin/go").toString();
     // The overlay tells the program's own files from libraries by their absolute paths.
     List<String> start =
         List.of(go, "build", "-buildvcs=false", "-trimpath=false", "-o", output.toString());
-    return Stream.of(start, options, targets).flatMap(List::stream).toList();
+    return Stream.concat(start.stream(), arguments.stream()).toList();
   }
 
   private Map<String, String> variables(Path root) {

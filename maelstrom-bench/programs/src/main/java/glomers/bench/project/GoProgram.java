@@ -1,5 +1,7 @@
 package glomers.bench.project;
 
+import static java.util.function.Predicate.not;
+
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.node.Guest;
 import java.nio.file.Files;
@@ -8,20 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A Go main package, or one of several files with a {@code main} function in the same directory.
  *
  * @param path the package's directory, or the file with the {@code main} function
+ * @param librarySources its sources, and the files of the repository's packages that it imports
  * @param isExcludedFromBuild whether {@code go list} ignores the file because of a build constraint
  */
-record GoProgram(Path path, List<Path> sources, boolean isExcludedFromBuild) implements Program {
+record GoProgram(
+    Path path, List<Path> sources, List<Path> librarySources, boolean isExcludedFromBuild)
+    implements Program {
 
-  private static final Pattern MAIN_PACKAGE = Pattern.compile("(?m)^\\uFEFF?package main\\b");
+  // Go reports neither the functions of a file nor the constraint that excludes it.
   private static final Pattern MAIN_FUNCTION = Pattern.compile("(?m)^func main\\s*\\(");
   private static final Pattern CONSTRAINT = Pattern.compile("(?m)^//(?:go:build| \\+build) (.*)");
   private static final Pattern PLATFORM =
@@ -31,61 +34,65 @@ record GoProgram(Path path, List<Path> sources, boolean isExcludedFromBuild) imp
 
   /** Finds the Go programs among the given files. */
   static List<Program> findAll(List<Path> files, Builder builder) {
-    Map<Path, List<Path>> packages =
-        files.stream()
-            .filter(file -> isSource(file) && contains(file, MAIN_PACKAGE))
-            .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()));
-    List<Program> programs = new ArrayList<>();
-    packages.forEach(
-        (directory, sources) -> programs.addAll(inDirectory(directory, sources, builder)));
-    return programs;
+    List<Path> sources = files.stream().filter(GoProgram::isSource).toList();
+    List<Path> mains =
+        sources.stream().filter(it -> MAIN_FUNCTION.matcher(SourceTree.text(it)).find()).toList();
+    if (mains.isEmpty()) {
+      return List.of();
+    }
+    // A program may import packages from anywhere in its module.
+    Stream<Path> inModules =
+        mains.stream()
+            .flatMap(main -> GoPackage.moduleOf(main.getParent()).stream())
+            .distinct()
+            .flatMap(module -> SourceTree.filesIfFew(module).stream())
+            .filter(GoProgram::isSource);
+    List<GoPackage> packages =
+        GoPackage.list(Stream.concat(sources.stream(), inModules).toList(), builder);
+    List<GoPackage> libraries = packages.stream().filter(GoPackage::isLibrary).toList();
+    return packages.stream()
+        .flatMap(it -> inPackage(it, mains, libraries, builder).stream())
+        .toList();
   }
 
   /**
    * Returns the package itself if Go builds exactly one of its {@code main} functions. Every other
    * {@code main} is a program of its own, unless it is meant for another platform.
    */
-  private static List<Program> inDirectory(Path directory, List<Path> sources, Builder builder) {
-    List<Path> mains = sources.stream().filter(file -> contains(file, MAIN_FUNCTION)).toList();
-    boolean isPlain = mains.size() < 2 && sources.stream().allMatch(it -> constraint(it).isEmpty());
-    List<Path> built = isPlain ? sources : builtByDefault(directory, sources, builder);
-    boolean isPackage = mains.stream().filter(built::contains).count() == 1;
+  private static List<Program> inPackage(
+      GoPackage own, List<Path> mains, List<GoPackage> libraries, Builder builder) {
+    List<Path> built = own.isLibrary() ? List.of() : own.built();
+    boolean isOneProgram = built.stream().filter(mains::contains).count() == 1;
     List<Program> programs = new ArrayList<>();
     for (Path main : mains) {
-      String constraint = constraint(main);
-      if (built.contains(main) && isPackage) {
-        programs.add(new GoProgram(directory, built, false));
-      } else if (built.contains(main)
-          || !constraint.isEmpty() && !PLATFORM.matcher(constraint).find()) {
-        Stream<Path> helpers =
-            sources.stream()
-                .filter(file -> !mains.contains(file))
-                .filter(file ->
-                    built.contains(file)
-                        || constraint(file).equals(constraint) && !constraint.isEmpty());
-        programs.add(
-            new GoProgram(
-                main, Stream.concat(Stream.of(main), helpers).toList(), !built.contains(main)));
+      boolean isBuilt = built.contains(main);
+      if (isBuilt && isOneProgram) {
+        List<Path> imported = own.filesReachedBy(own.imports(), libraries);
+        programs.add(new GoProgram(own.directory(), built, concat(built, imported), false));
+      } else if (isBuilt || own.ignored().contains(main) && hasOwnTag(main)) {
+        List<Path> sameTag =
+            own.ignored().stream()
+                .filter(file -> !isBuilt && constraint(file).equals(constraint(main)))
+                .toList();
+        List<Path> helpers = concat(built, sameTag).stream().filter(not(mains::contains)).toList();
+        List<Path> sources = concat(List.of(main), helpers);
+        List<Path> imported =
+            libraries.isEmpty()
+                ? List.of()
+                : own.filesReachedBy(own.importsOf(sources, builder), libraries);
+        programs.add(new GoProgram(main, sources, concat(sources, imported), !isBuilt));
       }
     }
     return programs;
   }
 
-  /** Asks Go which files satisfy their build constraints on this machine. */
-  private static List<Path> builtByDefault(Path directory, List<Path> sources, Builder builder) {
-    List<String> command =
-        List.of("go", "list", "-e", "-find", "-f", "{{join .IgnoredGoFiles \"\\n\"}}", ".");
-    try {
-      // Without modules, Go needs neither a go.mod nor the network.
-      List<String> ignored =
-          builder
-              .run(directory, command, Map.of("GO111MODULE", "off"), INSTALLATION)
-              .lines()
-              .toList();
-      return sources.stream().filter(it -> !ignored.contains(it.getFileName().toString())).toList();
-    } catch (ProjectException e) {
-      return sources; // building the program reports the problem
-    }
+  private static List<Path> concat(List<Path> first, List<Path> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  /** Returns whether a file needs a build tag that does not name a platform. */
+  private static boolean hasOwnTag(Path file) {
+    return !constraint(file).isEmpty() && !PLATFORM.matcher(constraint(file)).find();
   }
 
   private static String constraint(Path file) {
@@ -101,65 +108,24 @@ record GoProgram(Path path, List<Path> sources, boolean isExcludedFromBuild) imp
   static GoProgram at(Path path, Builder builder) {
     Path directory = Files.isDirectory(path) ? path : path.getParent();
     List<Path> files = SourceTree.entries(directory).stream().filter(GoProgram::isSource).toList();
-    boolean isPackage = Files.isDirectory(path) || module(directory).isPresent();
-    return findAll(files, builder).stream()
-        .filter(program -> program.path().equals(path))
+    List<Program> found = findAll(files, builder);
+    boolean isPackage = Files.isDirectory(path) || GoPackage.moduleOf(directory).isPresent();
+    Path wanted = isPackage ? directory : path;
+    List<Path> sources = isPackage ? files : List.of(path);
+    return Stream.of(path, wanted)
+        .flatMap(name -> found.stream().filter(program -> program.path().equals(name)))
         .map(GoProgram.class::cast)
         .findFirst()
-        .orElse(
-            isPackage
-                ? new GoProgram(directory, files, false)
-                : new GoProgram(path, List.of(path), false));
+        .orElse(new GoProgram(wanted, sources, sources, false));
   }
 
   static boolean isSource(Path file) {
     return file.toString().endsWith(".go") && !file.toString().endsWith("_test.go");
   }
 
-  private static boolean contains(Path file, Pattern pattern) {
-    return pattern.matcher(SourceTree.text(file)).find();
-  }
-
   @Override
   public String kind() {
     return "Go";
-  }
-
-  /** Returns the files of the module's packages that this program imports, directly or not. */
-  @Override
-  public List<Path> librarySources() {
-    return module()
-        .map(module -> {
-          List<Path> files = SourceTree.files(module).stream().filter(GoProgram::isSource).toList();
-          return Imports.reached(
-              sources,
-              importer -> {
-                String text = SourceTree.text(importer);
-                return files.stream()
-                    .filter(file -> text.contains(importSuffix(module, file.getParent())))
-                    .toList();
-              });
-        })
-        .orElse(sources);
-  }
-
-  /** Returns the suffix of a package's import path, including the closing quote. */
-  private static String importSuffix(Path module, Path directory) {
-    return "/"
-        + (directory.equals(module) ? module.getFileName() : module.relativize(directory))
-        + '"';
-  }
-
-  private Path directory() {
-    return sources.getFirst().getParent();
-  }
-
-  private Optional<Path> module() {
-    return module(directory());
-  }
-
-  private static Optional<Path> module(Path directory) {
-    return SourceTree.nearestFile(directory, List.of("go.mod")).map(Path::getParent);
   }
 
   @Override
@@ -200,26 +166,29 @@ record GoProgram(Path path, List<Path> sources, boolean isExcludedFromBuild) imp
   }
 
   private Path compile(Builder builder, Path executable, Map<String, String> environment) {
-    List<String> command =
-        new ArrayList<>(List.of("go", "build", "-buildvcs=false", "-o", executable.toString()));
-    command.addAll(targets());
-    runGo(builder, command, environment);
+    runGo(
+        builder,
+        List.of("go", "build", "-buildvcs=false", "-o", executable.toString()),
+        environment);
     return executable;
   }
 
-  /** Returns the arguments that name this program in a command of {@link #runGo}. */
-  List<String> targets() {
-    // Outside a module, Go needs the names of the files.
-    List<Path> targets = module().isPresent() && path.equals(directory()) ? List.of(path) : sources;
-    return targets.stream().map(target -> "./" + root().relativize(target)).toList();
-  }
-
-  /** Runs a command in the program's module, and returns its output. */
+  /** Runs a command of Go on this program, in the program's module, and returns its output. */
   String runGo(Builder builder, List<String> command, Map<String, String> environment) {
-    return builder.run(root(), command, environment, INSTALLATION);
+    Path directory = sources.getFirst().getParent();
+    Optional<Path> module = GoPackage.moduleOf(directory);
+    Path root = module.orElse(directory);
+    // Outside a module, Go needs the names of the files.
+    List<Path> targets = module.isPresent() && path.equals(directory) ? List.of(path) : sources;
+    List<String> words = new ArrayList<>(command);
+    targets.forEach(target -> words.add("./" + root.relativize(target)));
+    return builder.run(root, words, environment, INSTALLATION);
   }
 
-  private Path root() {
-    return module().orElse(directory());
+  /** Returns the values that some of Go's variables have in the program's module, one per line. */
+  String goEnv(Builder builder, String... variables) {
+    List<String> command = new ArrayList<>(List.of("go", "env"));
+    command.addAll(List.of(variables));
+    return builder.run(sources.getFirst().getParent(), command, Map.of(), INSTALLATION);
   }
 }
