@@ -33,7 +33,7 @@ enum JvmBuildTool {
           root, command, Map.of("JAVA_HOME", javaHome.toString()), "https://maven.apache.org");
       String dependencies = SourceTree.text(module.resolve(CLASS_PATH_FILE)).strip();
       String classPath = module.resolve("target/classes") + File.pathSeparator + dependencies;
-      return Result.of(javaHome, classPath, List.of(), root);
+      return Result.of(javaHome, classPath, List.of(), root, configuration);
     }
   },
 
@@ -62,7 +62,11 @@ enum JvmBuildTool {
       builder.run(root, command, environment, "https://gradle.org/install");
       List<String> lines = SourceTree.text(report).lines().toList();
       return Result.of(
-          Path.of(lines.getFirst()), lines.get(1), lines.subList(2, lines.size()), root);
+          Path.of(lines.getFirst()),
+          lines.get(1),
+          lines.subList(2, lines.size()),
+          root,
+          configuration);
     }
   };
 
@@ -70,6 +74,8 @@ enum JvmBuildTool {
       "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 
   private static final String CLASS_PATH_FILE = "target/maelstrom-bench.classpath";
+
+  private static final String ENABLE_PREVIEW = "--enable-preview";
 
   private static final List<String> GRADLE_BUILDS = List.of("build.gradle", "build.gradle.kts");
   private static final List<String> GRADLE_SETTINGS =
@@ -86,11 +92,16 @@ enum JvmBuildTool {
   /** What a JVM needs to run a compiled module. */
   record Result(Path javaHome, List<Path> classPath, List<String> jvmOptions) {
 
-    private static Result of(Path javaHome, String classPath, List<String> options, Path root) {
+    private static Result of(
+        Path javaHome, String classPath, List<String> options, Path root, String configuration) {
       List<Path> entries = Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
       List<String> jvmOptions = new ArrayList<>(options);
-      if (entries.stream().filter(it -> it.startsWith(root)).anyMatch(Jars::usesPreviewFeatures)) {
-        jvmOptions.add("--enable-preview");
+      // Only javac marks its classes, so Kotlin, Scala and libraries depend on the build file.
+      if (configuration.contains(ENABLE_PREVIEW)
+          || entries.stream()
+              .filter(it -> it.startsWith(root))
+              .anyMatch(Jars::usesPreviewFeatures)) {
+        jvmOptions.add(ENABLE_PREVIEW);
       }
       return new Result(javaHome, entries, jvmOptions);
     }
