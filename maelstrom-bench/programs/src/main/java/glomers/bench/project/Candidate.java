@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A program, with the evidence about which challenges it solves.
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  * @param label the challenges that the program's name refers to
  * @param handled the topics whose replies its source code mentions
  * @param received the topics whose requests its own source code mentions
+ * @param speaksProtocol whether the source code shows that it is a node, whatever its name
  * @param isRetired whether its name marks it as superseded
  */
 record Candidate(
@@ -22,6 +24,7 @@ record Candidate(
     Optional<Label> label,
     Set<Topic> handled,
     Set<Topic> received,
+    boolean speaksProtocol,
     boolean isRetired) {
 
   private static final Pattern LIST_APPEND = Pattern.compile("[\"']append[\"']");
@@ -50,18 +53,22 @@ record Candidate(
   /** Collects the evidence for a program with a name such as {@code cmd/3c}. */
   static Candidate of(Program program, String name) {
     boolean isRetired = Label.isRetired(name);
+    boolean isNode =
+        Stream.concat(program.sources().stream(), program.librarySources().stream())
+            .anyMatch(SourceTree::mentionsProtocol);
     if (Label.namesOtherWorkload(name)) {
-      return new Candidate(program, Optional.empty(), Set.of(), Set.of(), isRetired);
+      return new Candidate(program, Optional.empty(), Set.of(), Set.of(), isNode, isRetired);
     }
     String source = lowerCaseText(program.sources());
     Set<Topic> own = topicsIn(source, Topic::isHandledBy);
-    Set<Topic> received = topicsIn(source, Topic::isReceivedBy);
+    // Any tool may contain a word such as "generate".
+    Set<Topic> received = isNode ? topicsIn(source, Topic::isReceivedBy) : Set.of();
     Optional<Label> label = Label.of(name, own);
     if (!own.isEmpty()) {
       // Ignore a name that contradicts the source code, such as "echo" for a broadcast node.
       Optional<Label> confirmed =
           label.filter(it -> own.contains(it.topic()) || received.contains(it.topic()));
-      return new Candidate(program, confirmed, own, received, isRetired);
+      return new Candidate(program, confirmed, own, received, isNode, isRetired);
     }
     // A shared library may define the messages of all topics, so use it only if neither the name
     // nor the program's own source identifies a topic.
@@ -69,7 +76,7 @@ record Candidate(
         label.isPresent()
             ? Set.of()
             : topicsIn(lowerCaseText(program.librarySources()), Topic::isHandledBy);
-    return new Candidate(program, label, shared, received, isRetired);
+    return new Candidate(program, label, shared, received, isNode, isRetired);
   }
 
   private static String lowerCaseText(List<Path> files) {
@@ -84,12 +91,6 @@ record Candidate(
       topics.remove(Topic.TRANSACTIONS);
     }
     return topics;
-  }
-
-  /** Returns whether the source code shows that the program is a node, whatever its name. */
-  boolean speaksProtocol() {
-    return program.sources().stream().anyMatch(SourceTree::mentionsProtocol)
-        || program.librarySources().stream().anyMatch(SourceTree::mentionsProtocol);
   }
 
   /**
@@ -108,7 +109,7 @@ record Candidate(
 
   /** Returns whether the program is a generator or tool that its toolchain does not build. */
   boolean isBuildHelper() {
-    return program.isExcludedFromBuild() && !speaksProtocol();
+    return program.isExcludedFromBuild() && !speaksProtocol;
   }
 
   /** Returns the candidates that their toolchain does not rank below another of them. */

@@ -3,6 +3,7 @@ package glomers.bench.project;
 import static glomers.bench.project.Repository.BROADCAST;
 import static glomers.bench.project.Repository.COUNTER;
 import static glomers.bench.project.Repository.ECHO;
+import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,11 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which program is chosen for a challenge. These tests need no compiler. */
+/** Tests which program is chosen for a challenge. These tests compile nothing. */
 final class ProjectTest {
 
   private Repository repository;
@@ -78,6 +80,7 @@ final class ProjectTest {
 
   @Test
   void the_client_of_a_key_value_service_may_read_its_requests_in_an_imported_file() {
+    assumeInstalled("go");
     repository.write(
         "node/main.go",
         "package main\nimport \"solutions/internal/request\"\nfunc main() { send(\"cas\") }");
@@ -88,6 +91,7 @@ final class ProjectTest {
 
   @Test
   void a_program_with_a_generic_name_is_matched_by_the_messages_in_its_source_and_imports() {
+    assumeInstalled("go");
     repository.write(
         "cmd/node/main.go", "package main\nimport \"solutions/internal/server\"\nfunc main() {}");
     repository.write("internal/server/server.go", "package server\nconst types = " + BROADCAST);
@@ -147,12 +151,43 @@ final class ProjectTest {
   @Test
   void a_wrong_reply_type_does_not_hide_a_program() {
     repository.goMain("first/main.go", ECHO);
-    repository.goMain("second/main.go", "\"add\", \"delta\", \"read_ok\"");
+    repository.goMain("second/main.go", "\"add\", \"delta\", \"read_ok\", \"in_reply_to\"");
     repository.goMain("third/main.go", BROADCAST + ", seen.add(delta)");
     assertThat(repository.find("4")).containsExactly("./second");
 
     repository.goMain("fourth/main.go", COUNTER);
     assertThat(repository.find("4")).containsExactly("./fourth");
+  }
+
+  @Test
+  void a_word_in_a_tool_or_an_internal_message_is_not_taken_for_a_request() {
+    repository.goMain("tool/main.go", "\"generate\"");
+    repository.goMain("node/main.go", BROADCAST + " + \"poll\"");
+    Project project = repository.open("");
+    assertThat(project.find("2")).isEmpty();
+    assertThat(project.find("5a")).isEmpty();
+  }
+
+  @Test
+  void go_says_which_files_and_imports_belong_to_a_program() {
+    assumeInstalled("go");
+    String main = "package main\nimport (\n%s\n)\nfunc main() {}\n";
+    repository.write("wire/go.mod", "module example.org/gossip\n");
+    repository.write("wire/wire.go", "package gossip\nconst types = " + BROADCAST);
+    repository.write("errors/errors.go", "package errors\nconst types = " + COUNTER);
+    repository.write(
+        "my node/main.go", main.formatted("\"example.org/gossip\"\n// \"solutions/errors\""));
+    repository.write("my node/_draft.go", main.formatted(""));
+    repository.write("flat/x.go", main.formatted("\"solutions/errors\""));
+    repository.write("flat/y.go", main.formatted("\"errors\""));
+    repository.write("echo/main.go", "packge main\nfunc main() {}\n");
+
+    Project project = repository.open("");
+
+    assertThat(
+            Stream.of("3a", "4", "1")
+                .map(id -> project.display(project.choose(id).program().path())))
+        .containsExactly("./my node", "./flat/x.go", "./echo");
   }
 
   @Test
