@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -98,7 +99,8 @@ public final class Project {
           .map(SourceTree::real)
           .ifPresent(script ->
               scripts.putIfAbsent(
-                  script, new Choice(FileProgram.named(script), line.asReason(root), List.of())));
+                  script,
+                  new Choice(FileProgram.named(script), line.asReason(root), line.options())));
     }
     if (scripts.isEmpty() || !problems.isEmpty()) {
       return List.of();
@@ -121,21 +123,38 @@ public final class Project {
     return testLines().stream().filter(line -> line.challenges().contains(challenge)).toList();
   }
 
-  /** Returns the advice on recording commands, from the test commands of the challenge's topic. */
-  private BuildAdvice advice(String challenge) {
-    Optional<Path> tested =
-        Stream.concat(Stream.of(challenge), Topic.of(challenge).challenges().stream())
-            .flatMap(id -> testLines(id).stream())
-            .flatMap(line -> line.executable(root).stream())
-            .findFirst();
-    return new BuildAdvice(root, challenge, tested);
+  /**
+   * Returns the test commands that may describe how to start a program for a challenge, best first.
+   * A command for another part of the topic counts only if it names the program.
+   */
+  private Stream<TestLine> testLinesOf(Program program, String challenge) {
+    Function<TestLine, List<Path>> tested =
+        line ->
+            line
+                .programsAmong(candidatesIn(root).stream().map(Candidate::program).toList(), root)
+                .stream()
+                .map(Program::path)
+                .toList();
+    // 3d and 3e have the same command, so only the file's name tells them apart.
+    List<TestLine> own =
+        testLines(challenge).stream()
+            .sorted(Comparator.comparing(line -> line.namesOtherPart(challenge)))
+            .toList();
+    Stream<TestLine> ofTopic =
+        Topic.of(challenge).challenges().stream().flatMap(id -> testLines(id).stream());
+    return Stream.concat(
+        Stream.concat(own.stream(), ofTopic)
+            .filter(it -> tested.apply(it).contains(program.path())),
+        own.stream().filter(it -> tested.apply(it).isEmpty()));
   }
 
   /** Tells a program that the bench cannot build which challenge its advice is for. */
   private Choice withAdvice(Choice choice, String challenge) {
-    return choice.program() instanceof UnbuiltProgram unbuilt
-        ? new Choice(unbuilt.with(advice(challenge)), choice.reason(), choice.options())
-        : choice;
+    if (!(choice.program() instanceof UnbuiltProgram unbuilt)) {
+      return choice;
+    }
+    var advice = BuildAdvice.from(root, challenge, testLinesOf(unbuilt, challenge).toList());
+    return new Choice(unbuilt.with(advice), choice.reason(), choice.options());
   }
 
   private Program recordedProgram(String challenge, ChoiceLine line) {
@@ -312,7 +331,8 @@ public final class Project {
             .collect(Collectors.joining());
     return commands.isEmpty()
         ? "Do you use another toolchain? "
-            + advice(challenge).forUnknownLanguage(directory, builder)
+            + BuildAdvice.from(root, challenge, testLines(challenge))
+                .forUnknownLanguage(directory, builder)
         : "If a script starts your node, name that script:" + commands;
   }
 

@@ -34,7 +34,19 @@ final class SourceTree {
   private static final int MAX_SOURCE_BYTES = 1_000_000;
 
   private static final Set<String> SKIPPED =
-      Set.of("node_modules", "vendor", "venv", "__pycache__", "testdata", "tests", "test");
+      Set.of(
+          "node_modules",
+          "vendor",
+          "venv",
+          "__pycache__",
+          "testdata",
+          "tests",
+          "test",
+          "_build",
+          "_opam",
+          "CMakeFiles",
+          "dist-newstyle",
+          "zig-cache");
 
   private static final Pattern PROTOCOL =
       Pattern.compile(
@@ -104,11 +116,14 @@ final class SourceTree {
     boolean isCompiledTypeScript =
         (directory.endsWith("dist") || directory.endsWith("out"))
             && Files.exists(directory.resolveSibling("tsconfig.json"));
+    boolean isDependenciesOfMix =
+        directory.endsWith("deps") && Files.exists(directory.resolveSibling("mix.exs"));
     return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
         && !SKIPPED.contains(directory.getFileName().toString())
         && !isRun
         && !isMaelstrom
-        && !isCompiledTypeScript;
+        && !isCompiledTypeScript
+        && !isDependenciesOfMix;
   }
 
   /** Returns a directory's visible entries; none if it cannot be read. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * @param challenges the challenges whose scenarios the command resembles most; empty if it differs
  *     from each in several options
  * @param bin the value of {@code --bin}
- * @param arguments the words after {@code --}
+ * @param arguments the node's arguments
  */
 record TestLine(
     Path file, int number, List<String> challenges, String bin, List<String> arguments) {
@@ -79,8 +80,26 @@ record TestLine(
         agreement.keySet().stream()
             .filter(id -> agreement.get(id) == best && best >= DISTINCTIVE.size() - 1)
             .toList();
-    List<String> arguments = words.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
-    return Optional.of(new TestLine(file, number, challenges, value(words, "--bin"), arguments));
+    return Optional.of(
+        new TestLine(file, number, challenges, value(words, "--bin"), arguments(words)));
+  }
+
+  /** Returns the words between the program and the next option, and those after {@code --}. */
+  private static List<String> arguments(List<String> words) {
+    List<String> rest = words.stream().dropWhile(word -> !word.equals("--bin")).skip(2).toList();
+    List<String> positional = rest.stream().takeWhile(word -> !word.startsWith("-")).toList();
+    // At the end of a command, such words are more likely the rest of a sentence.
+    return Stream.concat(
+            positional.stream().filter(_ -> positional.size() < rest.size()),
+            rest.stream().dropWhile(word -> !word.equals("--")).skip(1))
+        .toList();
+  }
+
+  /** Returns {@code --} and the node's arguments; empty if there are none, or one is a variable. */
+  List<String> options() {
+    return arguments.isEmpty() || arguments.stream().anyMatch(word -> word.matches(".*[$<{].*"))
+        ? List.of()
+        : Stream.concat(Stream.of("--"), arguments.stream()).toList();
   }
 
   private static String value(List<String> words, String option) {
@@ -100,6 +119,13 @@ record TestLine(
             program ->
                 !file.getParent().equals(root) && program.path().startsWith(file.getParent()));
     return local.size() == 1 || !local.isEmpty() && !found.isEmpty() ? local : found;
+  }
+
+  /** Returns whether {@code --bin} is named after parts other than the given one. */
+  boolean namesOtherPart(String challenge) {
+    return Label.of(bin, Set.of(Topic.of(challenge)))
+        .filter(label -> !label.parts().isEmpty() && !label.parts().contains(challenge))
+        .isPresent();
   }
 
   /** Returns the phrase that cites this command as the reason for a choice. */

@@ -19,24 +19,22 @@ import java.util.stream.Collectors;
 record UnbuiltProgram(Path path, List<Path> librarySources, Optional<BuildAdvice> advice)
     implements Program {
 
-  private record Language(String name, String usualBuild) {}
-
-  private static final Map<String, Language> LANGUAGES =
+  private static final Map<String, String> LANGUAGES =
       Map.ofEntries(
-          Map.entry("c", new Language("C", "make")),
-          Map.entry("cc", new Language("C++", "make")),
-          Map.entry("cpp", new Language("C++", "make")),
-          Map.entry("clj", new Language("Clojure", "lein uberjar")),
-          Map.entry("cs", new Language("C#", "dotnet build")),
-          Map.entry("erl", new Language("Erlang", "rebar3 escriptize")),
-          Map.entry("ex", new Language("Elixir", "mix escript.build")),
-          Map.entry("fs", new Language("F#", "dotnet build")),
-          Map.entry("hs", new Language("Haskell", "cabal build")),
-          Map.entry("kt", new Language("Kotlin", "make")),
-          Map.entry("ml", new Language("OCaml", "dune build")),
-          Map.entry("scala", new Language("Scala", "sbt assembly")),
-          Map.entry("swift", new Language("Swift", "swift build")),
-          Map.entry("zig", new Language("Zig", "zig build")));
+          Map.entry("c", "C"),
+          Map.entry("cc", "C++"),
+          Map.entry("cpp", "C++"),
+          Map.entry("clj", "Clojure"),
+          Map.entry("cs", "C#"),
+          Map.entry("erl", "Erlang"),
+          Map.entry("ex", "Elixir"),
+          Map.entry("fs", "F#"),
+          Map.entry("hs", "Haskell"),
+          Map.entry("kt", "Kotlin"),
+          Map.entry("ml", "OCaml"),
+          Map.entry("scala", "Scala"),
+          Map.entry("swift", "Swift"),
+          Map.entry("zig", "Zig"));
 
   private static final Pattern MAIN =
       Pattern.compile(
@@ -72,27 +70,24 @@ record UnbuiltProgram(Path path, List<Path> librarySources, Optional<BuildAdvice
   }
 
   private static boolean isEntryPoint(Path file) {
-    return SourceTree.stem(file).matches("Program|[mM]ain") || SourceTree.hasCode(file, MAIN);
+    return SourceTree.stem(file).matches("Program|[mM]ain")
+        || !file.endsWith("Setup.hs") && SourceTree.hasCode(file, MAIN);
   }
 
   UnbuiltProgram with(BuildAdvice forChallenge) {
     return new UnbuiltProgram(path, librarySources, Optional.of(forChallenge));
   }
 
-  private Language language() {
-    return LANGUAGES.get(SourceTree.extension(path));
-  }
-
   @Override
   public String kind() {
-    return language().name;
+    return LANGUAGES.get(SourceTree.extension(path));
   }
 
   @Override
   public BuiltProgram build(Builder builder, Target target) {
     throw new ProjectException(
         "The bench does not know how to build %s programs. %s",
-        kind(), advice.orElseThrow().forProgram(this, language().usualBuild, builder));
+        kind(), advice.orElseThrow().forProgram(this, builder));
   }
 
   @Override

@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import glomers.bench.node.LogLine;
@@ -90,12 +91,57 @@ final class OtherToolchainsTest {
   void the_advised_line_names_the_output_of_a_manifest_or_the_tested_start_script() {
     repository.write("Echo/Program.cs", "class Program { const string Type = \"echo_ok\"; }");
     repository.write("Echo/Node.csproj", "<Project/>");
-    String build = "1 | build: dotnet build Echo/Node.csproj -o Echo/bin/node | ";
-    assertThat(advice()).isEqualTo(build + "run: dotnet Echo/bin/node/Node.dll");
+    String build = "1 | build: dotnet build Echo/Node.csproj ";
+    assertThat(advice()).isEqualTo(build + "-o Echo/bin/node | run: dotnet Echo/bin/node/Node.dll");
 
     repository.write("README.md", TEST.formatted("start.sh"));
-    repository.write("start.sh", "#!/bin/sh\n");
-    assertThat(advice()).isEqualTo(build + "start.sh");
+    repository.write("start.sh", "#!/bin/sh\ndotnet Echo/bin/Release/net8.0/Node.dll\n");
+    assertThat(advice()).isEqualTo(build + "-c Release | start.sh");
+  }
+
+  @Test
+  void the_advised_line_has_the_arguments_of_the_test_command() {
+    repository.write("mix.exs", "[app: :nodes, escript: [main_module: Cli, path: \"bin/node\"]]");
+    repository.write("lib/cli.ex", "def main(_), do: \"echo_ok\"");
+    repository.write("deps/tool/lib/echo.ex", "def main(_), do: \"echo_ok\"");
+    repository.write("README.md", TEST.formatted("~/node echo"));
+    assertThat(advice()).isEqualTo("1 | build: mix escript.build | bin/node | -- echo");
+  }
+
+  @Test
+  void a_start_script_gets_the_arguments_of_its_test_command() {
+    repository.write("README.md", TEST.formatted("node.sh echo"));
+    repository.write("node.sh", "#!/bin/sh\nexec dart run \"$@\"\n");
+    assertThat(repository.open("").choose("1").arguments()).containsExactly("echo");
+  }
+
+  @Test
+  void the_advised_line_does_not_start_the_program_of_another_part() {
+    repository.write("build.zig", "");
+    repository.write("src/3d/main.zig", "fn main() { \"broadcast_ok topology\" }");
+    repository.write("src/3e/main.zig", "fn main() { \"broadcast_ok topology\" }");
+    String test =
+        "maelstrom test -w broadcast --bin zig-out/bin/%s --node-count 25 --latency 100\n";
+    repository.write("README.md", test.formatted("3d") + test.formatted("3e"));
+    assertThatThrownBy(() -> repository.build(repository.open("").choose("3e").program()))
+        .hasMessageEndingWith("3e | build: zig build | zig-out/bin/3e");
+  }
+
+  @Test
+  void the_copies_that_dune_makes_are_not_programs() {
+    repository.write("dune-project", "");
+    repository.write("bin/echo.ml", "let () = print_string \"echo_ok\"");
+    repository.write("_build/default/bin/echo.ml", "let () = print_string \"echo_ok\"");
+    assertThat(advice())
+        .isEqualTo("1 | build: dune build ./bin/echo.exe | _build/default/bin/echo.exe");
+  }
+
+  @Test
+  void writing_advice_executes_no_recipe_of_a_makefile() {
+    repository.write("echo.c", C_NODE);
+    repository.write("Makefile", "all:\n\ttouch deployed && $(MAKE) -C site\n");
+    assertThat(advice()).startsWith("1 | build: cc ");
+    assertThat(repository.root().resolve("deployed")).doesNotExist();
   }
 
   @Test
@@ -109,12 +155,15 @@ final class OtherToolchainsTest {
   }
 
   @Test
-  void the_cabal_executable_is_the_one_with_the_source_directory_of_the_program() {
+  void the_cabal_executable_is_the_one_with_the_file_and_the_directory_of_the_program() {
+    String section = "executable %s\n  hs-source-dirs:\n    lib, %s\n  main-is: %s\n";
     repository.write(
         "nodes.cabal",
-        "executable ids\n  hs-source-dirs: not-echo\nexecutable first\n  hs-source-dirs: echo\n");
-    repository.write("echo/Main.hs", "main = putStr \"echo_ok\"");
-    assertThat(advice()).contains("cabal install exe:first ").endsWith(" | bin/first");
+        section.formatted("ids", "app", "Ids.hs")
+            + section.formatted("draft", "drafts", "Echo.hs")
+            + section.formatted("first", "app", "Echo.hs"));
+    repository.write("app/Echo.hs", "main = putStr \"echo_ok\"");
+    assertThat(advice()).contains("cabal build exe:first ").endsWith(" | dist-newstyle/first");
   }
 
   @ParameterizedTest
