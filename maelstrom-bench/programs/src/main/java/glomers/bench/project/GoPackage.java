@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param isLibrary whether Go has found it to be a package other than {@code main}
  * @param built the files that Go compiles on this machine
  * @param ignored the files that a build constraint excludes
- * @param imports the import paths in the built files
+ * @param imports the import paths in the built files; empty if there is no library to import
  */
 record GoPackage(
     Path directory, boolean isLibrary, List<Path> built, List<Path> ignored, List<String> imports) {
@@ -53,14 +53,19 @@ record GoPackage(
             .filter(parent -> files.stream().allMatch(file -> file.startsWith(parent)))
             .findFirst()
             .orElseThrow();
-    for (String[] columns : goList(top, directories.keySet(), builder)) {
+    // Loading the imports takes ten times as long, and -find skips it.
+    List<String[]> rows = goList(top, List.of("-find"), directories.keySet(), builder);
+    if (rows.stream().anyMatch(GoPackage::isLibrary)) {
+      rows = goList(top, List.of(), directories.keySet(), builder);
+    }
+    for (String[] columns : rows) {
       Path directory = Path.of(columns[4]);
       List<Path> sources = directories.getOrDefault(directory, List.of());
       packages.replace(
           directory,
           new GoPackage(
               directory,
-              columns[0].equals("true"),
+              isLibrary(columns),
               named(columns[1], sources),
               named(columns[2], sources),
               List.of(columns[3].split(" "))));
@@ -68,16 +73,19 @@ record GoPackage(
     return List.copyOf(packages.values());
   }
 
-  /** Returns the import paths in some files of this directory, whatever their constraints. */
+  private static boolean isLibrary(String[] columns) { return columns[0].equals("true"); }
+
+/** Returns the import paths in some files of this directory, whatever their constraints. */
   List<String> importsOf(List<Path> files, Builder builder) {
-    return goList(directory, files, builder).stream()
+    return goList(directory, List.of(), files, builder).stream()
         .flatMap(columns -> Stream.of(columns[3].split(" ")))
         .toList();
   }
 
-  private static List<String[]> goList(Path directory, Collection<Path> targets, Builder builder) {
+  private static List<String[]> goList(Path directory, List<String> options, Collection<Path> targets, Builder builder) {
     List<String> command = new ArrayList<>(List.of("go", "list", "-e", "-f", COLUMNS));
-    targets.forEach(target -> command.add("./" + directory.relativize(target)));
+    command.addAll(options);
+ targets.forEach(target -> command.add("./" + directory.relativize(target)));
     // Without modules, one command covers a whole repository, and downloads nothing. Go derives
     // the directories that it prints from PWD.
     Map<String, String> environment =
