@@ -52,10 +52,13 @@ final class Jars {
 
   private Jars() {}
 
-  /** Returns whether a file opens as a jar. An executable jar begins as a script does. */
+  /**
+   * Returns whether a file opens as a jar. An executable jar begins as a script does, but so do the
+   * ZIP archives of other languages, such as an escript or a Python zipapp.
+   */
   static boolean isJar(Path file) {
-    try (var _ = new JarFile(file.toFile())) {
-      return true;
+    try (var jar = new JarFile(file.toFile())) {
+      return Script.shebang(file).isEmpty() || jar.stream().map(JarEntry::getName).anyMatch(name -> name.equals(JarFile.MANIFEST_NAME) || name.endsWith(".class"));
     } catch (IOException e) {
       return false;
     }

@@ -1,5 +1,8 @@
 package glomers.bench.project;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -25,14 +28,15 @@ final class ScriptTest {
     assertThat(Script.isScript(node)).isFalse();
   }
 
-  @Test
-  void an_executable_jar_is_not_treated_as_a_script() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"Main.class, false", "META-INF/MANIFEST.MF, false", "node.beam, true"})
+  void an_executable_archive_is_a_script_unless_it_is_a_jar(String entry, boolean isScript) throws IOException {
     var jar = new ByteArrayOutputStream();
     jar.writeBytes("#!/bin/sh\nexec java -jar $0\n".getBytes(StandardCharsets.UTF_8));
     try (var files = new ZipOutputStream(jar)) {
-      files.putNextEntry(new ZipEntry("Main.class"));
+      files.putNextEntry(new ZipEntry(entry));
     }
     Path node = Files.write(folder.resolve("node.jar"), jar.toByteArray());
-    assertThat(Script.isScript(node)).isFalse();
+ assertThat(Script.isScript(node)).isEqualTo(isScript);
   }
 }
