@@ -24,7 +24,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   /** The build commands of the manifests from which the bench cannot tell the executable. */
   private static final Map<String, String> USUAL_BUILDS =
       Map.of(
-          "build.sbt", "sbt assembly",
+          
           "build.zig", "zig build",
           "deps.edn", "clojure -P",
           "Package.swift", "swift build",
@@ -45,6 +45,8 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
           "(?s)\\[(?=[^\\[\\]]*\\bmain_module:)[^\\[\\]]*\\b(?:path|name): [:\"]([\\w./-]+)");
   private static final Pattern CABAL_EXECUTABLE = Pattern.compile("(?i)^executable\\s+([\\w-]+)");
   private static final Pattern CABAL_MAIN = Pattern.compile("(?i)\\bmain-is:\\s*(\\S+)");
+  private static final Pattern SCALA_MAIN =
+      Pattern.compile("@main\\s+def (\\w+)|\\bobject (\\w+)(?= extends [\\w.]*App|(?s:(?!\\nobject ).)*?def main\\()");
   private static final Pattern CMAKE_PROJECT = Pattern.compile("\\bproject\\(\\s*([\\w.-]+)");
   private static final Pattern CMAKE_EXECUTABLE =
       Pattern.compile("add_executable\\(\\s*([\\w.-]+)([^)]*)");
@@ -54,7 +56,14 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
    *
    * @param start a program's path, or {@code run:} with a command; empty if it is unknown
    */
-  record Recipe(String build, Optional<String> start) {}
+  record Recipe(String build, Optional<String> start) {
+
+    /** Returns a build command that runs in a directory of the repository. */
+    static Recipe in(Path directory, String build, Path root) {
+      String path = quote(root.relativize(directory).toString());
+      return new Recipe(directory.equals(root) ? build : "cd " + path + " && " + build, Optional.empty());
+    }
+  }
 
   /** Uses the nearest build file that names the executable, and otherwise the nearest of all. */
   Optional<Recipe> recipe(UnbuiltProgram program) {
@@ -92,7 +101,8 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     }
     return switch (name) {
       case "mix.exs" -> Optional.of(fromMix(file));
-      case "dune-project" -> Optional.of(fromDune(file.getParent(), main));
+      case "build.sbt" -> fromSbt(file, main);
+ case "dune-project" -> Optional.of(fromDune(file.getParent(), main));
       case "CMakeLists.txt" -> fromCmake(file, main);
       default ->
           Optional.ofNullable(USUAL_BUILDS.get(name)).map(build -> recipe(file.getParent(), build));
@@ -123,6 +133,28 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
         .filter(_ -> code.contains("escript:"))
         .map(name -> recipe(file.getParent(), download + "mix escript.build", name))
         .orElse(recipe(file.getParent(), download + "mix compile"));
+  }
+
+  /** Asks sbt for the class path, so that the project needs no packaging plugin. */
+  private Optional<Recipe> fromSbt(Path file, Path main) {
+    Path directory = file.getParent();
+    String module = directory.relativize(main).toString().replaceFirst("/?src/main/.*|[^/]*$", "");
+    Pattern declaration =
+        Pattern.compile("\\bval `?([\\w-]+)`? *=[^=]*?\\bfile\\(\"(?:\\./)?" + Pattern.quote(module) + "\"");
+    String project =
+        module.isEmpty() ? "" : firstGroup(declaration, SourceTree.code(file)).orElse(module) + "/";
+    String build = "mkdir -p target && sbt --batch --error %s >%s";
+    String classPath = "target/" + project.replace('/', '-') + "classpath";
+    return SCALA_MAIN
+        .matcher(SourceTree.code(main))
+        .results()
+        .map(match -> Path.of(JvmProgram.packagePath(main), match.group(match.group(1) == null ? 2 : 1)))
+        .findFirst()
+        .map(type ->
+            new Recipe(
+                recipe(directory, build.formatted(quote("export " + project + "Runtime/fullClasspath"), classPath)).build,
+                Optional.of(
+                    "run: java -cp \"$(tail -n 1 %s)\" %s".formatted(path(directory.resolve(classPath)), type.toString().replace('/', '.')))));
   }
 
   /** Builds one executable, so that an unfinished program or a test cannot fail the build. */
@@ -255,11 +287,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
         recipe(directory, build).build, Optional.of(path(directory.resolve(output).normalize())));
   }
 
-  private Recipe recipe(Path directory, String build) {
-    return new Recipe(
-        directory.equals(root) ? build : "cd " + path(directory) + " && " + build,
-        Optional.empty());
-  }
+  private Recipe recipe(Path directory, String build) { return Recipe.in(directory, build, root); }
 
   private String path(Path file) {
     return quote(root.relativize(file).toString());

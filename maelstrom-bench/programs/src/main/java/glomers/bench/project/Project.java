@@ -114,7 +114,7 @@ public final class Project {
 
   private List<TestLine> testLines() {
     if (testLines == null) {
-      testLines = TestLine.findAll(SourceTree.filesIfFew(root));
+      testLines = TestLine.findAll(root);
     }
     return testLines;
   }

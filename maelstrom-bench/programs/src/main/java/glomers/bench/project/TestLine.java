@@ -1,5 +1,9 @@
 package glomers.bench.project;
 
+import java.nio.file.Files;
+import java.util.regex.Pattern;
+import java.util.Comparator;
+
 import glomers.bench.options.Settings;
 import glomers.bench.suite.Challenge;
 import glomers.bench.suite.Course;
@@ -22,9 +26,10 @@ import java.util.stream.Stream;
  *     from each in several options
  * @param bin the value of {@code --bin}
  * @param arguments the node's arguments
+ * @param build the command before it, if that command seems to build a program
  */
 record TestLine(
-    Path file, int number, List<String> challenges, String bin, List<String> arguments) {
+    Path file, int number, List<String> challenges, String bin, List<String> arguments, Optional<String> build) {
 
   /** The options in which the scenarios of one topic differ. */
   private static final List<String> DISTINCTIVE =
@@ -32,8 +37,16 @@ record TestLine(
 
   private static final String SEPARATORS = "[\\s\"'`,=]+";
 
-  /** Finds the commands in the given files. Logs are left out, because they record old runs. */
-  static List<TestLine> findAll(List<Path> files) {
+  /** Matches a command such as {@code nim c node.nim} at the start of a line. */
+  private static final Pattern BUILD =
+      Pattern.compile("^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
+
+  private static final String WORKFLOWS = ".github/workflows";
+
+  /** Finds the commands in a repository. Logs are left out, because they record old runs. */
+  static List<TestLine> findAll(Path root) {
+    List<Path> files = new ArrayList<>(SourceTree.filesIfFew(root));
+    files.addAll(SourceTree.entries(root.resolve(WORKFLOWS)));
     List<TestLine> found = new ArrayList<>();
     for (Path file : files) {
       String text = SourceTree.extension(file).matches("log|edn") ? "" : SourceTree.text(file);
@@ -44,13 +57,25 @@ record TestLine(
         while (command.endsWith("\\") && i + 1 < lines.size()) {
           command = command.substring(0, command.length() - 1) + " " + lines.get(++i).strip();
         }
-        parse(file, number, command).ifPresent(found::add);
+        parse(file, number, command, buildBefore(lines, number)).ifPresent(found::add);
       }
     }
     return found;
   }
 
-  private static Optional<TestLine> parse(Path file, int number, String command) {
+  /** Looks at the command's own line, and at the line before a series of test commands. */
+  private static Optional<String> buildBefore(List<String> lines, int number) {
+    Stream<String> previous =
+        lines.subList(0, number - 1).reversed().stream()
+            .filter(line -> !line.isBlank() && !line.contains("--bin"))
+            .limit(1);
+    return Stream.concat(Stream.of(lines.get(number - 1)), previous)
+        .flatMap(line -> BUILD.matcher(line).results())
+        .map(match -> match.group(1).strip())
+        .findFirst();
+  }
+
+  private static Optional<TestLine> parse(Path file, int number, String command, Optional<String> build) {
     List<String> all = List.of(command.replace("--workload", "-w").split(SEPARATORS));
     // The line may also build the program, and Cargo has an option --bin too.
     int start = all.subList(0, Math.max(0, all.lastIndexOf("-w"))).lastIndexOf("test");
@@ -81,18 +106,26 @@ record TestLine(
             .filter(id -> agreement.get(id) == best && best >= DISTINCTIVE.size() - 1)
             .toList();
     return Optional.of(
-        new TestLine(file, number, challenges, value(words, "--bin"), arguments(words)));
+        new TestLine(file, number, challenges, value(words, "--bin"), arguments(words, command), build));
   }
 
-  /** Returns the words between the program and the next option, and those after {@code --}. */
-  private static List<String> arguments(List<String> words) {
-    List<String> rest = words.stream().dropWhile(word -> !word.equals("--bin")).skip(2).toList();
-    List<String> positional = rest.stream().takeWhile(word -> !word.startsWith("-")).toList();
-    // At the end of a command, such words are more likely the rest of a sentence.
-    return Stream.concat(
-            positional.stream().filter(_ -> positional.size() < rest.size()),
-            rest.stream().dropWhile(word -> !word.equals("--")).skip(1))
-        .toList();
+  /** Returns the words that are no option's value, and those after {@code --}. */
+  private static List<String> arguments(List<String> words, String command) {
+    List<String> options = words.stream().takeWhile(word -> !word.equals("--")).toList();
+    List<String> arguments = new ArrayList<>();
+    for (int i = options.indexOf("--bin") + 2; i < options.size(); i++) {
+      String word = options.get(i);
+      // Several words at the end, or one after inline code, are the rest of a sentence.
+      boolean isInCommand =
+          options.stream().skip(i).anyMatch(later -> later.startsWith("--"))
+              ? command.contains(" " + word + " ")
+              : command.matches("[^`]* --\\S+ +\\S+ +" + Pattern.quote(word));
+      if (isInCommand && !word.startsWith("-") && !options.get(i - 1).startsWith("-")) {
+        arguments.add(word);
+      }
+    }
+    words.stream().skip(options.size() + 1L).forEach(arguments::add);
+    return arguments;
   }
 
   /** Returns {@code --} and the node's arguments; empty if there are none, or one is a variable. */
@@ -149,7 +182,16 @@ record TestLine(
   Optional<Path> executable(Path root) {
     // Only the variables that stand for the current directory have a known value.
     boolean isLiteral = bin.matches("(?i)(\\$[({]?(pwd|curdir)[)}]?/)?[^~$<{]+");
-    return script(root).or(() -> locations(bin, root).filter(_ -> isLiteral).findFirst());
+    return script(root).or(() -> locations(bin, root).filter(_ -> isLiteral).min(Comparator.comparingLong(TestLine::missingNames)));
+  }
+
+  private static long missingNames(Path path) {
+    return SourceTree.ancestors(path).filter(Files::notExists).count();
+  }
+
+  /** Returns the directory in which the command probably runs. */
+  Path directory(Path root) {
+    return file.getParent().endsWith(WORKFLOWS) ? root : file.getParent();
   }
 
   /** Returns the programs that a start script mentions, if {@code --bin} names such a script. */
@@ -182,7 +224,8 @@ record TestLine(
             program ->
                 !file.startsWith(program.path())
                     && locations.stream().anyMatch(it -> it.startsWith(program.path())),
-            program -> SourceTree.stem(program.path()).equals(name));
+            program -> SourceTree.stem(program.path()).equals(name),
+            program -> SourceTree.stem(program.path()).matches("Program|[mM]ain") && program.path().getParent().endsWith(name));
     return rules.stream()
         .map(rule -> filter(programs, rule))
         .filter(matches -> !matches.isEmpty())
@@ -192,7 +235,7 @@ record TestLine(
 
   private Stream<Path> locations(String path, Path root) {
     String relative = path.replaceFirst("^\\$[^/]*/", ""); // such as $PWD/
-    return Stream.of(file.getParent(), root)
+    return Stream.of(directory(root), root)
         .filter(_ -> relative.matches("\\p{Graph}+"))
         .map(directory -> directory.resolve(relative).normalize())
         .filter(location -> location.startsWith(root))

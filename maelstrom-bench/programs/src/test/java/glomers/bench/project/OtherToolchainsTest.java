@@ -1,5 +1,7 @@
 package glomers.bench.project;
 
+import org.junit.jupiter.params.provider.ValueSource;
+
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -128,7 +130,47 @@ final class OtherToolchainsTest {
   }
 
   @Test
-  void the_copies_that_dune_makes_are_not_programs() {
+  void the_advised_line_for_an_unknown_language_has_the_build_before_the_test_command() {
+    repository.write("README.md", "nim c -o:node node.nim # first\n\n" + TEST.formatted("./node"));
+    assertThat(advice()).isEqualTo("1 | build: nim c -o:node node.nim | node");
+  }
+
+  @Test
+  void a_script_in_a_subdirectory_may_name_its_executable_from_the_root() {
+    repository.write("build.zig", "");
+    repository.write("echo/main.zig", "fn main() { \"echo_ok\" }");
+    repository.write("echo/test.sh", TEST.formatted("./echo/out/node"));
+    assertThat(advice()).isEqualTo("1 | build: zig build | echo/out/node");
+  }
+
+  @Test
+  void a_workflow_says_which_program_is_tested_and_with_which_argument() {
+    for (String name : List.of("Echo", "OtherEcho")) {
+      repository.write(name + "/Program.fs", "\"echo_ok\"");
+      repository.write(name + "/Node.fsproj", "");
+    }
+    repository.write(".github/workflows/ci.yml", "run: " + TEST.formatted("bin/Echo").strip() + " 10");
+    assertThat(advice()).endsWith("| run: dotnet Echo/bin/node/Node.dll | -- 10");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node.sh --rate 10 is the command", "node.sh --rate 10` passes", "node.sh --nemesis partition,kill --rate 1"})
+  void the_rest_of_a_sentence_or_of_a_value_is_not_an_argument(String end) {
+    repository.write("README.md", "maelstrom test -w echo --node-count 1 --bin " + end);
+    repository.write("node.sh", "#!/bin/sh\n");
+    assertThat(repository.open("").choose("1").arguments()).isEmpty();
+  }
+
+  @Test
+  void sbt_is_asked_for_the_class_path_of_the_programs_project() {
+    repository.write("build.sbt", "lazy val first = (project in file(\"1-echo\"))");
+    repository.write("1-echo/src/main/scala/Main.scala", "package a.b\nobject Main extends IOApp.Simple { \"echo_ok\" }");
+    assertThat(advice())
+        .contains("'export first/Runtime/fullClasspath' >target/first-classpath")
+        .endsWith("run: java -cp \"$(tail -n 1 target/first-classpath)\" a.b.Main");
+  }
+
+  @Test void the_copies_that_dune_makes_are_not_programs() {
     repository.write("dune-project", "");
     repository.write("bin/echo.ml", "let () = print_string \"echo_ok\"");
     repository.write("_build/default/bin/echo.ml", "let () = print_string \"echo_ok\"");
