@@ -14,10 +14,15 @@ import java.util.stream.Collectors;
  *
  * @param root the directory of the choice file, in which the line's commands run
  * @param tested the file that the repository's own test command names
- * @param options {@code --} and the node's arguments in that command, if it has any
+ * @param arguments the node's arguments in that command
  * @param documented the build that precedes that command
  */
-record BuildAdvice(Path root, String challenge, Optional<Path> tested, List<String> options, Optional<BuildFiles.Recipe> documented) {
+record BuildAdvice(
+    Path root,
+    String challenge,
+    Optional<Path> tested,
+    List<String> arguments,
+    Optional<BuildFiles.Recipe> documented) {
 
   /** Creates the advice from the test commands that may be about the program, best first. */
   static BuildAdvice from(Path root, String challenge, List<TestLine> lines) {
@@ -25,8 +30,14 @@ record BuildAdvice(Path root, String challenge, Optional<Path> tested, List<Stri
         root,
         challenge,
         lines.stream().flatMap(line -> line.executable(root).stream()).findFirst(),
-        lines.stream().map(TestLine::options).findFirst().orElse(List.of()),
-        lines.stream().flatMap(line -> line.build().map(build -> BuildFiles.Recipe.in(line.directory(root), build, root)).stream()).findFirst());
+        lines.stream().map(TestLine::literalArguments).findFirst().orElse(List.of()),
+        lines.stream()
+            .flatMap(line ->
+                line
+                    .build()
+                    .map(build -> BuildFiles.Recipe.in(line.directory(root), build, root))
+                    .stream())
+            .findFirst());
   }
 
   /** Returns the sentence that asks for a program's commands, followed by the line. */
@@ -41,7 +52,8 @@ record BuildAdvice(Path root, String challenge, Optional<Path> tested, List<Stri
 
   private String sentence(Optional<BuildFiles.Recipe> derived) {
     // The author's own command is more likely to produce the tested file than a usual one.
-    Optional<BuildFiles.Recipe> recipe = derived.filter(it -> it.start().isPresent()).or(() -> documented).or(() -> derived);
+    Optional<BuildFiles.Recipe> recipe =
+        derived.filter(it -> it.start().isPresent()).or(() -> documented).or(() -> derived);
     Optional<String> testedPath = tested.map(file -> quote(root.relativize(file).toString()));
     // A start script may set up an environment or pass arguments.
     Optional<String> script = testedPath.filter(_ -> Script.isScript(tested.get()));
@@ -53,8 +65,9 @@ record BuildAdvice(Path root, String challenge, Optional<Path> tested, List<Stri
       columns.add("build: " + recipe.map(BuildFiles.Recipe::build).orElse("COMMAND"));
     }
     columns.add(start.orElse("run: COMMAND"));
-    if (!options.isEmpty()) {
-      columns.add(options.stream().map(ChoiceFile::quote).collect(Collectors.joining(" ")));
+    if (!arguments.isEmpty()) {
+      columns.add(
+          arguments.stream().map(ChoiceFile::quote).collect(Collectors.joining(" ", "-- ", "")));
     }
     boolean isComplete = script.isPresent() || recipe.isPresent() && start.isPresent();
     return (isComplete

@@ -24,7 +24,6 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   /** The build commands of the manifests from which the bench cannot tell the executable. */
   private static final Map<String, String> USUAL_BUILDS =
       Map.of(
-          
           "build.zig", "zig build",
           "deps.edn", "clojure -P",
           "Package.swift", "swift build",
@@ -46,7 +45,8 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   private static final Pattern CABAL_EXECUTABLE = Pattern.compile("(?i)^executable\\s+([\\w-]+)");
   private static final Pattern CABAL_MAIN = Pattern.compile("(?i)\\bmain-is:\\s*(\\S+)");
   private static final Pattern SCALA_MAIN =
-      Pattern.compile("@main\\s+def (\\w+)|\\bobject (\\w+)(?= extends [\\w.]*App|(?s:(?!\\nobject ).)*?def main\\()");
+      Pattern.compile(
+          "@main\\s+def (\\w+)|\\bobject (\\w+)(?= extends [\\w.]*App|(?s:(?!\\nobject ).)*?def main\\()");
   private static final Pattern CMAKE_PROJECT = Pattern.compile("\\bproject\\(\\s*([\\w.-]+)");
   private static final Pattern CMAKE_EXECUTABLE =
       Pattern.compile("add_executable\\(\\s*([\\w.-]+)([^)]*)");
@@ -61,7 +61,8 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     /** Returns a build command that runs in a directory of the repository. */
     static Recipe in(Path directory, String build, Path root) {
       String path = quote(root.relativize(directory).toString());
-      return new Recipe(directory.equals(root) ? build : "cd " + path + " && " + build, Optional.empty());
+      return new Recipe(
+          directory.equals(root) ? build : "cd " + path + " && " + build, Optional.empty());
     }
   }
 
@@ -102,7 +103,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     return switch (name) {
       case "mix.exs" -> Optional.of(fromMix(file));
       case "build.sbt" -> fromSbt(file, main);
- case "dune-project" -> Optional.of(fromDune(file.getParent(), main));
+      case "dune-project" -> Optional.of(fromDune(file.getParent(), main));
       case "CMakeLists.txt" -> fromCmake(file, main);
       default ->
           Optional.ofNullable(USUAL_BUILDS.get(name)).map(build -> recipe(file.getParent(), build));
@@ -140,21 +141,31 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     Path directory = file.getParent();
     String module = directory.relativize(main).toString().replaceFirst("/?src/main/.*|[^/]*$", "");
     Pattern declaration =
-        Pattern.compile("\\bval `?([\\w-]+)`? *=[^=]*?\\bfile\\(\"(?:\\./)?" + Pattern.quote(module) + "\"");
+        Pattern.compile(
+            "\\bval `?([\\w-]+)`? *=[^=]*?\\bfile\\(\"(?:\\./)?" + Pattern.quote(module) + "\"");
     String project =
         module.isEmpty() ? "" : firstGroup(declaration, SourceTree.code(file)).orElse(module) + "/";
-    String build = "mkdir -p target && sbt --batch --error %s >%s";
+    // sbt reports errors on standard output too.
+    String build = "mkdir -p target && sbt --batch --error %s >%2$s || (cat %2$s; false)";
     String classPath = "target/" + project.replace('/', '-') + "classpath";
     return SCALA_MAIN
         .matcher(SourceTree.code(main))
         .results()
-        .map(match -> Path.of(JvmProgram.packagePath(main), match.group(match.group(1) == null ? 2 : 1)))
+        .map(match ->
+            Path.of(JvmProgram.packagePath(main), match.group(match.group(1) == null ? 2 : 1)))
         .findFirst()
         .map(type ->
             new Recipe(
-                recipe(directory, build.formatted(quote("export " + project + "Runtime/fullClasspath"), classPath)).build,
+                recipe(
+                        directory,
+                        build.formatted(
+                            quote("export " + project + "Runtime/fullClasspath"), classPath))
+                    .build,
                 Optional.of(
-                    "run: java -cp \"$(tail -n 1 %s)\" %s".formatted(path(directory.resolve(classPath)), type.toString().replace('/', '.')))));
+                    "run: java -cp \"$(tail -n 1 %s)\" %s"
+                        .formatted(
+                            path(directory.resolve(classPath)),
+                            type.toString().replace('/', '.')))));
   }
 
   /** Builds one executable, so that an unfinished program or a test cannot fail the build. */
@@ -287,7 +298,9 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
         recipe(directory, build).build, Optional.of(path(directory.resolve(output).normalize())));
   }
 
-  private Recipe recipe(Path directory, String build) { return Recipe.in(directory, build, root); }
+  private Recipe recipe(Path directory, String build) {
+    return Recipe.in(directory, build, root);
+  }
 
   private String path(Path file) {
     return quote(root.relativize(file).toString());

@@ -6,18 +6,14 @@ import java.util.List;
  * The program that solves a challenge.
  *
  * @param reason why this program was chosen; empty if the user named it
- * @param options the recorded options of {@code test}, possibly with {@code --} and the node's
- *     arguments
+ * @param testOptions the recorded options of {@code test}
+ * @param arguments the recorded arguments of the node
  */
-public record Choice(Program program, String reason, List<String> options) {
+public record Choice(
+    Program program, String reason, List<String> testOptions, List<String> arguments) {
 
-  /** Returns the recorded options of {@code test}. */
-  public List<String> testOptions() {
-    return options.stream().takeWhile(word -> !word.equals("--")).toList();
-  }
-
-  /** Returns the recorded arguments of the node. */
-  public List<String> arguments() {
-    return options.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
+  /** Creates a choice for which nothing is recorded. */
+  Choice(Program program, String reason) {
+    this(program, reason, List.of(), List.of());
   }
 }

@@ -81,6 +81,15 @@ record ChoiceLine(
             Optional.ofNullable(commands.get("run"))));
   }
 
+  /** Returns the choice of a program with this line's options. */
+  Choice choosing(Program chosen) {
+    return new Choice(
+        chosen,
+        "recorded in " + ChoiceFile.NAME,
+        options.stream().takeWhile(word -> !word.equals("--")).toList(),
+        options.stream().dropWhile(word -> !word.equals("--")).skip(1).toList());
+  }
+
   /**
    * Returns the words that may name the program's source files. The files that a command builds or
    * redirects its output to are left out, because every check writes them.

@@ -126,6 +126,6 @@ record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Progra
         reason += ", which adds -- " + String.join(" ", line.arguments());
       }
     }
-    return new Choice(candidate.program(), reason, List.of());
+    return new Choice(candidate.program(), reason);
   }
 }

@@ -73,19 +73,22 @@ record GoPackage(
     return List.copyOf(packages.values());
   }
 
-  private static boolean isLibrary(String[] columns) { return columns[0].equals("true"); }
+  private static boolean isLibrary(String[] columns) {
+    return columns[0].equals("true");
+  }
 
-/** Returns the import paths in some files of this directory, whatever their constraints. */
+  /** Returns the import paths in some files of this directory, whatever their constraints. */
   List<String> importsOf(List<Path> files, Builder builder) {
     return goList(directory, List.of(), files, builder).stream()
         .flatMap(columns -> Stream.of(columns[3].split(" ")))
         .toList();
   }
 
-  private static List<String[]> goList(Path directory, List<String> options, Collection<Path> targets, Builder builder) {
+  private static List<String[]> goList(
+      Path directory, List<String> options, Collection<Path> targets, Builder builder) {
     List<String> command = new ArrayList<>(List.of("go", "list", "-e", "-f", COLUMNS));
     command.addAll(options);
- targets.forEach(target -> command.add("./" + directory.relativize(target)));
+    targets.forEach(target -> command.add("./" + directory.relativize(target)));
     // Without modules, one command covers a whole repository, and downloads nothing. Go derives
     // the directories that it prints from PWD.
     Map<String, String> environment =

@@ -58,7 +58,10 @@ final class Jars {
    */
   static boolean isJar(Path file) {
     try (var jar = new JarFile(file.toFile())) {
-      return Script.shebang(file).isEmpty() || jar.stream().map(JarEntry::getName).anyMatch(name -> name.equals(JarFile.MANIFEST_NAME) || name.endsWith(".class"));
+      return Script.shebang(file).isEmpty()
+          || jar.stream()
+              .map(JarEntry::getName)
+              .anyMatch(name -> name.equals(JarFile.MANIFEST_NAME) || name.endsWith(".class"));
     } catch (IOException e) {
       return false;
     }

@@ -65,9 +65,7 @@ public final class Project {
   public List<Choice> find(String challenge) {
     Optional<ChoiceLine> recorded = choiceFile.line(challenge);
     if (recorded.isPresent()) {
-      Program program = recordedProgram(challenge, recorded.get());
-      return List.of(
-          new Choice(program, "recorded in " + ChoiceFile.NAME, recorded.get().options()));
+      return List.of(recorded.get().choosing(recordedProgram(challenge, recorded.get())));
     }
     List<Choice> found = discover(challenge);
     return found.isEmpty() ? startScripts(challenge) : found;
@@ -100,7 +98,11 @@ public final class Project {
           .ifPresent(script ->
               scripts.putIfAbsent(
                   script,
-                  new Choice(FileProgram.named(script), line.asReason(root), line.options())));
+                  new Choice(
+                      FileProgram.named(script),
+                      line.asReason(root),
+                      List.of(),
+                      line.literalArguments())));
     }
     if (scripts.isEmpty() || !problems.isEmpty()) {
       return List.of();
@@ -154,7 +156,7 @@ public final class Project {
       return choice;
     }
     var advice = BuildAdvice.from(root, challenge, testLinesOf(unbuilt, challenge).toList());
-    return new Choice(unbuilt.with(advice), choice.reason(), choice.options());
+    return new Choice(unbuilt.with(advice), choice.reason());
   }
 
   private Program recordedProgram(String challenge, ChoiceLine line) {
@@ -203,7 +205,7 @@ public final class Project {
       List<Candidate> here = mainPrograms(candidatesIn(workingDirectory));
       if (here.size() == 1 && maySolve(here.getFirst(), challenge)) {
         return withAdvice(
-            new Choice(here.getFirst().program(), "the only program here", List.of()), challenge);
+            new Choice(here.getFirst().program(), "the only program here"), challenge);
       }
     }
     return only(challenge, choices, root);
@@ -255,7 +257,7 @@ public final class Project {
           isUnbuilt
               ? new UnbuiltProgram(path, List.of(), Optional.empty())
               : FileProgram.named(path);
-      return withAdvice(new Choice(program, "", List.of()), challenge);
+      return withAdvice(new Choice(program, ""), challenge);
     }
 
     List<Candidate> candidates = candidatesIn(isDirectory ? path : path.getParent());
@@ -268,11 +270,11 @@ public final class Project {
     List<Choice> best = best(challenge, candidates);
     if (candidates.size() == 1 || exact.size() == 1 && (best.isEmpty() || isExact)) {
       Program program = (exact.isEmpty() ? candidates : exact).getFirst().program();
-      return withAdvice(new Choice(program, "", List.of()), challenge);
+      return withAdvice(new Choice(program, ""), challenge);
     }
     List<Candidate> preferred = Candidate.preferred(candidates);
     if (best.isEmpty() && preferred.size() == 1 && maySolve(preferred.getFirst(), challenge)) {
-      return withAdvice(new Choice(preferred.getFirst().program(), "", List.of()), challenge);
+      return withAdvice(new Choice(preferred.getFirst().program(), ""), challenge);
     }
     return only(challenge, best, isDirectory ? path : path.getParent());
   }

@@ -1,20 +1,19 @@
 package glomers.bench.project;
 
-import java.nio.file.Files;
-import java.util.regex.Pattern;
-import java.util.Comparator;
-
 import glomers.bench.options.Settings;
 import glomers.bench.suite.Challenge;
 import glomers.bench.suite.Course;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +28,12 @@ import java.util.stream.Stream;
  * @param build the command before it, if that command seems to build a program
  */
 record TestLine(
-    Path file, int number, List<String> challenges, String bin, List<String> arguments, Optional<String> build) {
+    Path file,
+    int number,
+    List<String> challenges,
+    String bin,
+    List<String> arguments,
+    Optional<String> build) {
 
   /** The options in which the scenarios of one topic differ. */
   private static final List<String> DISTINCTIVE =
@@ -39,7 +43,8 @@ record TestLine(
 
   /** Matches a command such as {@code nim c node.nim} at the start of a line. */
   private static final Pattern BUILD =
-      Pattern.compile("^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
+      Pattern.compile(
+          "^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
 
   private static final String WORKFLOWS = ".github/workflows";
 
@@ -75,7 +80,8 @@ record TestLine(
         .findFirst();
   }
 
-  private static Optional<TestLine> parse(Path file, int number, String command, Optional<String> build) {
+  private static Optional<TestLine> parse(
+      Path file, int number, String command, Optional<String> build) {
     List<String> all = List.of(command.replace("--workload", "-w").split(SEPARATORS));
     // The line may also build the program, and Cargo has an option --bin too.
     int start = all.subList(0, Math.max(0, all.lastIndexOf("-w"))).lastIndexOf("test");
@@ -106,7 +112,8 @@ record TestLine(
             .filter(id -> agreement.get(id) == best && best >= DISTINCTIVE.size() - 1)
             .toList();
     return Optional.of(
-        new TestLine(file, number, challenges, value(words, "--bin"), arguments(words, command), build));
+        new TestLine(
+            file, number, challenges, value(words, "--bin"), arguments(words, command), build));
   }
 
   /** Returns the words that are no option's value, and those after {@code --}. */
@@ -119,7 +126,7 @@ record TestLine(
       boolean isInCommand =
           options.stream().skip(i).anyMatch(later -> later.startsWith("--"))
               ? command.contains(" " + word + " ")
-              : command.matches("[^`]* --\\S+ +\\S+ +" + Pattern.quote(word));
+              : command.matches("[^`]* --\\S+ +[^`\\s]+ +" + Pattern.quote(word));
       if (isInCommand && !word.startsWith("-") && !options.get(i - 1).startsWith("-")) {
         arguments.add(word);
       }
@@ -128,11 +135,9 @@ record TestLine(
     return arguments;
   }
 
-  /** Returns {@code --} and the node's arguments; empty if there are none, or one is a variable. */
-  List<String> options() {
-    return arguments.isEmpty() || arguments.stream().anyMatch(word -> word.matches(".*[$<{].*"))
-        ? List.of()
-        : Stream.concat(Stream.of("--"), arguments.stream()).toList();
+  /** Returns the node's arguments; empty if one of them is a variable. */
+  List<String> literalArguments() {
+    return arguments.stream().anyMatch(word -> word.matches(".*[$<{].*")) ? List.of() : arguments;
   }
 
   private static String value(List<String> words, String option) {
@@ -182,7 +187,11 @@ record TestLine(
   Optional<Path> executable(Path root) {
     // Only the variables that stand for the current directory have a known value.
     boolean isLiteral = bin.matches("(?i)(\\$[({]?(pwd|curdir)[)}]?/)?[^~$<{]+");
-    return script(root).or(() -> locations(bin, root).filter(_ -> isLiteral).min(Comparator.comparingLong(TestLine::missingNames)));
+    return script(root)
+        .or(() ->
+            locations(bin, root)
+                .filter(_ -> isLiteral)
+                .min(Comparator.comparingLong(TestLine::missingNames)));
   }
 
   private static long missingNames(Path path) {
@@ -225,7 +234,9 @@ record TestLine(
                 !file.startsWith(program.path())
                     && locations.stream().anyMatch(it -> it.startsWith(program.path())),
             program -> SourceTree.stem(program.path()).equals(name),
-            program -> SourceTree.stem(program.path()).matches("Program|[mM]ain") && program.path().getParent().endsWith(name));
+            program ->
+                SourceTree.stem(program.path()).matches("Program|[mM]ain")
+                    && program.path().getParent().endsWith(name));
     return rules.stream()
         .map(rule -> filter(programs, rule))
         .filter(matches -> !matches.isEmpty())

@@ -46,7 +46,8 @@ final class ChoiceFileTest {
   void a_line_gives_the_intended_program_and_arguments(String line) {
     Choice choice = choose(line);
     assertThat(choice.program().path()).isEqualTo(node);
-    assertThat(choice.options()).containsExactly("--", "--name", "a #1");
+    assertThat(choice.testOptions()).isEmpty();
+    assertThat(choice.arguments()).containsExactly("--name", "a #1");
   }
 
   @ParameterizedTest
@@ -103,7 +104,7 @@ final class ChoiceFileTest {
   void an_unquoted_argument_that_a_released_version_saved_is_not_a_comment() {
     assertThat(choose("3c | 'my node.py' -- --channel #1 # it's mine").arguments())
         .containsExactly("--channel", "#1");
-    assertThat(choose("3c | 'my node.py' #it's mine").options()).isEmpty();
+    assertThat(choose("3c | 'my node.py' #it's mine").testOptions()).isEmpty();
   }
 
   @Test
@@ -111,7 +112,7 @@ final class ChoiceFileTest {
     Path program = repository.write("#3-broadcast.py", "");
     Choice choice = choose("3c | #3-broadcast.py --store #runs --simulate #mine\n#3d | old.py");
     assertThat(choice.program().path()).isEqualTo(program);
-    assertThat(choice.options()).containsExactly("--store", "#runs", "--simulate");
+    assertThat(choice.testOptions()).containsExactly("--store", "#runs", "--simulate");
   }
 
   @ParameterizedTest

@@ -1,7 +1,5 @@
 package glomers.bench.project;
 
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the choice and the advice for a repository whose toolchain the bench does not know. */
 final class OtherToolchainsTest {
@@ -149,12 +148,18 @@ final class OtherToolchainsTest {
       repository.write(name + "/Program.fs", "\"echo_ok\"");
       repository.write(name + "/Node.fsproj", "");
     }
-    repository.write(".github/workflows/ci.yml", "run: " + TEST.formatted("bin/Echo").strip() + " 10");
+    repository.write(
+        ".github/workflows/ci.yml", "run: " + TEST.formatted("bin/Echo").strip() + " 10");
     assertThat(advice()).endsWith("| run: dotnet Echo/bin/node/Node.dll | -- 10");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"node.sh --rate 10 is the command", "node.sh --rate 10` passes", "node.sh --nemesis partition,kill --rate 1"})
+  @ValueSource(
+      strings = {
+        "node.sh --rate 10 is the command",
+        "node.sh --rate 10` passes",
+        "node.sh --nemesis partition,kill --rate 1"
+      })
   void the_rest_of_a_sentence_or_of_a_value_is_not_an_argument(String end) {
     repository.write("README.md", "maelstrom test -w echo --node-count 1 --bin " + end);
     repository.write("node.sh", "#!/bin/sh\n");
@@ -164,13 +169,16 @@ final class OtherToolchainsTest {
   @Test
   void sbt_is_asked_for_the_class_path_of_the_programs_project() {
     repository.write("build.sbt", "lazy val first = (project in file(\"1-echo\"))");
-    repository.write("1-echo/src/main/scala/Main.scala", "package a.b\nobject Main extends IOApp.Simple { \"echo_ok\" }");
+    repository.write(
+        "1-echo/src/main/scala/Main.scala",
+        "package a.b\nobject Main extends IOApp.Simple { \"echo_ok\" }");
     assertThat(advice())
         .contains("'export first/Runtime/fullClasspath' >target/first-classpath")
         .endsWith("run: java -cp \"$(tail -n 1 target/first-classpath)\" a.b.Main");
   }
 
-  @Test void the_copies_that_dune_makes_are_not_programs() {
+  @Test
+  void the_copies_that_dune_makes_are_not_programs() {
     repository.write("dune-project", "");
     repository.write("bin/echo.ml", "let () = print_string \"echo_ok\"");
     repository.write("_build/default/bin/echo.ml", "let () = print_string \"echo_ok\"");

@@ -387,7 +387,9 @@ final class ProjectTest {
     repository.open("").record("3d", Path.of("3c"), List.of());
     repository.open("3c").record("3", Path.of("../my node"), options);
     assertThat(repository.find("3c")).containsExactly("./my node");
-    assertThat(repository.open("3c").choose("3c").options()).isEqualTo(options);
+    Choice choice = repository.open("3c").choose("3c");
+    assertThat(choice.testOptions()).containsExactly("--topology", "tree4");
+    assertThat(choice.arguments()).containsExactly("it's | quoted", "");
     assertThat(repository.find("3d")).containsExactly("./3c");
   }
 

@@ -1,8 +1,5 @@
 package glomers.bench.project;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -14,6 +11,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which files count as scripts. */
 final class ScriptTest {
@@ -30,13 +29,14 @@ final class ScriptTest {
 
   @ParameterizedTest
   @CsvSource({"Main.class, false", "META-INF/MANIFEST.MF, false", "node.beam, true"})
-  void an_executable_archive_is_a_script_unless_it_is_a_jar(String entry, boolean isScript) throws IOException {
+  void an_executable_archive_is_a_script_unless_it_is_a_jar(String entry, boolean isScript)
+      throws IOException {
     var jar = new ByteArrayOutputStream();
     jar.writeBytes("#!/bin/sh\nexec java -jar $0\n".getBytes(StandardCharsets.UTF_8));
     try (var files = new ZipOutputStream(jar)) {
       files.putNextEntry(new ZipEntry(entry));
     }
     Path node = Files.write(folder.resolve("node.jar"), jar.toByteArray());
- assertThat(Script.isScript(node)).isEqualTo(isScript);
+    assertThat(Script.isScript(node)).isEqualTo(isScript);
   }
 }
