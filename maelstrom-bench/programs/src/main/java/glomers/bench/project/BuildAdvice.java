@@ -56,7 +56,7 @@ record BuildAdvice(
         derived.filter(it -> it.start().isPresent()).or(() -> documented).or(() -> derived);
     Optional<String> testedPath = tested.map(file -> quote(root.relativize(file).toString()));
     // A start script may set up an environment or pass arguments.
-    Optional<String> script = testedPath.filter(_ -> Script.isScript(tested.get()));
+    Optional<String> script = testedPath.filter(_ -> Script.isSource(tested.get()));
     Optional<String> start =
         script.or(() -> recipe.flatMap(BuildFiles.Recipe::start)).or(() -> testedPath);
 

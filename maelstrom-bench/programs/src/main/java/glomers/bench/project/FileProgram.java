@@ -90,7 +90,7 @@ record FileProgram(Path path, List<Path> librarySources) implements Program {
     if (extension.equals("java")) {
       return JvmProgram.moduleOf(file).isEmpty() && JvmProgram.hasMain(file);
     }
-    if (!Script.isScript(file)) {
+    if (!Script.isSource(file)) {
       return false;
     }
     boolean isEntryPoint =

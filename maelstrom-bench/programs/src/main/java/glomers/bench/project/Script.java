@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -63,6 +64,20 @@ final class Script {
   static boolean isScript(Path file) {
     return (hasExtension(file) && Files.isRegularFile(file) || shebang(file).isPresent())
         && !Jars.isJar(file);
+  }
+
+  /**
+   * Returns whether a file is a script, but not an archive that a build produces and may be stale.
+   */
+  static boolean isSource(Path file) {
+    if (!isScript(file)) {
+      return false;
+    }
+    try (var _ = new ZipFile(file.toFile())) {
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   static boolean hasExtension(Path file) {

@@ -173,7 +173,7 @@ record TestLine(
 
   /** Returns the script that {@code --bin} names, if it exists. */
   Optional<Path> script(Path root) {
-    return locations(bin, root).filter(it -> !it.equals(file) && Script.isScript(it)).findFirst();
+    return locations(bin, root).filter(it -> !it.equals(file) && Script.isSource(it)).findFirst();
   }
 
   /** Returns the start script that {@code --bin} names in place of a program, if there is one. */

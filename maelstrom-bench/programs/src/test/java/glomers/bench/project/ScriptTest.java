@@ -38,5 +38,6 @@ final class ScriptTest {
     }
     Path node = Files.write(folder.resolve("node.jar"), jar.toByteArray());
     assertThat(Script.isScript(node)).isEqualTo(isScript);
+    assertThat(Script.isSource(node)).isFalse();
   }
 }
