@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import glomers.bench.node.LogLine;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the choice and the advice for a repository whose toolchain the bench does not know. */
 final class OtherToolchainsTest {
@@ -90,12 +92,106 @@ final class OtherToolchainsTest {
   void the_advised_line_names_the_output_of_a_manifest_or_the_tested_start_script() {
     repository.write("Echo/Program.cs", "class Program { const string Type = \"echo_ok\"; }");
     repository.write("Echo/Node.csproj", "<Project/>");
-    String build = "1 | build: dotnet build Echo/Node.csproj -o Echo/bin/node | ";
-    assertThat(advice()).isEqualTo(build + "run: dotnet Echo/bin/node/Node.dll");
+    String build = "1 | build: dotnet build Echo/Node.csproj ";
+    assertThat(advice()).isEqualTo(build + "-o Echo/bin/node | run: dotnet Echo/bin/node/Node.dll");
 
     repository.write("README.md", TEST.formatted("start.sh"));
-    repository.write("start.sh", "#!/bin/sh\n");
-    assertThat(advice()).isEqualTo(build + "start.sh");
+    repository.write("start.sh", "#!/bin/sh\ndotnet Echo/bin/Release/net8.0/Node.dll\n");
+    assertThat(advice()).isEqualTo(build + "-c Release | start.sh");
+  }
+
+  @Test
+  void the_advised_line_has_the_arguments_of_the_test_command() {
+    repository.write("mix.exs", "[app: :nodes, escript: [main_module: Cli, path: \"bin/node\"]]");
+    repository.write("lib/cli.ex", "def main(_), do: \"echo_ok\"");
+    repository.write("deps/tool/lib/echo.ex", "def main(_), do: \"echo_ok\"");
+    repository.write("README.md", TEST.formatted("~/node echo"));
+    assertThat(advice()).isEqualTo("1 | build: mix escript.build | bin/node | -- echo");
+  }
+
+  @Test
+  void a_start_script_gets_the_arguments_of_its_test_command() {
+    repository.write("README.md", TEST.formatted("node.sh echo"));
+    repository.write("node.sh", "#!/bin/sh\nexec dart run \"$@\"\n");
+    assertThat(repository.open("").choose("1").arguments()).containsExactly("echo");
+  }
+
+  @Test
+  void the_advised_line_does_not_start_the_program_of_another_part() {
+    repository.write("build.zig", "");
+    repository.write("src/3d/main.zig", "fn main() { \"broadcast_ok topology\" }");
+    repository.write("src/3e/main.zig", "fn main() { \"broadcast_ok topology\" }");
+    String test =
+        "maelstrom test -w broadcast --bin zig-out/bin/%s --node-count 25 --latency 100\n";
+    repository.write("README.md", test.formatted("3d") + test.formatted("3e"));
+    assertThatThrownBy(() -> repository.build(repository.open("").choose("3e").program()))
+        .hasMessageEndingWith("3e | build: zig build | zig-out/bin/3e");
+  }
+
+  @Test
+  void the_advised_line_for_an_unknown_language_has_the_build_before_the_test_command() {
+    repository.write("README.md", "nim c -o:node node.nim # first\n\n" + TEST.formatted("./node"));
+    assertThat(advice()).isEqualTo("1 | build: nim c -o:node node.nim | node");
+  }
+
+  @Test
+  void a_script_in_a_subdirectory_may_name_its_executable_from_the_root() {
+    repository.write("build.zig", "");
+    repository.write("echo/main.zig", "fn main() { \"echo_ok\" }");
+    repository.write("echo/test.sh", TEST.formatted("./echo/out/node"));
+    assertThat(advice()).isEqualTo("1 | build: zig build | echo/out/node");
+  }
+
+  @Test
+  void a_workflow_says_which_program_is_tested_and_with_which_argument() {
+    for (String name : List.of("Echo", "OtherEcho")) {
+      repository.write(name + "/Program.fs", "\"echo_ok\"");
+      repository.write(name + "/Node.fsproj", "");
+    }
+    repository.write(
+        ".github/workflows/ci.yml", "run: " + TEST.formatted("bin/Echo").strip() + " 10");
+    assertThat(advice()).endsWith("| run: dotnet Echo/bin/node/Node.dll | -- 10");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "node.sh --rate 10 is the command",
+        "node.sh --rate 10` passes",
+        "node.sh --nemesis partition,kill --rate 1"
+      })
+  void the_rest_of_a_sentence_or_of_a_value_is_not_an_argument(String end) {
+    repository.write("README.md", "maelstrom test -w echo --node-count 1 --bin " + end);
+    repository.write("node.sh", "#!/bin/sh\n");
+    assertThat(repository.open("").choose("1").arguments()).isEmpty();
+  }
+
+  @Test
+  void sbt_is_asked_for_the_class_path_of_the_programs_project() {
+    repository.write("build.sbt", "lazy val first = (project in file(\"1-echo\"))");
+    repository.write(
+        "1-echo/src/main/scala/Main.scala",
+        "package a.b\nobject Main extends IOApp.Simple { \"echo_ok\" }");
+    assertThat(advice())
+        .contains("'export first/Runtime/fullClasspath' >target/first-classpath")
+        .endsWith("run: java -cp \"$(tail -n 1 target/first-classpath)\" a.b.Main");
+  }
+
+  @Test
+  void the_copies_that_dune_makes_are_not_programs() {
+    repository.write("dune-project", "");
+    repository.write("bin/echo.ml", "let () = print_string \"echo_ok\"");
+    repository.write("_build/default/bin/echo.ml", "let () = print_string \"echo_ok\"");
+    assertThat(advice())
+        .isEqualTo("1 | build: dune build ./bin/echo.exe | _build/default/bin/echo.exe");
+  }
+
+  @Test
+  void writing_advice_executes_no_recipe_of_a_makefile() {
+    repository.write("echo.c", C_NODE);
+    repository.write("Makefile", "all:\n\ttouch deployed && $(MAKE) -C site\n");
+    assertThat(advice()).startsWith("1 | build: cc ");
+    assertThat(repository.root().resolve("deployed")).doesNotExist();
   }
 
   @Test
@@ -109,12 +205,15 @@ final class OtherToolchainsTest {
   }
 
   @Test
-  void the_cabal_executable_is_the_one_with_the_source_directory_of_the_program() {
+  void the_cabal_executable_is_the_one_with_the_file_and_the_directory_of_the_program() {
+    String section = "executable %s\n  hs-source-dirs:\n    lib, %s\n  main-is: %s\n";
     repository.write(
         "nodes.cabal",
-        "executable ids\n  hs-source-dirs: not-echo\nexecutable first\n  hs-source-dirs: echo\n");
-    repository.write("echo/Main.hs", "main = putStr \"echo_ok\"");
-    assertThat(advice()).contains("cabal install exe:first ").endsWith(" | bin/first");
+        section.formatted("ids", "app", "Ids.hs")
+            + section.formatted("draft", "drafts", "Echo.hs")
+            + section.formatted("first", "app", "Echo.hs"));
+    repository.write("app/Echo.hs", "main = putStr \"echo_ok\"");
+    assertThat(advice()).contains("cabal build exe:first ").endsWith(" | dist-newstyle/first");
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ final class Growth {
   private static final double MIN_FACTOR = 1.2;
 
   private static final int MIN_TOTAL_FACTOR = 2;
+  private static final double MIN_TREND = 1.5;
 
   private static final int MIN_STEPS = 3;
   private static final int MAX_STEPS = 4;
@@ -50,7 +52,9 @@ final class Growth {
       }
     }
     steps.add(largest);
-    if (steps.size() < MIN_STEPS || size(largest) < MIN_TOTAL_FACTOR * size(steps.getFirst())) {
+    if (!hasRisingTrend(largest.type(), run)
+        || steps.size() < MIN_STEPS
+        || size(largest) < MIN_TOTAL_FACTOR * size(steps.getFirst())) {
       return Optional.empty();
     }
     int count = Math.min(MAX_STEPS, steps.size());
@@ -80,6 +84,20 @@ final class Growth {
                 .distinct()
                 .map(one -> one.event(format("%,d characters", size(one))))
                 .toList()));
+  }
+
+  /**
+   * Distinguishes growth from sizes that merely vary, by comparing the later half with the earlier.
+   */
+  private static boolean hasRisingTrend(String type, RecordedRun run) {
+    int[] sizes =
+        run.serverMessages()
+            .filter(one -> one.type().equals(type))
+            .mapToInt(Growth::size)
+            .toArray();
+    int middle = sizes.length / 2;
+    double earlier = Arrays.stream(sizes, 0, middle).average().orElse(0);
+    return Arrays.stream(sizes, middle, sizes.length).average().orElse(0) >= MIN_TREND * earlier;
   }
 
   /**

@@ -79,12 +79,16 @@ public final class Summary {
         traceIndex = traced.contains(reason) ? lines.size() : traceIndex;
       }
     }
+    List<String> model =
+        CheckedModels.of(verdict, record.checkedHistory())
+            .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
+            .map(models -> "  model         " + models.describe())
+            .stream()
+            .toList();
     unlistedAnomalies(verdict)
-        .filter(_ -> lines.size() + trace.minLength() + advice.size() < maxLines)
+        .filter(_ -> lines.size() + model.size() + trace.minLength() + advice.size() < maxLines)
         .ifPresent(lines::add);
-    CheckedModels.of(verdict, record.checkedHistory())
-        .filter(_ -> !verdict.has(Diagnostic.Kind.ABORTED))
-        .ifPresent(models -> lines.add("  model         " + models.describe()));
+    lines.addAll(model);
     int maxReasonLines = Math.max(maxLines - advice.size() - trace.minLength(), MIN_REASON_LINES);
     if (lines.size() > maxReasonLines) {
       int omitted = lines.size() - maxReasonLines + 1;

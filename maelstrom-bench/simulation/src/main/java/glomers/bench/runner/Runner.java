@@ -264,11 +264,17 @@ public final class Runner {
 
   /**
    * Returns whether a run exceeded its budget of work in requests to services, while its nodes kept
-   * serving their clients. Such a loop does not grow, and is wasteful but no bug.
+   * serving their clients. Such a loop is wasteful, but no bug. Only a simulation is aborted for a
+   * storm.
    */
   private static boolean onlyPollsServices(SeedRun run) {
     RunRecord record = run.record();
-    if (!record.isRunaway() || run.verdict().validity() != Validity.UNKNOWN) {
+    boolean isStorm =
+        record
+            .failure()
+            .flatMap(RunRecord.Failure::runaway)
+            .equals(Optional.of(RunRecord.Runaway.STORM));
+    if (!isStorm || run.verdict().validity() != Validity.UNKNOWN) {
       return false;
     }
     long toServices =
@@ -291,7 +297,7 @@ public final class Runner {
             : "Simulating this program is slower than running it";
     processes = Optional.of(policy.fallback().get().processes(reason));
     isTooSlowToSimulate = !isPolling;
-    isOneAtATime = true; // one cluster of these nodes already uses all cores
+    isOneAtATime |= isTooSlowToSimulate; // one cluster of these nodes already uses all cores
     return true;
   }
 }

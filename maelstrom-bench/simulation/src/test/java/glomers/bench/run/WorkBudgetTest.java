@@ -113,6 +113,23 @@ final class WorkBudgetTest {
   }
 
   @Test
+  void sizes_that_only_vary_are_not_called_growth() {
+    Consumer<SmallNode> varies =
+        node -> {
+          node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
+          int[] sent = {0};
+          Consumer<String> send =
+              peer -> node.send(peer, "ball", "data", "x".repeat(10_000 << sent[0]++ % 3));
+          node.on("ball", ball -> send.accept(ball.src));
+          node.after(100, () -> send.accept(node.others.getFirst()));
+        };
+
+    SeedRun run = SeedRun.recorded(test("echo", 2, "--time-limit 1 --rate 2", varies));
+
+    assertThat(screen(run)).contains("Message storm").doesNotContain("kept growing");
+  }
+
+  @Test
   void an_exchange_that_is_paced_by_the_network_passes() {
     Consumer<SmallNode> syncsAgainAtOnce =
         node -> {
