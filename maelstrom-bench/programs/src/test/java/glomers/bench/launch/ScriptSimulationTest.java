@@ -151,7 +151,7 @@ final class ScriptSimulationTest {
   @Test
   void a_typescript_node_is_reproducible_from_the_seed() {
     TestPrograms.assumeInstalled("node");
-    Path node = Path.of("src/test/resources/glomers/bench/launch/gossip_typed.ts");
+    Path node = TestPrograms.find("gossip_typed.ts");
     String options =
         "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
     TestResult result = TestResult.ofSeeds(1, NamedPrograms.simulated(node), options);
