@@ -31,11 +31,17 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
           "rebar.config", "rebar3 escriptize",
           "stack.yaml", "stack build");
 
+  private static final List<String> MAKEFILES = List.of("Makefile", "makefile", "GNUmakefile");
+
   private static final Pattern LINKED_FILE = Pattern.compile("\\s-o\\s*([\\w./-]+)");
 
-  /** Matches the recipes that Make executes even in a dry run. */
+  /**
+   * Matches what makes even a dry run execute commands or write files: recursive recipes, functions
+   * that call the shell, and included files, which Make regenerates.
+   */
   private static final Pattern ALWAYS_EXECUTED =
-      Pattern.compile("\\$[({]MAKE[)}]|(^\\t|;)[\\s@-]*\\+");
+      Pattern.compile(
+          "(?m)\\$[({]MAKE[)}]|(^\\t|;)[\\s@-]*\\+|\\$[({](shell|file|eval|call|guile)\\b|!=|^\\s*[-s]?(include|load)\\s");
 
   private static final Pattern ASSEMBLY = Pattern.compile("<AssemblyName>([\\w.-]+)<");
   private static final Pattern MIX_APPLICATION = Pattern.compile("\\bapp: :(\\w+)");
@@ -230,10 +236,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   /** Asks Make, in a dry run, how it produces the tested file, or else what it links. */
   Optional<Recipe> fromMakefile(Path directory, String sourceName) {
     List<Path> makefiles =
-        Stream.of("Makefile", "makefile", "GNUmakefile")
-            .map(directory::resolve)
-            .filter(Files::exists)
-            .toList();
+        MAKEFILES.stream().map(directory::resolve).filter(Files::exists).toList();
     if (makefiles.isEmpty()) {
       return Optional.empty();
     }
@@ -259,7 +262,10 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   }
 
   private List<String> dryRun(Path directory, String... goals) {
-    List<String> command = new ArrayList<>(List.of("make", "--dry-run", "--always-make", "--"));
+    List<String> command = new ArrayList<>(List.of("make", "--dry-run", "--always-make"));
+    // Make would otherwise really apply a rule that regenerates the Makefile.
+    MAKEFILES.forEach(name -> command.add("--old-file=" + name));
+    command.add("--");
     command.addAll(List.of(goals));
     try {
       return builder.run(directory, command, Map.of(), "your system's packages").lines().toList();

@@ -50,7 +50,7 @@ final class SourceTree {
 
   private static final Pattern PROTOCOL =
       Pattern.compile(
-          "(?i)in_reply_to|(init|echo|generate|broadcast|add|poll|txn)_?ok\\b|\\bglomers\\.\\w+\\.|maelstrom/demo/go");
+          "(?i)in_reply_to|(init|echo|generate|broadcast|add|poll|txn)_?ok\\b|\\bglomers\\.\\w+\\.|maelstrom/demo/go|\\bmaelstrom::");
 
   private static final Pattern JVM_PACKAGE = Pattern.compile("/src/main/(java|kotlin|scala)/");
 

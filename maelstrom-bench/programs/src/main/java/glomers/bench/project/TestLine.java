@@ -88,7 +88,7 @@ record TestLine(
     List<String> words =
         all.stream()
             .skip(start < 0 ? all.size() : start)
-            .takeWhile(word -> !word.matches("&&|;|\\|+|#|>.*"))
+            .takeWhile(word -> !word.matches("&+|;+|\\|.*|#.*|[\\d&]?>.*"))
             .toList();
     // A command with --simulate demonstrates the bench, often on a deliberately broken program.
     if (value(words, "--bin").isEmpty() || words.contains("--simulate")) {

@@ -194,6 +194,39 @@ final class OtherToolchainsTest {
     assertThat(repository.root().resolve("deployed")).doesNotExist();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-include config.mk\nconfig.mk:\n\ttouch changed\n",
+        "NAME := $(shell touch changed)\n",
+        "NAME != touch changed\n",
+        "Makefile: echo.c\n\ttouch changed\n",
+        "%: echo.c\n\ttouch changed\n"
+      })
+  void writing_advice_does_not_let_make_change_a_file(String rules) {
+    repository.write("echo.c", C_NODE);
+    repository.write("Makefile", "all:\n\tcc -o node echo.c\n" + rules);
+    assertThat(advice()).startsWith("1 | build: ");
+    assertThat(repository.root().resolve("changed")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2>&1", ";;", "&", ">out.txt", "#comment"})
+  void shell_syntax_after_a_test_command_is_no_argument_of_the_node(String ending) {
+    repository.write(
+        "test.sh", "maelstrom test -w echo --bin node --node-count 1 " + ending + "\n");
+    assertThat(TestLine.findAll(repository.root()))
+        .singleElement()
+        .satisfies(line -> assertThat(line.arguments()).isEmpty());
+  }
+
+  @Test
+  void a_rust_node_that_uses_a_library_counts_as_a_node() {
+    assertThat(
+            SourceTree.mentionsProtocol(repository.write("gossip.rs", "use maelstrom::Runtime;")))
+        .isTrue();
+  }
+
   @Test
   void a_cmake_target_in_a_subdirectory_is_built_from_the_top_directory() {
     repository.write("CMakeLists.txt", "project(nodes C)\nadd_subdirectory(echo)\n");
