@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 final class NondeterminismTest {
 
+  private static final String CLOCK_READER = "../examples/java/ClockReader.java";
+
   private static final String IDS =
       "test --simulate -w unique-ids --node-count 3 --time-limit 10 --rate 100 --no-store --no-shrink --bin ";
 
@@ -69,7 +71,7 @@ final class NondeterminismTest {
 
   @Test
   void a_node_that_reads_the_system_clock_is_reported_as_not_repeatable() {
-    BenchCli bench = BenchCli.run(IDS + source("ClockReader.java") + " --seed 1 --runs 2");
+    BenchCli bench = BenchCli.run(IDS + CLOCK_READER + " --seed 1 --runs 2");
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
         .containsPattern(
