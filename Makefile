@@ -235,7 +235,8 @@ SOURCES := pom.xml $(COURSE) $(wildcard */pom.xml */*/pom.xml) $(shell find . -p
 
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
 
-target/built: $(SOURCES) | need-jdk
+# Other Maven builds replace the bench's jar without renewing its ahead-of-time cache.
+target/built: $(SOURCES) $(wildcard $(BENCH)) | need-jdk
 	@echo "Building all programs. This takes about a minute, or up to three minutes the first time."
 	$(call build-with,package -DskipTests)
 	@mkdir -p target && touch $(MODULES:%=target/built-%) $@
