@@ -2,6 +2,7 @@ package glomers.bench.run;
 
 import static java.util.function.Predicate.not;
 
+import glomers.bench.checker.Verdict;
 import glomers.bench.client.Invocation;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
@@ -10,6 +11,7 @@ import glomers.bench.verdict.RunChecker;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.WorkloadKind;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -53,6 +55,10 @@ final class RecoveryPhase {
   private final TestRun run;
   private final WorkloadKind kind;
   private final List<Worker> workers;
+
+  /** The workers in the order in which they start their final reads. */
+  private final List<Worker> readers;
+
   private final long spanNanos;
   private final long startNanos;
   private final BackgroundTraffic traffic;
@@ -68,6 +74,7 @@ final class RecoveryPhase {
     this.run = run;
     this.kind = WorkloadKind.of(run.options);
     this.workers = workers;
+    this.readers = new ArrayList<>(workers);
     this.spanNanos = (long) (1e9 * run.options.load().recoveryDeadlineSeconds().orElseThrow());
     this.startNanos = run.elapsedNanos() + READ_OFFSET_NANOS;
     this.traffic = new BackgroundTraffic(run.nodes(), run.test.isSimulated());
@@ -78,7 +85,14 @@ final class RecoveryPhase {
   void read(FinalPhase reads) {
     int first = run.history().size();
     traffic.reset();
-    run.readFinally(reads, workers, () -> repeatLater(reads, first, obstacle()));
+    run.readFinally(
+        reads,
+        readers,
+        () -> {
+          Optional<Verdict> verdict = checkConvergence();
+          verdict.ifPresent(this::letIncompleteNodeReadLast);
+          repeatLater(reads, first, verdict.map(this::obstacle).orElse(Obstacle.NONE));
+        });
   }
 
   private void repeatLater(FinalPhase reads, int first, Obstacle obstacle) {
@@ -126,18 +140,37 @@ final class RecoveryPhase {
     LAGGING
   }
 
-  private Obstacle obstacle() {
+  private Optional<Verdict> checkConvergence() {
     if (!kind.converges()) {
-      return Obstacle.NONE;
+      return Optional.empty();
     }
     Deaths excuses = RunChecker.excuses(run.options, run.memoryLosses());
     List<Operation> reads = run.history().stream().filter(not(Operation::isRecovery)).toList();
-    Set<String> types;
     try {
-      types = run.workload.briefChecker(excuses).check(reads).anomalyCounts().keySet();
+      return Optional.of(run.workload.briefChecker(excuses).check(reads));
     } catch (IllegalArgumentException e) {
-      return Obstacle.NONE; // the check of the whole run reports this error
+      return Optional.empty(); // the check of the whole run reports this error
     }
+  }
+
+  /**
+   * Maelstrom calls a value lost only if the very last read lacks it, and its final reads start in
+   * a random order. This method chooses an order in which an incomplete node cannot pass by luck.
+   */
+  private void letIncompleteNodeReadLast(Verdict verdict) {
+    verdict.anomalies().stream()
+        .filter(one -> one.type().equals("incomplete-node"))
+        .filter(_ -> !verdict.anomalyCounts().containsKey("lost"))
+        .findFirst()
+        .map(one -> workers.get(run.options.nodes().indexOf(one.operations().getLast().node())))
+        .ifPresent(reader -> {
+          readers.remove(reader);
+          readers.add(reader);
+        });
+  }
+
+  private Obstacle obstacle(Verdict verdict) {
+    Set<String> types = verdict.anomalyCounts().keySet();
     if (!types.stream().allMatch(type -> UNANSWERED.contains(type) || LAGGING.contains(type))) {
       return Obstacle.NONE;
     }

@@ -13,9 +13,14 @@ import glomers.bench.plan.PlanFile;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that whatever clients send during a recovery is an operation of the run. */
 final class RecoveryPhaseTest {
@@ -68,6 +73,34 @@ final class RecoveryPhaseTest {
     assertThat(
             values(SeedTest.of(stored, LOSSY.program()).run(RunObserver.NONE).history().stream()))
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n0", "n1", "n2"})
+  void a_node_that_receives_nothing_breaks_the_rules_of_maelstrom_in_any_position(
+      String forgotten) {
+    SeedTest test =
+        test(
+            "broadcast",
+            3,
+            DEADLINE + " --rules maelstrom",
+            node -> {
+              Set<JsonNode> values = new LinkedHashSet<>();
+              node.on("read", read -> read.reply("messages", values));
+              node.on(
+                  "broadcast",
+                  request -> {
+                    JsonNode value = request.get("message");
+                    if (values.add(value)) {
+                      node.others.stream()
+                          .filter(peer -> !peer.equals(forgotten))
+                          .forEach(peer -> node.send(peer, "broadcast", "message", value));
+                    }
+                    request.reply();
+                  });
+            });
+
+    assertThat(Runs.outcome(test).reason()).contains("is lost: ", forgotten + " still lacks it");
   }
 
   @Test
