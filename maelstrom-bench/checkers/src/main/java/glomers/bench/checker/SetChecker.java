@@ -37,6 +37,10 @@ public record SetChecker(
     Addition addition, List<String> nodes, boolean nodesKeepTheirMemory, Deaths excuses)
     implements Checker {
 
+  /** The result for a history in which no value can be called stable or lost. */
+  public static final Verdict.Undecided NOTHING_READ =
+      new Verdict.Undecided("no read returned any value", Rule.MAELSTROM);
+
   private static final AnomalyType LOST = AnomalyType.ofMaelstrom("lost");
   private static final AnomalyType INCOMPLETE_NODE = AnomalyType.ours("incomplete-node");
 
@@ -336,7 +340,7 @@ public record SetChecker(
       }
       checkFinalReads(history, nodes, anomalies, this::checkComplete);
       if (elements.values().stream().noneMatch(one -> one.isStable() || one.isLost())) {
-        anomalies.addUndecided("no read returned any value", Rule.MAELSTROM);
+        anomalies.addUndecided(NOTHING_READ.reason(), NOTHING_READ.rule());
       }
       return anomalies.toVerdict(figures());
     }

@@ -74,6 +74,11 @@ public record Verdict(
     return new Verdict(figures, listed, anomalyCounts, undecided, warnings);
   }
 
+  /** Returns a copy that only the anomalies decide. */
+  public Verdict decided() {
+    return new Verdict(figures, anomalies, anomalyCounts, Optional.empty(), warnings);
+  }
+
   public boolean isValid() {
     return anomalies.isEmpty();
   }

@@ -14,6 +14,7 @@ import glomers.bench.checker.ReplyFormatChecker;
 import glomers.bench.checker.RestChecker;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
+import glomers.bench.checker.SetChecker;
 import glomers.bench.checker.StallChecker;
 import glomers.bench.checker.StatisticsChecker;
 import glomers.bench.checker.Verdict;
@@ -31,6 +32,7 @@ import glomers.bench.network.Traffic;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workload;
@@ -225,6 +227,16 @@ public final class RunChecker {
     return found.toVerdict(Map.of());
   }
 
+  /**
+   * Returns whether a shrunk plan has no read after a write. Such a plan reproduces a crash or a
+   * missing reply, so a program passes it if all operations succeed.
+   */
+  private boolean isTooShortToRead(Verdict verdict) {
+    return verdict.undecided().equals(Optional.of(SetChecker.NOTHING_READ))
+        && run.plan().filter(Plan::isTruncated).isPresent()
+        && run.history().stream().allMatch(Operation::isOk);
+  }
+
   private void check(String name, Checker checker) {
     progress.accept(name);
     Verdict verdict;
@@ -241,6 +253,9 @@ public final class RunChecker {
           new Undecided("the " + name + " checker " + PlainText.line(flaw), Rule.MAELSTROM);
       verdict = new Verdict(Map.of(), List.of(), Map.of(), Optional.of(undecided));
       doubt = Diagnostic.Kind.CHECKER_CRASHED;
+    }
+    if (isTooShortToRead(verdict)) {
+      verdict = verdict.decided();
     }
     if (verdict.undecided().isPresent()) {
       diagnostic(doubt, verdict.undecided().get().reason());
