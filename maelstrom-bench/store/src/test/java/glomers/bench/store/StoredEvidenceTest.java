@@ -12,18 +12,22 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.junit.Seeds;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.HistoryWriter;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk;
+import glomers.bench.text.Seconds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,6 +49,7 @@ final class StoredEvidenceTest {
       Pattern.compile(
           "(client|node|n\\d(?: n\\d)?) → \\S+(?: n\\d)? +(\\w+) +([\\d,]+) sent(?: \\(([\\d,]+) of them to probe)?");
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.,])\\d+(?![\\d.,]*\\d| s\\b)");
+  private static final Pattern TIME = Pattern.compile("\\bat ([\\d.]+ s)\\b");
   private static final Pattern REQUEST =
       Pattern.compile("(?:its|no) (\\w+) (?:request|operation)|(\\w+) at n\\d,");
 
@@ -125,6 +130,30 @@ final class StoredEvidenceTest {
     for (JsonNode anomaly : files.results().path("anomalies")) {
       RunReport.trace(anomaly).lines().forEach(line -> assertValues(line, files));
     }
+    assertTimes(screen(run), files, run.record());
+
+    // Only the experiments on a shrunk run need the program. All other sentences need only the
+    // files.
+    assertThat(screen(SeedRun.check(files.record(run.options()), _ -> {})))
+        .isEqualTo(screen(SeedRun.check(run.record(), _ -> {})));
+  }
+
+  /** Asserts that each time in a sentence is the time of a stored event, or the end of the run. */
+  private static void assertTimes(String screen, FinishedRun files, RunRecord record) {
+    Set<String> times =
+        Stream.of(
+                files.history().stream().map(Operation::invokedNanos),
+                files.history().stream().map(Operation::completedNanos),
+                files.messages().stream().map(TracedMessage::sentNanos),
+                files.messages().stream().map(TracedMessage::endNanos),
+                files.faults().stream().map(FaultEvent::timeNanos),
+                Stream.of(record.elapsedNanos() - record.beganNanos()))
+            .flatMap(Function.identity())
+            .map(Seconds::of)
+            .collect(Collectors.toSet());
+    assertThat(TIME.matcher(screen).results().map(match -> match.group(1)))
+        .as(screen)
+        .isSubsetOf(times);
   }
 
   private static String type(TracedMessage message) {
