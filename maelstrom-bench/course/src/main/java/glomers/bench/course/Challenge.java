@@ -5,6 +5,7 @@ import static glomers.bench.options.Setting.CONCURRENCY;
 import static glomers.bench.options.Setting.DUPLICATE;
 import static glomers.bench.options.Setting.KEY_COUNT;
 import static glomers.bench.options.Setting.LATENCY;
+import static glomers.bench.options.Setting.LATENCY_DIST;
 import static glomers.bench.options.Setting.LOSS;
 import static glomers.bench.options.Setting.MAX_WRITES_PER_KEY;
 import static glomers.bench.options.Setting.MODELS;
@@ -17,6 +18,8 @@ import static glomers.bench.options.Setting.RETRY;
 import static glomers.bench.options.Setting.TIME_LIMIT;
 import static glomers.bench.options.Setting.WORKLOAD;
 
+import glomers.bench.network.Latency;
+import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -96,6 +99,19 @@ public record Challenge(
    */
   private static final Settings BACKLOG = LONG_PARTITION.without(RATE);
 
+  /**
+   * Gives each message its own latency, so that a later send can be stored before an earlier one.
+   * That exposes a poll which skips an offset that is assigned but not yet written.
+   */
+  private static final Settings UNEVEN_LATENCY =
+      CONTENTION
+          .with(RATE, 200)
+          .with(CONCURRENCY, Setting.Count.perNode(4))
+          .with(LATENCY, 3)
+          .with(LATENCY_DIST, Latency.Distribution.EXPONENTIAL);
+
+  private static final int UNEVEN_LATENCY_SEEDS = 4;
+
   /** The additional runs of processes of one kind have about this many nodes in total. */
   private static final int AIMED_NODES = 30;
 
@@ -156,6 +172,9 @@ public record Challenge(
     List<Settings> runs = new ArrayList<>(quickRuns(given));
     if (kind.isCounter()) {
       runs.addAll(Collections.nCopies(FEW_WRITES_SEEDS, shortened(given, FEW_WRITES)));
+    }
+    if (kind == WorkloadKind.KAFKA) {
+      runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));
     }
     if (kind.isTransactional() && toleratesPartitions()) {
       runs.add(shortened(given, BACKLOG));

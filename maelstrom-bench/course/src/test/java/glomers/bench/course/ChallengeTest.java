@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
+import glomers.bench.network.Latency;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
@@ -91,6 +92,13 @@ final class ChallengeTest {
         .isGreaterThan(backlog.load().timeLimitSeconds());
     assertThat(challenge("6a").quickRunsOfSimulation(Settings.NONE))
         .hasSameSizeAs(challenge("6a").quickRuns(Settings.NONE));
+  }
+
+  @Test
+  void a_simulation_of_a_log_gives_each_message_its_own_latency_in_some_runs() {
+    assertThat(challenge("5b").quickRunsOfSimulation(Settings.NONE))
+        .map(run -> run.toOptions().adversity().latency().distribution())
+        .contains(Latency.Distribution.EXPONENTIAL);
   }
 
   @Test
