@@ -247,7 +247,13 @@ final class CourseCommandTest {
     String command = "6b --simulate --time-limit 1 --no-shrink%s -- --step one-node";
     BenchCli course = run(command.formatted(""));
     assertThat(course.out())
-        .containsSubsequence("\nVALID  6b passes", "\n  stricter  ", "--rules all --");
+        .containsSubsequence(
+            "\nVALID  6b passes",
+            "\n  stricter  ",
+            "--rules all --",
+            "(stricter than Maelstrom)",
+            "c0 → n0",
+            "\n  next  ");
     assertThat(course.status()).isZero();
     assertThat(run(command.formatted(" --rules all")).status()).isEqualTo(1);
   }

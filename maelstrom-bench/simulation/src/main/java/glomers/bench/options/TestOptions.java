@@ -266,6 +266,11 @@ public record TestOptions(
       this(consistencyModels, okFraction, maxStallSeconds, maxStaleSeconds, rules, Severity.FAIL);
     }
 
+    public Demands withRules(RuleSet other) {
+      return new Demands(
+          consistencyModels, okFraction, maxStallSeconds, maxStaleSeconds, other, exceptions);
+    }
+
     /**
      * Combines two sets of checks, and keeps this object's rule set. A run that passes the combined
      * checks passes both sets.

@@ -12,6 +12,7 @@ import glomers.bench.network.Traffic;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
+import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.text.PlainText;
@@ -158,10 +159,22 @@ public record RunRecord(
     return withEvents(history, faults, messages, logs.lines(), Optional.of(other));
   }
 
+  /** Returns a copy that is checked differently. */
+  public RunRecord demanding(Demands demands) {
+    TestOptions others = options.withDemands(demands);
+    return withChecks(others, violations, plan.map(one -> one.withOptions(others)));
+  }
+
   /** Returns a copy with one more violation. */
   public RunRecord with(Violation violation) {
+    return withChecks(
+        options, Stream.concat(violations.stream(), Stream.of(violation)).toList(), plan);
+  }
+
+  private RunRecord withChecks(
+      TestOptions otherOptions, List<Violation> otherViolations, Optional<Plan> otherPlan) {
     return new RunRecord(
-        options,
+        otherOptions,
         history,
         faults,
         messages,
@@ -176,9 +189,9 @@ public record RunRecord(
         elapsedNanos,
         exceptions,
         busyPart,
-        plan,
+        otherPlan,
         logs,
-        Stream.concat(violations.stream(), Stream.of(violation)).toList(),
+        otherViolations,
         blockedThreads,
         unresolved);
   }

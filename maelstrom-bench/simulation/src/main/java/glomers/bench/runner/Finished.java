@@ -2,9 +2,12 @@ package glomers.bench.runner;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.checker.RuleSet;
+import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.swarm.FaultCoverage;
+import glomers.bench.verdict.RunChecker;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,6 +34,26 @@ public record Finished(
 
   Finished with(SeedOutcome other) {
     return new Finished(trial, other, run, seconds, features, coverage);
+  }
+
+  /** Returns whether the run is valid, but breaks a rule that Maelstrom does not check. */
+  boolean breaksOnlyStricterRules() {
+    return outcome.isValid()
+        && run.filter(it -> it.verdict().validity(RuleSet.ALL).isFailure())
+            .filter(it -> !it.mayBeDueToBusyMachine(RuleSet.ALL))
+            .isPresent();
+  }
+
+  /** Returns this run with the verdict that it has under the stricter rules. */
+  Finished underAllRules() {
+    Demands strict = trial.test().options().demands().withRules(RuleSet.ALL);
+    RunRecord record = run.orElseThrow().record().demanding(strict);
+    var checked = new SeedRun(record, RunChecker.check(record));
+    return new Finished(
+        trial.with(trial.test().demanding(strict)),
+        SeedOutcome.of(checked),
+        Optional.of(checked),
+        seconds);
   }
 
   public boolean isWithinLimits() {

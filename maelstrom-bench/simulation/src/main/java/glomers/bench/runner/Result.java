@@ -17,14 +17,16 @@ public final class Result {
 
   private final Tally tally;
   private final List<Failure> failures;
+  private final Optional<Finished> stricterFailure;
   private final Policy policy;
 
   /** When the first failure began to be shrunk. All failures share one time limit. */
   private OptionalLong shrinkStartNanos = OptionalLong.empty();
 
-  Result(Tally tally, List<Finished> failures, Policy policy) {
+  Result(Tally tally, List<Finished> failures, Optional<Finished> stricterFailure, Policy policy) {
     this.tally = tally;
     this.failures = failures.stream().map(Failure::new).toList();
+    this.stricterFailure = stricterFailure;
     this.policy = policy;
   }
 
@@ -42,6 +44,14 @@ public final class Result {
    */
   public List<Failure> failures() {
     return failures;
+  }
+
+  /**
+   * Returns the first valid run that breaks a stricter rule, as a failure under all rules. The run
+   * does not affect the verdict.
+   */
+  public Optional<Failure> stricterFailure() {
+    return stricterFailure.map(Finished::underAllRules).map(Failure::new);
   }
 
   /** Returns whether the time for shrinking has been used up. */

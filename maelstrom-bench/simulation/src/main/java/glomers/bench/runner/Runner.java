@@ -69,6 +69,7 @@ public final class Runner {
   /** The outcomes of runs that several series share; see {@link #performShared}. */
   private final Map<SeedTest, SeedOutcome> shared = new ConcurrentHashMap<>();
 
+  private Optional<Finished> firstStricterFailure = Optional.empty();
   private List<Series> all = List.of();
   private Optional<ProgramSource> processes = Optional.empty();
   private boolean isTooSlowToSimulate;
@@ -133,7 +134,10 @@ public final class Runner {
 
   private Result result() {
     return new Result(
-        tally, failuresByFinding.values().stream().sorted(MILDEST_FIRST).toList(), policy);
+        tally,
+        failuresByFinding.values().stream().sorted(MILDEST_FIRST).toList(),
+        firstStricterFailure,
+        policy);
   }
 
   private void add(Finished run) {
@@ -143,6 +147,9 @@ public final class Runner {
           run.outcome().findings().stream().findFirst().orElse(""),
           run,
           BinaryOperator.minBy(MILDEST_FIRST));
+    }
+    if (firstStricterFailure.isEmpty() && run.breaksOnlyStricterRules()) {
+      firstStricterFailure = Optional.of(run);
     }
     listener.finished(run);
     isStopped = policy.stop().isDue(run, tally);

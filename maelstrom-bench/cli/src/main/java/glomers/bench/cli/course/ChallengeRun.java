@@ -2,7 +2,6 @@ package glomers.bench.cli.course;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.LogPrinter;
 import glomers.bench.cli.output.RunWatch;
@@ -18,12 +17,10 @@ import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.runner.Tally;
 import glomers.bench.runner.Trial;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.verdict.RunMetrics;
-import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +43,7 @@ final class ChallengeRun implements Runner.Listener {
 
   private Finished last;
   private RunMetrics metrics = RunMetrics.NONE;
-  private Optional<String> stricterFinding = Optional.empty();
+
   private List<Series> stages;
   private StageProgress progress;
   private int validInStage;
@@ -100,12 +97,6 @@ final class ChallengeRun implements Runner.Listener {
     }
     if (run.outcome().isValid()) {
       validInStage++;
-      stricterFinding =
-          stricterFinding.or(() ->
-              run.run()
-                  .filter(it -> !it.mayBeDueToBusyMachine(RuleSet.ALL))
-                  .map(SeedRun::verdict)
-                  .flatMap(ChallengeRun::stricterFinding));
     }
     int done = run.trial().index() + 1;
     progress.update(format("%d of %d done", done, stage.size()));
@@ -116,13 +107,6 @@ final class ChallengeRun implements Runner.Listener {
         begin(stages.get(stages.indexOf(stage) + 1));
       }
     }
-  }
-
-  private static Optional<String> stricterFinding(RunVerdict verdict) {
-    return verdict.anomalies().stream()
-        .filter(_ -> verdict.validity(RuleSet.ALL).isFailure())
-        .flatMap(anomaly -> anomaly.reason().lines())
-        .findFirst();
   }
 
   private void printStage(Series stage, int done) {
@@ -165,11 +149,6 @@ final class ChallengeRun implements Runner.Listener {
   /** Returns the metrics of the last scenario that ran; none if a quick run failed. */
   RunMetrics metrics() {
     return metrics;
-  }
-
-  /** Returns the first violation that only the bench's stricter rules report. */
-  Optional<String> stricterFinding() {
-    return stricterFinding;
   }
 
   /** Returns a headline that states whether the solution passes or at which stage it fails. */

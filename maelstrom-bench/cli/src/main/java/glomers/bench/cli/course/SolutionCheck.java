@@ -117,16 +117,11 @@ final class SolutionCheck {
       explain(challenge, result.failures().getFirst(), solution, run);
       return result.validity().exitStatus();
     }
-    run.stricterFinding()
-        .ifPresent(finding -> {
-          terminal.println("  stricter      " + finding);
-          terminal.println(
-              "                Maelstrom does not report this. For a trace, run: "
-                  + command.commandWith(challenge.id(), "--rules", "all"));
-        });
+
     run.weakEvidence().ifPresent(terminal::println);
     result.tally().notes().forEach(terminal::println);
     run.comparison().forEach(terminal::println);
+    result.stricterFailure().ifPresent(failure -> explainStricter(challenge, failure, solution));
     if (result.validity() != Validity.VALID) {
       return result.validity().exitStatus();
     }
@@ -141,6 +136,15 @@ final class SolutionCheck {
       Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
     output(solution).explain(failure, 2, () -> remarks(challenge, failure, solution, run));
+  }
+
+  private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
+    terminal.println(
+        format(
+            "  stricter      Maelstrom does not report the following failure (%s). To count it, run: %s",
+            failure.outcome().findings().iterator().next(),
+            command.commandWith(challenge.id(), "--rules", "all")));
+    output(solution).explainStricter(failure);
   }
 
   private List<String> remarks(
@@ -302,8 +306,10 @@ final class SolutionCheck {
                   ? command.commandFor(challenge.id(), path)
                   : command.commandWith(challenge.id())));
     }
-    if (result.failures().isEmpty() && run.stricterFinding().isPresent()) {
-      terminal.println("  stricter      " + run.stricterFinding().get());
+    if (result.failures().isEmpty()
+        && result.stricterFailure().orElse(null) instanceof Result.Failure stricter) {
+      terminal.println(
+          "  stricter      " + stricter.outcome().reason().lines().findFirst().orElse(""));
       verdict += run.isOverLimit() ? "" : ", but not by our rules";
     }
     Limits limits = result.failures().isEmpty() ? challenge.limits() : Limits.NONE;

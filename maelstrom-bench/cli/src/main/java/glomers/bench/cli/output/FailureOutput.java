@@ -73,13 +73,28 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
             .orElseGet(() -> closing(folder, command)));
     int headlines = (runaway.isPresent() ? 1 : 0) + (shrunk.isPresent() ? 1 : 0);
     int room = Summary.MAX_LINES - linesAbove - headlines - closing.size();
-    shrunk
+    findings(failure, shrunk, room).forEach(terminal::println);
+    closing.forEach(terminal::println);
+  }
+
+  /**
+   * Explains a run that broke only a stricter rule. The run does not fail the check, so it is not
+   * saved, and is not worth the minute that shrinking with processes takes.
+   */
+  public void explainStricter(Result.Failure failure) {
+    Optional<Shrunk> shrunk =
+        failure.trial().test().isSimulated() ? shrink(failure) : Optional.empty();
+    shrunk.ifPresent(small -> terminal.println(small.headline()));
+    findings(failure, shrunk, Summary.MAX_FINDING_LINES).forEach(terminal::println);
+  }
+
+  private static List<String> findings(
+      Result.Failure failure, Optional<Shrunk> shrunk, int maxLines) {
+    return shrunk
         .map(Shrunk::run)
         .or(failure::run)
-        .map(run -> Summary.findings(run.verdict(), run.record(), room))
-        .orElse(List.of("  - " + failure.outcome().reason()))
-        .forEach(terminal::println);
-    closing.forEach(terminal::println);
+        .map(run -> Summary.findings(run.verdict(), run.record(), maxLines))
+        .orElse(List.of("  - " + failure.outcome().reason()));
   }
 
   /** Returns the loop or the growth of a run, to show it at once, because shrinking it is slow. */

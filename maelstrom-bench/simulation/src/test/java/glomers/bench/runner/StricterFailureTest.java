@@ -1,0 +1,63 @@
+package glomers.bench.runner;
+
+import static glomers.bench.fixture.BuggyNodes.screen;
+import static glomers.bench.fixture.BuggyNodes.test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.ImitatedProcesses;
+import glomers.bench.run.SeedTest;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.shrink.Shrinker;
+import glomers.bench.shrink.Shrunk;
+import glomers.bench.verdict.Validity;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+/** Tests the explanation of a valid run that breaks a rule which Maelstrom does not check. */
+final class StricterFailureTest {
+
+  private static final SeedTest DIVERGING =
+      test(
+          "txn-rw-register",
+          2,
+          "--consistency-models read-uncommitted --rules maelstrom",
+          BuggyNodes::keepsWritesToItself);
+
+  private static Result check(SeedTest test) {
+    Policy policy = Policy.CHECK.shrinkingFor(OptionalInt.of(Integer.MAX_VALUE));
+    return Runner.run(List.of(Series.of(test)), policy, Runner.Listener.NONE);
+  }
+
+  @Test
+  void the_run_is_shrunk_under_all_rules_and_the_verdict_stays_valid() {
+    Result result = check(DIVERGING);
+
+    Shrunk shrunk =
+        result.stricterFailure().orElseThrow().shrink(Shrinker.Progress.NONE).orElseThrow();
+
+    assertThat(shrunk.plan().operations()).hasSize(1);
+    assertThat(screen(shrunk.run())).contains("divergence (stricter than Maelstrom)");
+    assertThat(result.validity()).isEqualTo(Validity.VALID);
+    assertThat(result.failures()).isEmpty();
+  }
+
+  @Test
+  void a_run_of_processes_is_explained_from_its_own_record() {
+    Result result =
+        check(DIVERGING.withProgram(new ImitatedProcesses(DIVERGING.program(), 0.1, false)));
+
+    SeedRun run = result.stricterFailure().orElseThrow().run().orElseThrow();
+
+    assertThat(screen(run)).contains("divergence (stricter than Maelstrom)", "→ n1");
+  }
+
+  @Test
+  void a_correct_program_has_no_such_run() {
+    assertThat(
+            check(test("broadcast", 2, "--rules maelstrom", BuggyNodes::neverResends))
+                .stricterFailure())
+        .isEmpty();
+  }
+}
