@@ -67,8 +67,11 @@
     <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</tests.jvmOptions>
     <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <!-- How many classes of tests run side by side, for each core. -->
-    <tests.perCore>1.5</tests.perCore>
+    <!--
+      How many test classes run side by side, for each core. Two modules are tested at once, and more threads would only delay
+      the JIT compiler. Modules whose tests wait for processes raise this number.
+    -->
+    <tests.perCore>0.5</tests.perCore>
     <!-- JUnit's tags of the tests to run, and of those to leave out; see the profiles. -->
     <groups/>
     <excludedGroups>thorough</excludedGroups>
@@ -590,6 +593,7 @@
     <profile>
       <id>thorough</id>
       <properties>
+        <tests.perCore>1.5</tests.perCore>
         <excludedGroups/>
         <simulated.maxSeeds/>
       </properties>
