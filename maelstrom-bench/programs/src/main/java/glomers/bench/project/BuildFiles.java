@@ -36,12 +36,10 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   private static final Pattern LINKED_FILE = Pattern.compile("\\s-o\\s*([\\w./-]+)");
 
   /**
-   * Matches what makes even a dry run execute commands or write files: recursive recipes, functions
-   * that call the shell, and included files, which Make regenerates.
+   * Matches what lets a Makefile write files or run commands without the shell that it is given.
    */
-  private static final Pattern ALWAYS_EXECUTED =
-      Pattern.compile(
-          "(?m)\\$[({]MAKE[)}]|(^\\t|;)[\\s@-]*\\+|\\$[({](shell|file|eval|call|guile)\\b|!=|^\\s*[-s]?(include|load)\\s");
+  private static final Pattern BYPASSES_SHELL =
+      Pattern.compile("\\$[({](file|eval|guile)\\b|\\boverride\\b.*SHELL|(?m:^\\W*load\\b)");
 
   private static final Pattern ASSEMBLY = Pattern.compile("<AssemblyName>([\\w.-]+)<");
   private static final Pattern MIX_APPLICATION = Pattern.compile("\\bapp: :(\\w+)");
@@ -240,7 +238,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     if (makefiles.isEmpty()) {
       return Optional.empty();
     }
-    if (makefiles.stream().anyMatch(file -> SourceTree.hasCode(file, ALWAYS_EXECUTED))) {
+    if (BYPASSES_SHELL.matcher(SourceTree.text(makefiles)).find()) {
       return Optional.of(recipe(directory, "make"));
     }
 
@@ -263,7 +261,8 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
 
   private List<String> dryRun(Path directory, String... goals) {
     List<String> command = new ArrayList<>(List.of("make", "--dry-run", "--always-make"));
-    // Make would otherwise really apply a rule that regenerates the Makefile.
+    // Even a dry run executes recursive recipes, $(shell …), and the rules for included files.
+    command.add("SHELL=true");
     MAKEFILES.forEach(name -> command.add("--old-file=" + name));
     command.add("--");
     command.addAll(List.of(goals));

@@ -200,6 +200,11 @@ final class OtherToolchainsTest {
         "-include config.mk\nconfig.mk:\n\ttouch changed\n",
         "NAME := $(shell touch changed)\n",
         "NAME != touch changed\n",
+        "%.o: %.c | $(shell touch changed)\n",
+        "Q = +@\nall: other\nother:\n\t$(Q)touch changed\n",
+        "SHELL := /bin/sh\nNAME := $(shell touch changed)\n",
+        "override SHELL := /bin/sh\nNAME := $(shell touch changed)\n",
+        "$(file >changed,text)\n",
         "Makefile: echo.c\n\ttouch changed\n",
         "%: echo.c\n\ttouch changed\n"
       })
@@ -208,6 +213,15 @@ final class OtherToolchainsTest {
     repository.write("Makefile", "all:\n\tcc -o node echo.c\n" + rules);
     assertThat(advice()).startsWith("1 | build: ");
     assertThat(repository.root().resolve("changed")).doesNotExist();
+  }
+
+  @Test
+  void a_makefile_that_asks_the_shell_for_flags_still_names_its_executable() {
+    repository.write("echo.c", C_NODE);
+    repository.write(
+        "Makefile",
+        "FLAGS = $(shell echo -g)\nall:\n\tcc $(FLAGS) -o node echo.c\n-include node.d\n");
+    assertThat(advice()).isEqualTo("1 | build: make | node");
   }
 
   @ParameterizedTest
