@@ -2,6 +2,8 @@ package glomers.bench.run;
 
 import static java.util.function.Predicate.not;
 
+import glomers.bench.checker.Rule;
+import glomers.bench.checker.RuleSet;
 import glomers.bench.checker.Verdict;
 import glomers.bench.client.Invocation;
 import glomers.bench.history.Deaths;
@@ -155,7 +157,8 @@ final class RecoveryPhase {
 
   /**
    * Maelstrom calls a value lost only if the very last read lacks it, and its final reads start in
-   * a random order. This method chooses an order in which an incomplete node cannot pass by luck.
+   * an arbitrary order. This method chooses the order for a repetition, so that an incomplete node
+   * cannot pass by luck.
    */
   private void letIncompleteNodeReadLast(Verdict verdict) {
     verdict.anomalies().stream()
@@ -171,13 +174,18 @@ final class RecoveryPhase {
 
   private Obstacle obstacle(Verdict verdict) {
     Set<String> types = verdict.anomalyCounts().keySet();
-    if (!types.stream().allMatch(type -> UNANSWERED.contains(type) || LAGGING.contains(type))) {
+    boolean countsAll = run.options.demands().rules() == RuleSet.ALL;
+    boolean hasFailedForGood =
+        verdict.anomalies().stream()
+            .filter(one -> countsAll || one.rule() != Rule.OURS)
+            .anyMatch(one -> !UNANSWERED.contains(one.type()) && !LAGGING.contains(one.type()));
+    if (hasFailedForGood) {
       return Obstacle.NONE;
     }
     if (!run.waiting.isEmpty() || types.stream().anyMatch(UNANSWERED::contains)) {
       return Obstacle.UNANSWERED;
     }
-    return types.isEmpty() ? Obstacle.NONE : Obstacle.LAGGING;
+    return types.stream().anyMatch(LAGGING::contains) ? Obstacle.LAGGING : Obstacle.NONE;
   }
 
   /**

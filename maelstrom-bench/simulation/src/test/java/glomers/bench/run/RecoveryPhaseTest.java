@@ -13,13 +13,14 @@ import glomers.bench.plan.PlanFile;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests that whatever clients send during a recovery is an operation of the run. */
@@ -76,9 +77,9 @@ final class RecoveryPhaseTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n0", "n1", "n2"})
+  @CsvSource({"n0, 1", "n1, 1", "n2, 1", "n0, 2"})
   void a_node_that_receives_nothing_breaks_the_rules_of_maelstrom_in_any_position(
-      String forgotten) {
+      String forgotten, int copiesInRead) {
     SeedTest test =
         test(
             "broadcast",
@@ -86,7 +87,14 @@ final class RecoveryPhaseTest {
             DEADLINE + " --rules maelstrom",
             node -> {
               Set<JsonNode> values = new LinkedHashSet<>();
-              node.on("read", read -> read.reply("messages", values));
+              node.on(
+                  "read",
+                  read ->
+                      read.reply(
+                          "messages",
+                          Collections.nCopies(copiesInRead, values).stream()
+                              .flatMap(Set::stream)
+                              .toList()));
               node.on(
                   "broadcast",
                   request -> {
