@@ -30,6 +30,12 @@ import java.util.stream.Collectors;
 public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths excuses)
     implements Checker {
 
+  /** The result for a history without final reads. */
+  public static final Verdict.Undecided NO_FINAL_PHASE =
+      new Verdict.Undecided(
+          "the history has no final read (:final? true), and only final reads must return the complete sum",
+          Rule.OURS);
+
   private static final AnomalyType WRONG_SUM = AnomalyType.ofMaelstrom("wrong-sum");
 
   /** A wrong sum in a later round of final reads. Maelstrom checks only the first round. */
@@ -82,9 +88,7 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
 
     Map<String, Object> finalReads = new LinkedHashMap<>();
     if (history.stream().noneMatch(Operation::isFinal)) {
-      anomalies.addUndecided(
-          "the history has no final read (:final? true), and only final reads must return the complete sum",
-          Rule.OURS);
+      anomalies.addUndecided(NO_FINAL_PHASE.reason(), NO_FINAL_PHASE.rule());
     }
     SetChecker.checkFinalReads(
         history,

@@ -8,6 +8,7 @@ import glomers.bench.checker.AnomalyType;
 import glomers.bench.checker.AvailabilityChecker;
 import glomers.bench.checker.Checker;
 import glomers.bench.checker.ContentChecker;
+import glomers.bench.checker.CounterChecker;
 import glomers.bench.checker.ExceptionChecker;
 import glomers.bench.checker.PerformanceChecker;
 import glomers.bench.checker.ReplyFormatChecker;
@@ -228,11 +229,14 @@ public final class RunChecker {
   }
 
   /**
-   * Returns whether a shrunk plan has no read after a write. Such a plan reproduces a crash or a
-   * missing reply, so a program passes it if all operations succeed.
+   * Returns whether a shrunk plan has no read that could be checked. Such a plan reproduces a crash
+   * or a missing reply, so a program passes it if all operations succeed.
    */
   private boolean isTooShortToRead(Verdict verdict) {
-    return verdict.undecided().equals(Optional.of(SetChecker.NOTHING_READ))
+    return verdict
+            .undecided()
+            .filter(Set.of(SetChecker.NOTHING_READ, CounterChecker.NO_FINAL_PHASE)::contains)
+            .isPresent()
         && run.plan().filter(Plan::isTruncated).isPresent()
         && run.history().stream().allMatch(Operation::isOk);
   }

@@ -7,8 +7,10 @@ import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlannedOperation;
 import glomers.bench.run.SeedTest;
 import glomers.bench.verdict.Validity;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,19 @@ final class FixedProgramTest {
     assertThat(plan.operations()).hasSizeLessThan(2);
     assertThat(validity(plan, BuggyNodes::neverResends)).isEqualTo(Validity.VALID);
     assertThat(validity(plan, node -> node.on(type, _ -> {}))).isNotEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void a_counter_passes_a_plan_without_final_reads() {
+    Consumer<SmallNode> acknowledging = node -> node.on("add", add -> add.reply());
+    Plan plan = test("g-counter", 1, "--rate 8", acknowledging).toPlan();
+    List<PlannedOperation> additions =
+        plan.operations().stream()
+            .filter(one -> one.invocation().function().equals("add"))
+            .toList();
+
+    assertThat(validity(plan.withOperations(additions).withoutFinalPhase(), acknowledging))
+        .isEqualTo(Validity.VALID);
   }
 
   @Test
