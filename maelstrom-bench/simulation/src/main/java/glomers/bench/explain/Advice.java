@@ -70,7 +70,12 @@ public record Advice(String sentence, Section section) {
         .failure()
         .flatMap(Advice::of)
         .or(() ->
-            explanations.stream().flatMap(one -> of(one.topic(), workload).stream()).findFirst())
+            explanations.stream()
+                // A race that makes a poll skip an offset overwrites nothing.
+                .filter(one ->
+                    one.topic() != Topic.RACE || failed.anomaly().filter(Advice::isSkip).isEmpty())
+                .flatMap(one -> of(one.topic(), workload).stream())
+                .findFirst())
         .or(() -> failed.anomaly().flatMap(one -> of(one, workload)));
   }
 
@@ -175,7 +180,10 @@ public record Advice(String sentence, Section section) {
           anomaly.type().equals("lost-commit")
               ? Optional.empty()
               : advice(
-                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
+                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned."
+                      + (isSkip(anomaly)
+                          ? " It must stop at an offset that is assigned but not yet stored."
+                          : ""),
                   Section.LOGS);
       case TXN_RW_REGISTER, TXN_LIST_APPEND ->
           anomaly.type().equals("divergence")
@@ -185,6 +193,10 @@ public record Advice(String sentence, Section section) {
               : advice("Each isolation level forbids certain anomalies.", Section.ISOLATION);
       default -> Optional.empty();
     };
+  }
+
+  private static boolean isSkip(Anomaly anomaly) {
+    return anomaly.type().endsWith("poll-skip");
   }
 
   /** Returns whether an ID is a large number that survives a conversion to a 64-bit float. */
