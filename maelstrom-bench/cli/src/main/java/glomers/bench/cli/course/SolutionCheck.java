@@ -141,7 +141,7 @@ final class SolutionCheck {
   private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
     terminal.println(
         format(
-            "  stricter      Maelstrom does not report the following failure (%s). To count it, run: %s",
+            "  stricter      the course's rules do not count the following failure (%s). To count it and save its report, run: %s",
             failure.outcome().findings().iterator().next(),
             command.commandWith(challenge.id(), "--rules", "all")));
     output(solution).explainStricter(failure);

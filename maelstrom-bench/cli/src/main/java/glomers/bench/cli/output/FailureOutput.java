@@ -36,6 +36,8 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   /** The interval between progress lines when the output is not a terminal. */
   private static final long LOG_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private static final int MAX_SHORT_OPERATIONS = 1_000;
+
   /**
    * Saves a failed run, and explains it below its verdict.
    *
@@ -79,9 +81,13 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
 
   /**
    * Explains a run that broke only a stricter rule. The run does not fail the check, so it is not
-   * saved, and is not worth the minute that shrinking with processes takes.
+   * saved, and is not worth the time that shrinking a long run or processes takes.
    */
   public void explainStricter(Result.Failure failure) {
+    if (failure.outcome().details().orElseThrow().requests().operations() > MAX_SHORT_OPERATIONS) {
+      terminal.println("  - " + failure.outcome().reason());
+      return;
+    }
     Optional<Shrunk> shrunk =
         failure.trial().test().isSimulated() ? shrink(failure) : Optional.empty();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
