@@ -222,7 +222,7 @@ final class CourseCommandTest {
 
     assertThat(bench.out())
         .containsSubsequence(
-            "quick runs    3 of 3 valid",
+            "quick runs    5 of 5 valid",
             "\nINVALID  3d is correct, but exceeds the course's limits",
             "per operation (limit 30; ours ",
             "(OVER the limit of 400; ours ");

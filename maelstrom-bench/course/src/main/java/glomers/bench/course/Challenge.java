@@ -80,7 +80,7 @@ public record Challenge(
 
   /**
    * Keeps one partition in place until after the last of a few writes, which exposes a node that
-   * resends only when it has further updates.
+   * resends only when it has further updates, or that relies on redundant paths instead of retries.
    */
   private static final Settings LONG_PARTITION =
       PARTITIONS.with(TIME_LIMIT, 3).with(RATE, 2).with(NEMESIS_INTERVAL, 1_000);
@@ -176,8 +176,11 @@ public record Challenge(
     if (kind == WorkloadKind.KAFKA) {
       runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));
     }
-    if (kind.isTransactional() && toleratesPartitions()) {
-      runs.add(shortened(given, BACKLOG));
+    if (toleratesPartitions() && kind.converges()) {
+      runs.addAll(
+          kind.isTransactional()
+              ? List.of(shortened(given, BACKLOG))
+              : Collections.nCopies(PARTITION_SEEDS, shortened(given, LONG_PARTITION)));
     }
     return runs;
   }

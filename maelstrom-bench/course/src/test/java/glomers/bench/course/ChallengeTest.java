@@ -85,6 +85,10 @@ final class ChallengeTest {
         .filteredOn(run -> run.toOptions().load().rate() == 5)
         .hasSize(10);
 
+    assertThat(challenge("3d").quickRunsOfSimulation(Settings.NONE))
+        .filteredOn(run -> run.toOptions().adversity().nemesisIntervalSeconds() > 100)
+        .hasSize(2);
+
     TestOptions backlog =
         challenge("6c").quickRunsOfSimulation(Settings.NONE).getLast().toOptions();
     assertThat(backlog.load().rate()).isEqualTo(1_000);
