@@ -74,6 +74,11 @@ public record Policy(
       return 40;
     }
 
+    /** Returns the time after which a simulation that cannot meet its limits is ended. */
+    default int maxSecondsOverLimit() {
+      return 10;
+    }
+
     /** Returns the program as processes after the simulator has refused it, or throws. */
     default ProgramSource afterRefusal(Guest.Unsupported refusal) {
       return processes(refusal.reason());

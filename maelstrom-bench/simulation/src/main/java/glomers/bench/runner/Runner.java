@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
@@ -233,12 +234,26 @@ public final class Runner {
     if (policy.fallback().isEmpty()) {
       return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
     }
-    Supplier<Finished> run =
-        () -> trial.performGuarded(repetition, policy.detail(), listener.observe(trial));
+    Supplier<Finished> run = () -> performWithinAllowance(trial, repetition);
     return () ->
         ProcessorBudget.perform(
                 trial, run, policy.fallback().get()::maxSimulationSeconds, () -> false)
             .orElseThrow();
+  }
+
+  private Finished performWithinAllowance(Trial trial, Repetition repetition) {
+    RunObserver observer = listener.observe(trial);
+    OptionalDouble limit = trial.series().limits().messagesPerOperation();
+    if (limit.isEmpty()) {
+      return trial.performGuarded(repetition, policy.detail(), observer);
+    }
+    var allowance =
+        new MessageAllowance(
+            trial.test().options().load(),
+            limit.getAsDouble(),
+            policy.fallback().orElseThrow().maxSecondsOverLimit());
+    return allowance.applyTo(
+        trial.performGuarded(repetition, policy.detail(), observer.and(allowance)));
   }
 
   /**

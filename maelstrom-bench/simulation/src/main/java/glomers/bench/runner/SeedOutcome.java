@@ -159,6 +159,18 @@ public record SeedOutcome(
         Optional.empty());
   }
 
+  /** Creates the outcome of a seed that was ended early because it had exceeded a limit. */
+  static SeedOutcome overLimit(long seed, String reason) {
+    return new SeedOutcome(
+        seed,
+        Validity.INVALID,
+        false,
+        Set.of("over-limit"),
+        PlainText.line(reason),
+        RunMetrics.NONE,
+        Optional.empty());
+  }
+
   /** Returns whether the run is valid under the deciding rule set. */
   @JsonIgnore
   public boolean isValid() {

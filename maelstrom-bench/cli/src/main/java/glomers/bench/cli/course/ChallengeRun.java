@@ -178,9 +178,9 @@ final class ChallengeRun implements Runner.Listener {
    */
   Optional<String> intermittence() {
     Trial failed = last.trial();
-    // The setup is the same in every run.
+    // The setup is the same in every run, and a run without a record was too slow to repeat.
     if (!result.validity().isFailure()
-        || last.run().filter(run -> !run.record().haveClientsBegun()).isPresent()) {
+        || last.run().filter(run -> run.record().haveClientsBegun()).isEmpty()) {
       return Optional.empty();
     }
     Optional<String> untried =

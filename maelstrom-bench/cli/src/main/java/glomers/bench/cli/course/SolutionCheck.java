@@ -114,7 +114,11 @@ final class SolutionCheck {
             rules,
             secondsSince(startNanos)));
     if (!result.failures().isEmpty()) {
-      explain(challenge, result.failures().getFirst(), solution, run);
+      Result.Failure failure = result.failures().getFirst();
+      explain(challenge, failure, solution, run);
+      if (failure.run().isEmpty()) { // there is no trace, and an earlier run may show the cause
+        result.stricterFailure().ifPresent(other -> explainStricter(challenge, other, solution));
+      }
       return result.validity().exitStatus();
     }
 
