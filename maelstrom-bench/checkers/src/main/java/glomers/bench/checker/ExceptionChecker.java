@@ -32,6 +32,7 @@ public record ExceptionChecker(
     List<Operation> failed = history.stream().filter(this::isFailure).toList();
     AnomalyList anomalies = new AnomalyList();
     if (failed.isEmpty()) {
+      warnOfLoggedException(anomalies);
       return anomalies.toVerdict(Map.of());
     }
     Operation first = failed.getFirst();
@@ -48,6 +49,18 @@ public record ExceptionChecker(
           .shownBy(failed.stream().limit(Verdict.MAX_ANOMALIES_SHOWN).toList());
     }
     return anomalies.toVerdict(Map.of("count", failed.size()));
+  }
+
+  /** An exception in the handler of a peer's message, or in a timer, fails no client's request. */
+  private void warnOfLoggedException(AnomalyList anomalies) {
+    exceptions.keySet().stream()
+        .sorted()
+        .filter(node -> isUndisturbed && exceptionOf(node).isPresent())
+        .findFirst()
+        .ifPresent(node ->
+            anomalies.addWarning(
+                "logged-exception",
+                () -> node + " printed a stack trace: " + exceptions.get(node)));
   }
 
   private boolean isFailure(Operation operation) {

@@ -61,6 +61,18 @@ final class ExceptionCheckerTest {
   }
 
   @Test
+  void an_exception_that_fails_no_request_is_a_warning_in_a_run_without_faults() {
+    List<Operation> history = history(ErrorKind.REFUSED, "abort: busy");
+
+    Verdict verdict = new ExceptionChecker(LOGGED, true, false).check(history);
+
+    assertThat(verdict.isValid()).isTrue();
+    assertThat(verdict.warnings().get("logged-exception"))
+        .contains("n0 printed a stack trace: KeyError: 7 at node.py:12");
+    assertThat(new ExceptionChecker(LOGGED, false, false).check(history).warnings()).isEmpty();
+  }
+
+  @Test
   void deliberate_errors_and_timeouts_are_not_exceptions() {
     ExceptionChecker checker = new ExceptionChecker(Map.of(), true, false);
     assertThat(checker.check(history(ErrorKind.REFUSED, "abort: busy")).isValid()).isTrue();

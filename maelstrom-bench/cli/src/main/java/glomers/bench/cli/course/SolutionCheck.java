@@ -117,6 +117,7 @@ final class SolutionCheck {
       Result.Failure failure = result.failures().getFirst();
       explain(challenge, failure, solution, run);
       if (failure.run().isEmpty()) { // there is no trace, and an earlier run may show the cause
+        result.tally().notes().forEach(terminal::println);
         result.stricterFailure().ifPresent(other -> explainStricter(challenge, other, solution));
       }
       return result.validity().exitStatus();
