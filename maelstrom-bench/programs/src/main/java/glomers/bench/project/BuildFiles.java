@@ -33,7 +33,13 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
 
   private static final List<String> MAKEFILES = List.of("Makefile", "makefile", "GNUmakefile");
 
-  private static final Pattern LINKED_FILE = Pattern.compile("\\s-o\\s*([\\w./-]+)");
+  private static final Pattern LINKED_FILE = Pattern.compile("\\s-o\\s*([\\w./-]++)(?!@)");
+
+  /** Executes nothing, and marks each result with {@code @}, so that no path is derived from it. */
+  private static final String INERT_SHELL = "SHELL=echo @";
+
+  private static final Pattern INCLUDED_FILE =
+      Pattern.compile("(?i).*\\.(mk|mak|make|inc)|makefile\\..*");
 
   /**
    * Matches what lets a Makefile write files or run commands without the shell that it is given.
@@ -238,7 +244,12 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     if (makefiles.isEmpty()) {
       return Optional.empty();
     }
-    if (BYPASSES_SHELL.matcher(SourceTree.text(makefiles)).find()) {
+    Stream<Path> included =
+        SourceTree.filesIfFew(root).stream()
+            .filter(file -> INCLUDED_FILE.matcher(file.getFileName().toString()).matches());
+    if (Stream.concat(makefiles.stream(), included)
+        .map(SourceTree::text)
+        .anyMatch(BYPASSES_SHELL.asPredicate())) {
       return Optional.of(recipe(directory, "make"));
     }
 
@@ -262,7 +273,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
   private List<String> dryRun(Path directory, String... goals) {
     List<String> command = new ArrayList<>(List.of("make", "--dry-run", "--always-make"));
     // Even a dry run executes recursive recipes, $(shell …), and the rules for included files.
-    command.add("SHELL=true");
+    command.add(INERT_SHELL);
     MAKEFILES.forEach(name -> command.add("--old-file=" + name));
     command.add("--");
     command.addAll(List.of(goals));

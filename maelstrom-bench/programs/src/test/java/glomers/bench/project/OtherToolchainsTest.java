@@ -216,6 +216,23 @@ final class OtherToolchainsTest {
   }
 
   @Test
+  void writing_advice_does_not_let_an_included_makefile_change_a_file() {
+    repository.write("echo.c", C_NODE);
+    repository.write("common.mk", "$(file >changed,text)\n");
+    repository.write("Makefile", "include common.mk\nall:\n\tcc -o node echo.c\n");
+    assertThat(advice()).startsWith("1 | build: ");
+    assertThat(repository.root().resolve("changed")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$(shell basename $(CURDIR))", "$(shell pwd)/node", "out/$(shell uname)"})
+  void no_executable_is_derived_from_the_output_of_a_shell(String executable) {
+    repository.write("echo.c", C_NODE);
+    repository.write("Makefile", "all:\n\tcc -o " + executable + " echo.c\n");
+    assertThat(advice()).isEqualTo("1 | build: cc -g -pthread -o echo.out echo.c | echo.out");
+  }
+
+  @Test
   void a_makefile_that_asks_the_shell_for_flags_still_names_its_executable() {
     repository.write("echo.c", C_NODE);
     repository.write(
