@@ -57,6 +57,9 @@ public record SeedOutcome(
   /** The finding of a run of processes that a busy machine may have kept from passing. */
   static final String BUSY_MACHINE = "busy-machine";
 
+  /** The finding of a seed that was ended early, because it could no longer meet a limit. */
+  private static final String OVER_LIMIT = "over-limit";
+
   /** The finding of a seed in which the bench itself failed. */
   public static final String BENCH_FAILED = "broke-down";
 
@@ -165,7 +168,7 @@ public record SeedOutcome(
         seed,
         Validity.INVALID,
         false,
-        Set.of("over-limit"),
+        Set.of(OVER_LIMIT),
         PlainText.line(reason),
         RunMetrics.NONE,
         Optional.empty());
@@ -191,6 +194,11 @@ public record SeedOutcome(
   /** Returns whether the run has no verdict because it gave the checkers too little to check. */
   public boolean isUndecided() {
     return validity == Validity.UNKNOWN && (findings.isEmpty() || isOnlyNotRepeatable());
+  }
+
+  @JsonIgnore
+  public boolean isEndedOverLimit() {
+    return findings.contains(OVER_LIMIT);
   }
 
   @JsonIgnore

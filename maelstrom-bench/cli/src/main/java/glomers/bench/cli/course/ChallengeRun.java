@@ -141,9 +141,9 @@ final class ChallengeRun implements Runner.Listener {
         && last.run().filter(run -> run.record().isRunaway()).isPresent();
   }
 
-  /** Returns whether all runs were valid, but one exceeded the challenge's limits. */
+  /** Returns whether no run was invalid, but one exceeded the challenge's limits. */
   boolean isOverLimit() {
-    return last.outcome().isValid() && !last.isWithinLimits();
+    return last.outcome().isEndedOverLimit() || last.outcome().isValid() && !last.isWithinLimits();
   }
 
   /** Returns the metrics of the last scenario that ran; none if a quick run failed. */
@@ -153,6 +153,9 @@ final class ChallengeRun implements Runner.Listener {
 
   /** Returns a headline that states whether the solution passes or at which stage it fails. */
   String headline() {
+    if (last.outcome().isEndedOverLimit()) {
+      return challenge.id() + " exceeds the course's limit on messages";
+    }
     if (isOverLimit()) {
       return challenge.id() + " is correct, but exceeds the course's limits";
     }

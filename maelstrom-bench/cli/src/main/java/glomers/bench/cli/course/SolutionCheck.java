@@ -140,7 +140,11 @@ final class SolutionCheck {
   private void explain(
       Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
-    output(solution).explain(failure, 2, () -> remarks(challenge, failure, solution, run));
+    if (run.isOverLimit()) { // a single test has no limits, so it would not reproduce this failure
+      terminal.println("  - " + failure.outcome().reason());
+    } else {
+      output(solution).explain(failure, 2, () -> remarks(challenge, failure, solution, run));
+    }
   }
 
   private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
@@ -305,11 +309,13 @@ final class SolutionCheck {
       output(solution)
           .save(failure)
           .ifPresent(folder -> terminal.println("  files         " + folder));
-      terminal.println(
-          "  trace         "
-              + (isAmbiguous
-                  ? command.commandFor(challenge.id(), path)
-                  : command.commandWith(challenge.id())));
+      if (failure.run().isPresent()) {
+        terminal.println(
+            "  trace         "
+                + (isAmbiguous
+                    ? command.commandFor(challenge.id(), path)
+                    : command.commandWith(challenge.id())));
+      }
     }
     if (result.failures().isEmpty()
         && result.stricterFailure().orElse(null) instanceof Result.Failure stricter) {
