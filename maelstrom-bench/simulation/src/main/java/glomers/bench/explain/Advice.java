@@ -1,5 +1,7 @@
 package glomers.bench.explain;
 
+import static java.util.function.Predicate.not;
+
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
@@ -71,9 +73,7 @@ public record Advice(String sentence, Section section) {
         .flatMap(Advice::of)
         .or(() ->
             explanations.stream()
-                // A race that makes a poll skip an offset overwrites nothing.
-                .filter(one ->
-                    one.topic() != Topic.RACE || failed.anomaly().filter(Advice::isSkip).isEmpty())
+                .filter(one -> one.topic() != Topic.RACE || mayHaveLostUpdate(failed))
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
         .or(() -> failed.anomaly().flatMap(one -> of(one, workload)));
@@ -193,6 +193,11 @@ public record Advice(String sentence, Section section) {
               : advice("Each isolation level forbids certain anomalies.", Section.ISOLATION);
       default -> Optional.empty();
     };
+  }
+
+  /** A race that crashes a node, or makes a poll skip an offset, need not overwrite anything. */
+  private static boolean mayHaveLostUpdate(FailedRun failed) {
+    return failed.anomaly().filter(not(Advice::isSkip)).isPresent();
   }
 
   private static boolean isSkip(Anomaly anomaly) {
