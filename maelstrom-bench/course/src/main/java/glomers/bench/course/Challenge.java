@@ -3,6 +3,7 @@ package glomers.bench.course;
 import static glomers.bench.options.Setting.AVAILABILITY;
 import static glomers.bench.options.Setting.CONCURRENCY;
 import static glomers.bench.options.Setting.DUPLICATE;
+import static glomers.bench.options.Setting.GENERATOR;
 import static glomers.bench.options.Setting.KEY_COUNT;
 import static glomers.bench.options.Setting.LATENCY;
 import static glomers.bench.options.Setting.LATENCY_DIST;
@@ -12,6 +13,7 @@ import static glomers.bench.options.Setting.MODELS;
 import static glomers.bench.options.Setting.NEMESIS;
 import static glomers.bench.options.Setting.NEMESIS_INTERVAL;
 import static glomers.bench.options.Setting.NEMESIS_TIMING;
+import static glomers.bench.options.Setting.NODE_COUNT;
 import static glomers.bench.options.Setting.RATE;
 import static glomers.bench.options.Setting.RECOVERY_DEADLINE;
 import static glomers.bench.options.Setting.RETRY;
@@ -101,16 +103,18 @@ public record Challenge(
 
   /**
    * Gives each message its own latency, so that a later send can be stored before an earlier one.
-   * That exposes a poll which skips an offset that is assigned but not yet written.
+   * That exposes a poll which skips an offset that is assigned but not yet written. The strict
+   * generator assigns the key to every client, so that polls are not empty.
    */
   private static final Settings UNEVEN_LATENCY =
       CONTENTION
           .with(RATE, 200)
           .with(CONCURRENCY, Setting.Count.perNode(4))
           .with(LATENCY, 3)
-          .with(LATENCY_DIST, Latency.Distribution.EXPONENTIAL);
+          .with(LATENCY_DIST, Latency.Distribution.EXPONENTIAL)
+          .with(GENERATOR, TestOptions.Generator.STRICT);
 
-  private static final int UNEVEN_LATENCY_SEEDS = 4;
+  private static final int UNEVEN_LATENCY_SEEDS = 3;
 
   /** The additional runs of processes of one kind have about this many nodes in total. */
   private static final int AIMED_NODES = 30;
@@ -172,6 +176,10 @@ public record Challenge(
     List<Settings> runs = new ArrayList<>(quickRuns(given));
     if (kind.isCounter()) {
       runs.addAll(Collections.nCopies(FEW_WRITES_SEEDS, shortened(given, FEW_WRITES)));
+    }
+    if (runs.size() == 1 && hardest().overriddenBy(given).number(NODE_COUNT) > 1) {
+      // Only a second run preempts threads, and a peer's message can overlap a client's request.
+      runs.add(shortened(given, CONTENTION));
     }
     if (kind == WorkloadKind.KAFKA) {
       runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));

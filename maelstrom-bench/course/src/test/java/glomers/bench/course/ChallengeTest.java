@@ -99,6 +99,12 @@ final class ChallengeTest {
   }
 
   @Test
+  void a_simulation_of_several_nodes_has_a_second_quick_run_whose_seed_preempts_threads() {
+    assertThat(challenge("3b").quickRunsOfSimulation(Settings.NONE)).hasSize(2);
+    assertThat(challenge("3a").quickRunsOfSimulation(Settings.NONE)).hasSize(1);
+  }
+
+  @Test
   void a_simulation_of_a_log_gives_each_message_its_own_latency_in_some_runs() {
     assertThat(challenge("5b").quickRunsOfSimulation(Settings.NONE))
         .map(run -> run.toOptions().adversity().latency().distribution())
