@@ -6,6 +6,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
@@ -63,6 +64,12 @@ sealed class Attempts permits ProcessAttempts {
 
   /** The run of the smallest failing plan so far. The plan is stored in the run's record. */
   private volatile SeedRun best;
+
+  /**
+   * Whether the simulator has refused a smaller cluster. A program that relies on its number of
+   * nodes may loop for ever there, and each refusal then takes seconds.
+   */
+  private volatile boolean needsAllNodes;
 
   /** Starts from a failed run, whose record must include its plan. */
   Attempts(
@@ -176,6 +183,9 @@ sealed class Attempts permits ProcessAttempts {
 
   /** Runs a test, and returns the run if it has the symptom. */
   private Optional<SeedRun> run(SeedTest test, int maxOperations) {
+    if (needsAllNodes && hasFewerNodes(test.options())) {
+      return Optional.empty();
+    }
     countAttempt();
     var earlyStop = EarlyStop.atSymptom(test.options(), symptom, maxOperations);
     boolean hasMessages = program.isCostlyToSimulate() || best.record().failure().isPresent();
@@ -264,7 +274,10 @@ sealed class Attempts permits ProcessAttempts {
         : record;
   }
 
-  /** Runs and checks a test; empty if it was cancelled, or had not ended by the given time. */
+  /**
+   * Runs and checks a test; empty if it was cancelled or refused, or had not ended by the given
+   * time.
+   */
   Optional<SeedRun> run(SeedTest test, boolean hasMessages, RunObserver observer, long endNanos) {
     var deadline = new Deadline(endNanos);
     try {
@@ -276,6 +289,11 @@ sealed class Attempts permits ProcessAttempts {
           : Optional.of(new SeedRun(record, RunChecker.check(record, true, _ -> {})));
     } catch (CancellationException e) {
       return Optional.empty(); // an earlier candidate was adopted
+    } catch (Guest.Unsupported e) {
+      if (hasFewerNodes(test.options())) {
+        needsAllNodes = true;
+      }
+      return Optional.empty(); // the refusal of another run must not replace the verdict
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.fixture.BroadcastFixtures;
+import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.Fixtures;
@@ -15,6 +16,7 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
@@ -139,6 +141,30 @@ final class ShrinkerTest {
 
     assertThat(plan.options().nodes()).hasSize(3);
     assertThat(Runs.outcome(SeedTest.of(plan, ring(true))).isValid()).isTrue();
+  }
+
+  @Test
+  void a_smaller_cluster_that_the_simulator_refuses_does_not_end_shrinking() {
+    ProgramSource needsThreeNodes =
+        SmallNode.program(node -> {
+          BuggyNodes.neverResends(node);
+          node.on("broadcast", _ -> node.exit("not implemented"));
+          node.on(
+              "topology",
+              request -> {
+                if (node.all.size() < 3) {
+                  throw new Guest.Unsupported("it computes for too long");
+                }
+                request.reply();
+              });
+        });
+
+    Plan plan =
+        shrunk(new SeedTest(TestOptions.defaults("broadcast", 3), needsThreeNodes, List.of()))
+            .plan();
+
+    assertThat(plan.options().nodes()).hasSize(3);
+    assertThat(plan.operations()).hasSize(1);
   }
 
   @ParameterizedTest
