@@ -17,6 +17,7 @@ import static glomers.bench.options.Setting.NODE_COUNT;
 import static glomers.bench.options.Setting.RATE;
 import static glomers.bench.options.Setting.RECOVERY_DEADLINE;
 import static glomers.bench.options.Setting.RETRY;
+import static glomers.bench.options.Setting.SERVICE_DELAY;
 import static glomers.bench.options.Setting.TIME_LIMIT;
 import static glomers.bench.options.Setting.WORKLOAD;
 
@@ -102,9 +103,10 @@ public record Challenge(
   private static final Settings BACKLOG = LONG_PARTITION.without(RATE);
 
   /**
-   * Gives each message its own latency, so that a later send can be stored before an earlier one.
-   * That exposes a poll which skips an offset that is assigned but not yet written. The strict
-   * generator assigns the key to every client, so that polls are not empty.
+   * Gives each message its own latency, and holds a few requests to services back a little, so that
+   * a later send can be stored before an earlier one. That exposes a poll which skips an offset
+   * that is assigned but not yet written. The strict generator assigns the key to every client, so
+   * that polls are not empty.
    */
   private static final Settings UNEVEN_LATENCY =
       CONTENTION
@@ -112,9 +114,10 @@ public record Challenge(
           .with(CONCURRENCY, Setting.Count.perNode(4))
           .with(LATENCY, 3)
           .with(LATENCY_DIST, Latency.Distribution.EXPONENTIAL)
+          .with(SERVICE_DELAY, 0.05)
           .with(GENERATOR, TestOptions.Generator.STRICT);
 
-  private static final int UNEVEN_LATENCY_SEEDS = 3;
+  private static final int UNEVEN_LATENCY_SEEDS = 4;
 
   /** The additional runs of processes of one kind have about this many nodes in total. */
   private static final int AIMED_NODES = 30;
