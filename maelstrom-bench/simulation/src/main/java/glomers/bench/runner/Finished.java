@@ -113,6 +113,30 @@ public record Finished(
         : this;
   }
 
+  /**
+   * Returns this run without a verdict if the latency that the bench chose made its setup time out.
+   * A node may send many requests before it replies to {@code init}, one after the other.
+   */
+  Finished excusingSlowSetup() {
+    return trial.series().isExploratory()
+            && run.map(SeedRun::record).filter(Finished::spentSetupInTransit).isPresent()
+        ? new Finished(trial, SeedOutcome.undecided(outcome.seed()), Optional.empty(), seconds)
+        : this;
+  }
+
+  private static boolean spentSetupInTransit(RunRecord record) {
+    double transitNanos =
+        1e6
+            * record.options().adversity().latency().meanMillis()
+            * record.network().servers().sendCount();
+    return !record.haveClientsBegun()
+        && record
+            .failure()
+            .filter(failure -> failure.isCrash() && failure.ended().isEmpty())
+            .isPresent()
+        && transitNanos > record.elapsedNanos() / 2.0;
+  }
+
   private Finished undecided(String reason) {
     long seed = outcome.seed();
     return new Finished(

@@ -164,7 +164,10 @@ public final class Runner {
           if (fallsBackAfter(run) || slowsDownAfter(run)) {
             break;
           }
-          add((isTooSlowToSimulate ? run.excusingOwnLoad() : run).excusingBusyMachine());
+          add(
+              (isTooSlowToSimulate ? run.excusingOwnLoad() : run)
+                  .excusingBusyMachine()
+                  .excusingSlowSetup());
         }
       } catch (Guest.Unsupported e) {
         processes = Optional.of(policy.fallback().orElseThrow(() -> e).afterRefusal(e));

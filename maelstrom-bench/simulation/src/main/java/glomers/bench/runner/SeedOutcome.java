@@ -162,6 +162,12 @@ public record SeedOutcome(
         Optional.empty());
   }
 
+  /** Creates the outcome of a seed that gave the checkers nothing to check. */
+  static SeedOutcome undecided(long seed) {
+    return new SeedOutcome(
+        seed, Validity.UNKNOWN, false, Set.of(), "", RunMetrics.NONE, Optional.empty());
+  }
+
   /** Creates the outcome of a seed that was ended early because it had exceeded a limit. */
   static SeedOutcome overLimit(long seed, String reason) {
     return new SeedOutcome(

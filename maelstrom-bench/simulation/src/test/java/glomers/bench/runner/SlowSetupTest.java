@@ -1,0 +1,49 @@
+package glomers.bench.runner;
+
+import static glomers.bench.fixture.BuggyNodes.test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.run.SeedTest;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the latency of a quick run does not fail a node for a long setup. */
+final class SlowSetupTest {
+
+  private static void writeThenReply(SmallNode node, SmallNode.Incoming request, int writes) {
+    if (writes == 0) {
+      request.reply();
+    } else {
+      node.ask(
+          "lin-kv",
+          _ -> writeThenReply(node, request, writes - 1),
+          "write",
+          "key",
+          writes,
+          "value",
+          0);
+    }
+  }
+
+  private static Result check(boolean isExploratory, Consumer<SmallNode> node) {
+    SeedTest test = test("broadcast", 1, "--latency 100", node);
+    var series = new Series("", 1, _ -> test, Limits.NONE, isExploratory);
+    return Runner.run(List.of(series), Policy.CHECK, Runner.Listener.NONE);
+  }
+
+  @Test
+  void a_setup_that_the_latency_slows_down_fails_only_the_users_own_test() {
+    Consumer<SmallNode> busy =
+        node -> node.on("topology", request -> writeThenReply(node, request, 100));
+
+    assertThat(check(true, busy).failures()).isEmpty();
+    assertThat(check(false, busy).validity().isFailure()).isTrue();
+  }
+
+  @Test
+  void a_node_that_is_silent_during_the_setup_fails_a_quick_run() {
+    assertThat(check(true, node -> node.on("topology", _ -> {})).validity().isFailure()).isTrue();
+  }
+}
