@@ -33,13 +33,9 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
 
   private static final List<String> MAKEFILES = List.of("Makefile", "makefile", "GNUmakefile");
 
-  private static final Pattern LINKED_FILE = Pattern.compile("\\s-o\\s*([\\w./-]++)(?!@)");
+  private static final Pattern LINKED_FILE = Pattern.compile("\\s-o ?([\\w./-]+)");
 
-  /** Executes nothing, and marks each result with {@code @}, so that no path is derived from it. */
-  private static final String INERT_SHELL = "SHELL=echo @";
-
-  private static final Pattern INCLUDED_FILE =
-      Pattern.compile("(?i).*\\.(mk|mak|make|inc)|makefile\\..*");
+  private static final Pattern INCLUDE = Pattern.compile("(?m)^\\W*s?include\\s+(.*)");
 
   /**
    * Matches what lets a Makefile write files or run commands without the shell that it is given.
@@ -244,12 +240,7 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     if (makefiles.isEmpty()) {
       return Optional.empty();
     }
-    Stream<Path> included =
-        SourceTree.filesIfFew(root).stream()
-            .filter(file -> INCLUDED_FILE.matcher(file.getFileName().toString()).matches());
-    if (Stream.concat(makefiles.stream(), included)
-        .map(SourceTree::text)
-        .anyMatch(BYPASSES_SHELL.asPredicate())) {
+    if (BYPASSES_SHELL.matcher(SourceTree.text(withIncludes(makefiles, directory))).find()) {
       return Optional.of(recipe(directory, "make"));
     }
 
@@ -270,10 +261,26 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
         .or(() -> Optional.of(recipe(directory, "make")));
   }
 
+  /** Adds the files that some Makefiles include by a literal name, and those that they include. */
+  private static List<Path> withIncludes(List<Path> makefiles, Path directory) {
+    List<Path> files = new ArrayList<>(makefiles);
+    for (int index = 0; index < files.size(); index++) {
+      INCLUDE
+          .matcher(SourceTree.text(files.get(index)))
+          .results()
+          .flatMap(line -> Stream.of(line.group(1).split("\\s+")))
+          .filter(name -> name.matches("[\\w./-]+"))
+          .map(name -> directory.resolve(name).normalize())
+          .filter(file -> Files.isRegularFile(file) && !files.contains(file))
+          .forEach(files::add);
+    }
+    return files;
+  }
+
   private List<String> dryRun(Path directory, String... goals) {
     List<String> command = new ArrayList<>(List.of("make", "--dry-run", "--always-make"));
     // Even a dry run executes recursive recipes, $(shell …), and the rules for included files.
-    command.add(INERT_SHELL);
+    command.add("SHELL=true");
     MAKEFILES.forEach(name -> command.add("--old-file=" + name));
     command.add("--");
     command.addAll(List.of(goals));
@@ -284,11 +291,16 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     }
   }
 
-  /** Returns the executables that some compiler commands write. */
-  private static List<String> outputs(List<String> commands) {
+  /**
+   * Returns the executables that some compiler commands write. Each {@code $(shell …)} is empty in
+   * a dry run, so a path that has lost a part to it is ignored.
+   */
+  private List<String> outputs(List<String> commands) {
     return commands.stream()
         .flatMap(command -> firstGroup(LINKED_FILE, command).stream())
         .filter(file -> !file.matches(".*\\.(o|a|so|dylib)"))
+        .filter(file -> !file.endsWith("/") && !file.contains("//"))
+        .filter(file -> !file.startsWith("/") || Path.of(file).startsWith(root))
         .distinct()
         .toList();
   }

@@ -218,8 +218,8 @@ final class OtherToolchainsTest {
   @Test
   void writing_advice_does_not_let_an_included_makefile_change_a_file() {
     repository.write("echo.c", C_NODE);
-    repository.write("common.mk", "$(file >changed,text)\n");
-    repository.write("Makefile", "include common.mk\nall:\n\tcc -o node echo.c\n");
+    repository.write("rules", "$(file >changed,text)\n");
+    repository.write("Makefile", "include rules\nall:\n\tcc -o node echo.c\n");
     assertThat(advice()).startsWith("1 | build: ");
     assertThat(repository.root().resolve("changed")).doesNotExist();
   }
@@ -237,7 +237,7 @@ final class OtherToolchainsTest {
     repository.write("echo.c", C_NODE);
     repository.write(
         "Makefile",
-        "FLAGS = $(shell echo -g)\nall:\n\tcc $(FLAGS) -o node echo.c\n-include node.d\n");
+        "$(shell mkdir -p out)\nFLAGS = $(shell find . -name a -o -name b)\nall:\n\tcc $(FLAGS) -o node echo.c\n-include node.d\n");
     assertThat(advice()).isEqualTo("1 | build: make | node");
   }
 
