@@ -114,14 +114,17 @@ public record Finished(
   }
 
   /**
-   * Returns this run without a verdict if the latency that the bench chose made its setup time out.
-   * A node may send many requests before it replies to {@code init}, one after the other.
+   * Returns whether the latency that the bench chose made the setup time out. A node may send many
+   * requests before it replies to {@code init}, one after the other.
    */
-  Finished excusingSlowSetup() {
+  boolean hasSlowSetup() {
     return trial.series().isExploratory()
-            && run.map(SeedRun::record).filter(Finished::spentSetupInTransit).isPresent()
-        ? new Finished(trial, SeedOutcome.undecided(outcome.seed()), Optional.empty(), seconds)
-        : this;
+        && run.map(SeedRun::record).filter(Finished::spentSetupInTransit).isPresent();
+  }
+
+  /** Returns this run as one that says nothing about the program. */
+  Finished uncounted() {
+    return new Finished(trial, SeedOutcome.undecided(outcome.seed()), Optional.empty(), seconds);
   }
 
   private static boolean spentSetupInTransit(RunRecord record) {

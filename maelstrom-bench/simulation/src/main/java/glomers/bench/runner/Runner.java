@@ -75,6 +75,7 @@ public final class Runner {
   private Optional<ProgramSource> processes = Optional.empty();
   private boolean isTooSlowToSimulate;
   private boolean isOneAtATime;
+  private boolean hasNotedSlowSetup;
   private boolean isStopped;
 
   private Runner(Policy policy, Listener listener) {
@@ -164,14 +165,23 @@ public final class Runner {
           if (fallsBackAfter(run) || slowsDownAfter(run)) {
             break;
           }
-          add(
-              (isTooSlowToSimulate ? run.excusingOwnLoad() : run)
-                  .excusingBusyMachine()
-                  .excusingSlowSetup());
+          if (run.hasSlowSetup()) {
+            noteSlowSetup();
+            add(run.uncounted());
+          } else {
+            add((isTooSlowToSimulate ? run.excusingOwnLoad() : run).excusingBusyMachine());
+          }
         }
       } catch (Guest.Unsupported e) {
         processes = Optional.of(policy.fallback().orElseThrow(() -> e).afterRefusal(e));
       }
+    }
+  }
+
+  private void noteSlowSetup() {
+    if (!hasNotedSlowSetup) {
+      hasNotedSlowSetup = true;
+      listener.note("The nodes' setup timed out with added latency, so such runs do not count.");
     }
   }
 
