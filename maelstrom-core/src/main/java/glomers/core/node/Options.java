@@ -12,6 +12,8 @@ import java.util.Map;
  */
 public final class Options {
 
+  private static final long MAX_MILLIS = Duration.ofDays(3_650).toMillis();
+
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, String> defaults = new LinkedHashMap<>();
 
@@ -29,6 +31,10 @@ public final class Options {
       if (!name.startsWith("--")) {
         throw new IllegalArgumentException("expected an option such as --name, not '" + name + "'");
       }
+      if (name.contains("=")) {
+        throw new IllegalArgumentException(
+            "separate an option from its value with a space: " + name.replaceFirst("=", " "));
+      }
       if (i + 1 == arguments.size()) {
         throw new IllegalArgumentException(name + " needs a value");
       }
@@ -39,7 +45,7 @@ public final class Options {
 
   /** Returns the value of a string option. */
   public String text(String name, String defaultValue) {
-    defaults.putIfAbsent(name, defaultValue);
+    defaults.put(name, defaultValue);
     return values.getOrDefault(name, defaultValue);
   }
 
@@ -78,10 +84,11 @@ public final class Options {
   }
 
   /**
-   * Returns the value of a duration option, given in milliseconds and at least {@code minMillis}.
+   * Returns the value of a duration option, given in milliseconds and at least {@code minMillis}. A
+   * duration above ten years counts as ten years, so that timers cannot overflow.
    */
   public Duration millis(String name, long defaultMillis, long minMillis) {
-    return Duration.ofMillis(number(name, defaultMillis, minMillis));
+    return Duration.ofMillis(Math.min(number(name, defaultMillis, minMillis), MAX_MILLIS));
   }
 
   /** Returns whether the node has a {@link Journal} that survives a crash. */
@@ -89,7 +96,10 @@ public final class Options {
     return !text(Journal.OPTION, "").isEmpty();
   }
 
-  /** Returns the default value of each option that the program has read so far, by name. */
+  /**
+   * Returns the default value of each option that the program has read so far, by name. If it has
+   * read an option more than once, the latest default counts.
+   */
   public Map<String, String> defaults() {
     return Collections.unmodifiableMap(defaults);
   }

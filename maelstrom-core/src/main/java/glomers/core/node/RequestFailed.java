@@ -19,7 +19,7 @@ public final class RequestFailed extends RuntimeException {
 
   /** Creates a failure with one of Maelstrom's error codes and a human-readable description. */
   public RequestFailed(ErrorCode code, String text) {
-    super(text, null, false, false);
+    super(text);
     this.code = code;
   }
 

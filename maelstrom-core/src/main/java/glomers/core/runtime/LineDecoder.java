@@ -55,7 +55,7 @@ public final class LineDecoder {
     if (bytes[offset] != '{' || bytes.length - offset > MessageCodec.SHORT_LINE_BYTES) {
       return false;
     }
-    try (JsonParser in = codec.requestParser(bytes, offset, bytes.length - offset)) {
+    try (JsonParser in = codec.bodies.requestParser(bytes, offset, bytes.length - offset)) {
       for (int lineNumber = 1; start < bytes.length; lineNumber++) {
         BodyCodec<? extends Body> guess = guessCodec();
         Envelope envelope = new Envelope();

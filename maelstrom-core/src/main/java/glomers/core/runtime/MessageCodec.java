@@ -1,8 +1,6 @@
 package glomers.core.runtime;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.json.BodyCodec;
-import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.Init;
@@ -10,6 +8,8 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
 import glomers.core.message.WireSize;
+import glomers.core.runtime.wire.BodyCodecs;
+import glomers.core.runtime.wire.BodyFormat;
 import java.io.DataOutputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -20,24 +20,20 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.SerializableString;
 import tools.jackson.core.io.SerializedString;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Converts between lines of JSON and messages. Only this class knows that {@code msg_id} and {@code
  * in_reply_to} are part of the body on the wire.
  *
  * <p>Decoding takes two passes. The first reads the {@link Envelope}, so that even a malformed
- * request can get an error reply. The second decodes the body into a record, with the record's
- * {@link BodyCodec} or else with {@link Databind}. Unknown fields are ignored.
+ * request can get an error reply. The second decodes the body into a record, with {@link
+ * BodyFormat}. Unknown fields are ignored.
  *
  * <p>A request or peer message is decoded into the record whose {@code @JsonTypeName} equals the
- * message's {@code type}. A response is decoded into the record that the caller expects, because
- * its type is ambiguous: {@code read_ok} has different fields in each workload and service.
+ * message's {@code type}. A response is decoded into the record or family that the caller expects,
+ * because its type is ambiguous: {@code read_ok} has different fields in each workload and service.
  *
  * <p>Thread-safe.
  */
@@ -57,23 +53,11 @@ public final class MessageCodec {
   private static final SerializableString MSG_ID = new SerializedString(Body.MSG_ID);
   private static final SerializableString IN_REPLY_TO = new SerializedString(Body.IN_REPLY_TO);
 
-  private final JsonFactory peers = JsonLimits.PEERS.factory();
-  private final JsonFactory requests = JsonLimits.REQUESTS.factory();
+  final BodyFormat bodies = new BodyFormat();
   private final Map<String, Class<? extends Body>> bodyByVerb = new HashMap<>();
 
   /** The generated codecs of the registered types. */
   final List<BodyCodec<? extends Body>> bodyCodecs = new ArrayList<>();
-
-  /**
-   * Holds the shared mapper. Jackson's introspection is slow, so sharing it pays off. It also pins
-   * the classes that it has seen, so it is used only for those from this class's own loader.
-   */
-  private static final class Jackson {
-    static final Databind DATABIND = new Databind();
-  }
-
-  /** The mapper for classes that a simulation reloads per incarnation; null until needed. */
-  private Databind databindOfOthers;
 
   /** Creates a codec for {@code init} and the message types of the given sealed families. */
   @SafeVarargs
@@ -90,9 +74,9 @@ public final class MessageCodec {
         register(member.asSubclass(Body.class));
       }
     } else if (family != PeerMessage.class) {
-      String verb = verbOf(family);
+      String verb = BodyFormat.verbOf(family);
       Class<? extends Body> other = bodyByVerb.put(verb, family);
-      if (other != null) {
+      if (other != null && other != family) {
         throw new IllegalArgumentException(
             "`%s` and `%s` are both named \"%s\"; rename your message type"
                 .formatted(family.getSimpleName(), other.getSimpleName(), verb));
@@ -101,36 +85,13 @@ public final class MessageCodec {
     }
   }
 
-  static String verbOf(Class<? extends Body> body) {
-    var codec = BodyCodecs.of(body);
-    if (codec.isPresent()) {
-      return codec.get().verb(); // reading an annotation would slow down startup
-    }
-    JsonTypeName name = body.getAnnotation(JsonTypeName.class);
-    if (name == null) {
-      throw new IllegalArgumentException(
-          body.getName() + (body.isInterface() ? " must be sealed" : " needs a @JsonTypeName"));
-    }
-    return name.value();
-  }
-
-  private synchronized Databind databind(Class<?> body) {
-    if (body.getClassLoader() == MessageCodec.class.getClassLoader()) {
-      return Jackson.DATABIND;
-    }
-    if (databindOfOthers == null) {
-      databindOfOthers = new Databind();
-    }
-    return databindOfOthers;
-  }
-
   // ------------------------------------------------------------------------------- reading
 
   /** Decodes a line. Never throws: invalid input yields {@link Inbound.Rejected}. */
   public Inbound decode(byte[] bytes, int offset, int length) {
     Envelope envelope = new Envelope();
     Optional<String> flaw;
-    try (JsonParser in = peers.createParser(ObjectReadContext.empty(), bytes, offset, length)) {
+    try (JsonParser in = bodies.parser(bytes, offset, length)) {
       envelope.read(in, offset, null);
       flaw =
           in.nextToken() == null
@@ -177,37 +138,7 @@ public final class MessageCodec {
 
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
-    T bound = bindWithCodec(body.bytes(), body.offset(), body.length(), type);
-    return bound != null
-        ? bound
-        : databind(type).bind(body.bytes(), body.offset(), body.length(), type);
-  }
-
-  /** Reads a record that this node wrote to disk. Unlike a message, it may have null fields. */
-  <T extends Body> T bindStored(byte[] bytes, int offset, int length, Class<T> type) {
-    T bound = bindWithCodec(bytes, offset, length, type);
-    return bound != null ? bound : databind(type).bindStored(bytes, offset, length, type);
-  }
-
-  /** Returns null if the type has no generated codec, or if the codec rejects the input. */
-  private <T extends Body> T bindWithCodec(byte[] bytes, int offset, int length, Class<T> type) {
-    Optional<BodyCodec<T>> codec = BodyCodecs.of(type);
-    if (codec.isPresent()) {
-      JsonFactory factory = isRequest(type) ? requests : peers;
-      try (JsonParser in = factory.createParser(ObjectReadContext.empty(), bytes, offset, length)) {
-        if (in.nextToken() == JsonToken.START_OBJECT) {
-          return codec.get().readKeys(in, OtherKeys.IGNORED);
-        }
-      } catch (RuntimeException e) {
-        // Databind either accepts the input or reports what is wrong with it.
-      }
-    }
-    return null;
-  }
-
-  /** Creates a parser with the stricter limits that apply to client requests. */
-  JsonParser requestParser(byte[] bytes, int offset, int length) {
-    return requests.createParser(ObjectReadContext.empty(), bytes, offset, length);
+    return bodies.bind(body.bytes(), body.offset(), body.length(), type);
   }
 
   private static boolean isRequest(Class<?> type) {
@@ -221,8 +152,8 @@ public final class MessageCodec {
   private long measure(byte[] bytes, int offset, int length) {
     var written = new DataOutputStream(OutputStream.nullOutputStream()); // counts the bytes
     long tokens = 0;
-    try (JsonParser in = peers.createParser(ObjectReadContext.empty(), bytes, offset, length);
-        JsonGenerator json = generator(written)) {
+    try (JsonParser in = bodies.parser(bytes, offset, length);
+        JsonGenerator json = bodies.generator(written)) {
       while (in.nextToken() != null) {
         json.copyCurrentEventExact(in);
         tokens++;
@@ -249,49 +180,25 @@ public final class MessageCodec {
 
   /** Writes a message without a line feed. {@link MessageEncoder} is faster for many messages. */
   public void encode(Message<?> message, OutputStream out) {
-    try (JsonGenerator json = generator(out)) {
+    try (JsonGenerator json = bodies.generator(out)) {
       write(message, json);
     }
   }
 
-  /** Writes a body's fields as a JSON object, in the form that {@link #bind} reads. */
-  <B extends Body> void encode(B body, OutputStream out) {
-    Optional<BodyCodec<B>> codec = BodyCodecs.ofClassOf(body);
-    if (codec.isEmpty()) {
-      databind(body.getClass()).encode(body, out);
-      return;
-    }
-    try (JsonGenerator json = generator(out)) {
-      json.writeStartObject();
-      codec.get().writeKeys(body, json);
-      json.writeEndObject();
-    }
-  }
-
-  JsonGenerator generator(OutputStream out) {
-    return peers.createGenerator(ObjectWriteContext.empty(), out);
-  }
-
   <B extends Body> void write(Message<B> message, JsonGenerator json) {
     B body = message.body();
-    Optional<BodyCodec<B>> codec = BodyCodecs.ofClassOf(body);
     json.writeStartObject();
     json.writeName(SRC).writeString(message.src());
     json.writeName(DEST).writeString(message.dest());
     json.writeName(BODY).writeStartObject();
-    json.writeName(TYPE)
-        .writeString(codec.isPresent() ? codec.get().verb() : verbOf(body.getClass()));
+    json.writeName(TYPE).writeString(BodyFormat.verbOf(body.getClass()));
     if (message.msgId().isPresent()) {
       json.writeName(MSG_ID).writeNumber(message.msgId().getAsLong());
     }
     if (message.inReplyTo().isPresent()) {
       json.writeName(IN_REPLY_TO).writeNumber(message.inReplyTo().getAsLong());
     }
-    if (codec.isPresent()) {
-      codec.get().writeKeys(body, json);
-    } else {
-      databind(body.getClass()).writeKeys(body, json);
-    }
+    bodies.writeKeys(body, json);
     json.writeEndObject();
     json.writeEndObject();
   }

@@ -76,7 +76,7 @@ public final class MessageEncoder {
   MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
     this.codec = codec;
     this.out = out;
-    this.json = codec.generator(buffer);
+    this.json = codec.bodies.generator(buffer);
   }
 
   /** Buffers a message without a line feed. If encoding fails, the buffer is left unchanged. */
@@ -89,7 +89,7 @@ public final class MessageEncoder {
       buffer.limit = Long.MAX_VALUE;
       json.close();
       buffer.truncate(before);
-      json = codec.generator(buffer);
+      json = codec.bodies.generator(buffer);
       throw e;
     }
     buffer.limit = Long.MAX_VALUE;

@@ -4,6 +4,8 @@ import glomers.core.message.Message;
 import glomers.core.message.WireSize;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.runtime.disk.FileDisk;
+import glomers.core.runtime.wire.LineReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

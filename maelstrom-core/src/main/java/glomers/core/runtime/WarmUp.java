@@ -4,6 +4,7 @@ import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.runtime.wire.LineReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,9 +56,25 @@ final class WarmUp implements Platform, Disk {
     this.arguments = arguments;
     this.codec = codec;
     try (InputStream in = WarmUp.class.getResourceAsStream(SCRIPT)) {
-      script = in == null ? new byte[0] : in.readAllBytes();
+      script = in == null ? new byte[0] : readableLines(in, codec);
     }
     encoder = new MessageEncoder(codec, output::writeBytes);
+  }
+
+  /**
+   * Returns the script without the lines that a generated codec rejects. All steps of a program
+   * share one script, and two steps may give different messages the same type name. Decoding such a
+   * line would load Jackson Databind only to report the mismatch.
+   */
+  static byte[] readableLines(InputStream script, MessageCodec codec) throws IOException {
+    var readable = new ByteArrayOutputStream();
+    var reader = new LineReader(script, Integer.MAX_VALUE);
+    for (byte[] line = reader.nextLine(); line != null; line = reader.nextLine()) {
+      if (new LineDecoder(codec, line).decodeRestAtOnce()) {
+        readable.writeBytes(line);
+      }
+    }
+    return readable.toByteArray();
   }
 
   /** Passes the script, which has one message of each type, to a single node. */

@@ -8,6 +8,9 @@ import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
+import glomers.core.runtime.wire.BodyCodecs;
+import glomers.core.runtime.wire.BodyFormat;
+import glomers.core.runtime.wire.Databind;
 import glomers.core.testing.RandomValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,7 +22,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -35,6 +37,7 @@ public final class CodecAgreement {
   private static final int VALUES = 50 * Integer.getInteger("simulated.times", 1);
   private static final int SPOILT_OF_EACH = 10;
 
+  private final BodyFormat bodies = new BodyFormat();
   private final Databind jackson = new Databind();
   private final SplittableRandom random = new SplittableRandom(1);
   private final RandomValues values = new RandomValues(random);
@@ -94,7 +97,7 @@ public final class CodecAgreement {
       var expected = new ByteArrayOutputStream();
       jackson.encode(body, expected);
       var written = new ByteArrayOutputStream();
-      new MessageCodec().encode(body, written);
+      bodies.encode(body, written);
       String line = expected.toString(StandardCharsets.UTF_8);
       assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo(line);
 
@@ -113,10 +116,7 @@ public final class CodecAgreement {
   private <B extends Body> Optional<B> read(JsonNode json, BodyCodec<B> codec, Class<B> type) {
     byte[] bytes = json.toString().getBytes(StandardCharsets.UTF_8);
     B body;
-    try (JsonParser parser =
-        JsonLimits.PEERS
-            .factory()
-            .createParser(ObjectReadContext.empty(), bytes, 0, bytes.length)) {
+    try (JsonParser parser = bodies.parser(bytes, 0, bytes.length)) {
       parser.nextToken();
       body = codec.readKeys(parser, OtherKeys.IGNORED);
     } catch (RuntimeException e) {

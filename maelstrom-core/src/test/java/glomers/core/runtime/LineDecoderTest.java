@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.PeerMessage;
+import glomers.core.runtime.wire.BodyCodecs;
+import glomers.core.runtime.wire.LineReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,10 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Journal;
+import glomers.core.runtime.Disk;
+import glomers.core.runtime.wire.BodyFormat;
+import glomers.core.runtime.wire.LineReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +39,7 @@ import java.util.zip.CRC32;
  *
  * <p>Not thread-safe.
  */
-final class JournalFile<R extends PeerMessage> implements Journal<R> {
+public final class JournalFile<R extends PeerMessage> implements Journal<R> {
 
   private static final String FORMAT = "maelstrom-core journal ";
   private static final long MIN_GROWTH_BYTES = 1 << 20;
@@ -46,7 +49,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
   private final boolean isFamily;
   private final Map<String, Class<? extends R>> typesByName = new HashMap<>();
   private final String header;
-  private final MessageCodec codec = new MessageCodec();
+  private final BodyFormat bodies = new BodyFormat();
 
   /** Covers every line in the file. */
   private CRC32 checksum = new CRC32();
@@ -64,12 +67,13 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
    * @param log receives diagnostic messages
    * @throws UncheckedIOException if the file is unreadable, or belongs to another node or program
    */
-  JournalFile(Disk disk, String node, Class<R> type, Consumer<R> replay, Consumer<String> log) {
+  public JournalFile(
+      Disk disk, String node, Class<R> type, Consumer<R> replay, Consumer<String> log) {
     this.disk = disk;
     this.node = node;
     this.isFamily = type.isInterface();
     register(type, type);
-    this.header = isFamily ? FORMAT + "2, node " + node : format1Header(MessageCodec.verbOf(type));
+    this.header = isFamily ? FORMAT + "2, node " + node : format1Header(BodyFormat.verbOf(type));
     try {
       var reader = new LineReader(disk.read(), Integer.MAX_VALUE); // records have no size limit
       byte[] firstLine = reader.nextLine();
@@ -87,7 +91,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
         register(member.asSubclass(family), family);
       }
     } else {
-      typesByName.put(MessageCodec.verbOf(type), type);
+      typesByName.put(BodyFormat.verbOf(type), type);
     }
   }
 
@@ -192,7 +196,7 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
       throw unusable(
           "it contains '%.80s' records, which this program does not define".formatted(name));
     }
-    return codec.bindStored(line, start, ChecksummedLine.contentLength(line) - start, type);
+    return bodies.bindStored(line, start, ChecksummedLine.contentLength(line) - start, type);
   }
 
   private static boolean isEmpty(byte[] line) {
@@ -244,10 +248,10 @@ final class JournalFile<R extends PeerMessage> implements Journal<R> {
   private byte[] encode(R record, CRC32 chain) {
     var content = new ByteArrayOutputStream();
     if (isFamily) {
-      String name = MessageCodec.verbOf(record.getClass());
+      String name = BodyFormat.verbOf(record.getClass());
       content.writeBytes((name + " ").getBytes(StandardCharsets.UTF_8));
     }
-    codec.encode(record, content);
+    bodies.encode(record, content);
     return ChecksummedLine.of(content, chain);
   }
 

@@ -1,11 +1,11 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.json.BodyCodec;
 import glomers.core.message.Body;
 import java.util.Optional;
 
 /** Looks up the codec that was generated for a body's record type. Thread-safe. */
-final class BodyCodecs {
+public final class BodyCodecs {
 
   /** A codec's name is the record's binary name, with {@code _} for {@code $}, plus this suffix. */
   private static final String SUFFIX = "_Codec";
@@ -22,7 +22,7 @@ final class BodyCodecs {
 
   /** Returns a type's codec, or nothing if the annotation processor generated none. */
   @SuppressWarnings("unchecked") // the naming scheme ties the codec to this record type
-  static <B extends Body> Optional<BodyCodec<B>> of(Class<B> body) {
+  public static <B extends Body> Optional<BodyCodec<B>> of(Class<B> body) {
     return (Optional<BodyCodec<B>>) (Optional<?>) BY_BODY.get(body);
   }
 

@@ -1,5 +1,7 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
+import glomers.core.runtime.BlockFile;
+import glomers.core.runtime.Disk;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +28,7 @@ import java.util.function.Consumer;
  * batch. A writer thread takes the batch, writes and syncs the changes, and only then releases the
  * output. The node meanwhile fills the next batch, and blocks if that batch grows too large.
  */
-final class FileDisk implements Disk {
+public final class FileDisk implements Disk {
 
   private static final int CHUNK_BYTES = 1 << 16;
   private static final int MAX_BATCH_BYTES = 1 << 20;
@@ -75,7 +77,8 @@ final class FileDisk implements Disk {
    * @throws UncheckedIOException if the file cannot be written, or is missing although the node has
    *     an archive
    */
-  FileDisk(Path file, Consumer<byte[]> out, Consumer<Throwable> onFailure, Consumer<String> log) {
+  public FileDisk(
+      Path file, Consumer<byte[]> out, Consumer<Throwable> onFailure, Consumer<String> log) {
     this.file = file.toAbsolutePath();
     this.out = out;
     this.onFailure = onFailure;
@@ -219,7 +222,7 @@ final class FileDisk implements Disk {
   }
 
   /** Releases output once all earlier changes are durable. */
-  synchronized void outputWhenSafe(byte[] lines) {
+  public synchronized void outputWhenSafe(byte[] lines) {
     awaitWriterWhile(() -> pending.bytes >= MAX_BATCH_BYTES);
     pending.output.add(lines);
     pending.bytes += lines.length;
@@ -243,7 +246,7 @@ final class FileDisk implements Disk {
   }
 
   /** Waits until everything is written, or the writer thread has failed. */
-  void close() {
+  public void close() {
     synchronized (this) {
       isClosed = true;
       notifyAll();

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.message.Body;
 import glomers.core.message.Fingerprint;
@@ -6,7 +6,7 @@ import glomers.core.message.HeapSize;
 import java.io.OutputStream;
 
 /** Measures a body by streaming its JSON encoding, without keeping the bytes. */
-final class BodyMeter extends OutputStream {
+public final class BodyMeter extends OutputStream {
 
   private final Fingerprint fingerprint = new Fingerprint();
   private long wireBytes;
@@ -16,9 +16,9 @@ final class BodyMeter extends OutputStream {
 
   private BodyMeter() {}
 
-  static BodyMeter measure(Body body, MessageCodec codec) {
+  public static BodyMeter measure(Body body, BodyFormat bodies) {
     BodyMeter meter = new BodyMeter();
-    codec.encode(body, meter);
+    bodies.encode(body, meter);
     return meter;
   }
 
@@ -39,15 +39,15 @@ final class BodyMeter extends OutputStream {
     }
   }
 
-  long fingerprint() {
+  public long fingerprint() {
     return fingerprint.value();
   }
 
-  long wireBytes() {
+  public long wireBytes() {
     return wireBytes;
   }
 
-  long heapBytes() {
+  public long heapBytes() {
     return structureBytes + HeapSize.CHARACTER_BYTES * wireBytes;
   }
 }

@@ -1,7 +1,9 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Archive;
+import glomers.core.runtime.BlockFile;
+import glomers.core.runtime.wire.BodyFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,22 +13,22 @@ import java.util.zip.CRC32;
 import tools.jackson.core.JacksonException;
 
 /** An archive with one {@link ChecksummedLine} per block. Not thread-safe. */
-final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
+public final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
 
   private final BlockFile file;
   private final Class<B> type;
-  private final MessageCodec codec;
+  private final BodyFormat bodies;
 
-  ArchiveFile(BlockFile file, Class<B> type, MessageCodec codec) {
+  public ArchiveFile(BlockFile file, Class<B> type, BodyFormat bodies) {
     this.file = file;
     this.type = type;
-    this.codec = codec;
+    this.bodies = bodies;
   }
 
   @Override
   public Address append(B block) {
     var json = new ByteArrayOutputStream();
-    codec.encode(block, json);
+    bodies.encode(block, json);
     byte[] line = ChecksummedLine.of(json, new CRC32());
     return new Address(file.append(line), line.length);
   }
@@ -41,7 +43,7 @@ final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
               .formatted(file, address.position(), address.length());
       throw new UncheckedIOException(text, new IOException(text));
     }
-    return codec.bindStored(line, 0, ChecksummedLine.contentLength(line), type);
+    return bodies.bindStored(line, 0, ChecksummedLine.contentLength(line), type);
   }
 
   @Override

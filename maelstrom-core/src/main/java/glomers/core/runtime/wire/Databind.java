@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -21,6 +21,9 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.NullNode;
@@ -32,11 +35,12 @@ import tools.jackson.databind.type.LogicalType;
  * costs a cold JVM about 10 ms and 3 MB, so this class is loaded only when needed.
  *
  * <p>{@link Body} is polymorphic for any Jackson mapper, through {@code @JsonTypeInfo}. These
- * mappers turn that off, because the message type is already known when a body is bound.
+ * mappers turn that off wherever the declared type is a record, as the generated codecs do. It
+ * still applies to an interface, such as a call's sealed reply type.
  *
  * <p>Thread-safe.
  */
-final class Databind {
+public final class Databind {
 
   /** Binds everything except client requests. */
   private final JsonMapper binder = mapper(JsonLimits.PEERS);
@@ -48,7 +52,7 @@ final class Databind {
 
   private static JsonMapper mapper(JsonLimits limits) {
     return JsonMapper.builder(limits.factory())
-        .addMixIn(Body.class, VerbIsKnown.class)
+        .annotationIntrospector(new UntypedRecords())
         .addModule(new SimpleModule().addDeserializer(JsonNode.class, new AnyValueDeserializer()))
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -71,7 +75,7 @@ final class Databind {
   }
 
   /** Writes a body's fields as a JSON object. */
-  void encode(Body body, OutputStream out) {
+  public void encode(Body body, OutputStream out) {
     binder.writeValue(out, body);
   }
 
@@ -86,11 +90,11 @@ final class Databind {
   private record Keys(@JsonUnwrapped Object body) {}
 
   /**
-   * Parses a body as the given record type.
+   * Parses a body as the given type.
    *
    * @throws tools.jackson.core.JacksonException if the input does not match the type
    */
-  <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
+  public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
     JsonMapper mapper = Request.class.isAssignableFrom(type) ? requestBinder : binder;
     return readers.computeIfAbsent(type, mapper::readerFor).readValue(bytes, offset, length);
   }
@@ -122,7 +126,18 @@ final class Databind {
     }
   }
 
-  /** A mix-in that disables the polymorphism of {@link Body}. */
-  @JsonTypeInfo(use = JsonTypeInfo.Id.NONE)
-  private interface VerbIsKnown {}
+  /** Hides the {@code JsonTypeInfo} that a concrete class inherits from {@link Body}. */
+  private static final class UntypedRecords extends JacksonAnnotationIntrospector {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public JsonTypeInfo.Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated element) {
+      // Identity distinguishes Body's annotation from an equal one that a program has declared.
+      boolean isInherited =
+          element.getAnnotation(JsonTypeInfo.class) == Body.class.getAnnotation(JsonTypeInfo.class);
+      return isInherited && !element.getType().isAbstract()
+          ? null
+          : super.findPolymorphicTypeInfo(config, element);
+    }
+  }
 }

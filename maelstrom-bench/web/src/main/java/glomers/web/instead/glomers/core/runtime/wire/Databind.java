@@ -1,4 +1,4 @@
-package glomers.web.instead.glomers.core.runtime;
+package glomers.web.instead.glomers.core.runtime.wire;
 
 import glomers.core.message.Body;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +17,9 @@ import glomers.core.node.Context;
 import glomers.core.node.Journal;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
+import glomers.core.runtime.Disk;
+import glomers.core.runtime.StdioRuntime;
+import glomers.core.runtime.wire.BodyFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -256,13 +259,13 @@ class JournalTest {
       throws IOException {
     Path blocks = folder.resolve("n0.archive");
     var before = new DiskBlockFile(blocks);
-    var written = new ArchiveFile<>(before, Text.class, new MessageCodec());
+    var written = new ArchiveFile<>(before, Text.class, new BodyFormat());
     Archive.Address kept = written.append(new Text("kept"));
     Archive.Address dropped = written.append(new Text("dropped"));
     before.close();
 
     var after = new DiskBlockFile(blocks);
-    var archive = new ArchiveFile<>(after, Text.class, new MessageCodec());
+    var archive = new ArchiveFile<>(after, Text.class, new BodyFormat());
     archive.truncate(kept.end());
     assertThat(archive.read(kept)).isEqualTo(new Text("kept"));
     assertThatThrownBy(() -> archive.read(dropped)).hasMessageContaining("missing or corrupt");

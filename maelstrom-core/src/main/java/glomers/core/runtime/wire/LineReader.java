@@ -1,11 +1,11 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Splits a byte stream into lines. Not thread-safe. */
-final class LineReader {
+public final class LineReader {
 
   private static final int CHUNK_BYTES = 1 << 16;
 
@@ -24,7 +24,7 @@ final class LineReader {
    * @param maxLineBytes the length at which a line is truncated, to bound memory; at least two
    *     chunks
    */
-  LineReader(InputStream in, int maxLineBytes) {
+  public LineReader(InputStream in, int maxLineBytes) {
     this.in = in;
     this.maxLineBytes = maxLineBytes;
   }
@@ -33,7 +33,7 @@ final class LineReader {
    * Returns the next line including its line feed, or null at the end of the stream. The line feed
    * is missing from a truncated line, and may be missing from the last line.
    */
-  byte[] nextLine() throws IOException {
+  public byte[] nextLine() throws IOException {
     return next(false);
   }
 
@@ -41,7 +41,7 @@ final class LineReader {
    * Returns the next line together with the complete lines that are already buffered. A long line
    * is returned alone.
    */
-  byte[] nextLines() throws IOException {
+  public byte[] nextLines() throws IOException {
     return next(true);
   }
 

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,0 +1,152 @@
+package glomers.core.runtime;
+
+import glomers.core.message.Body;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
+import glomers.core.message.Message;
+import glomers.core.message.Request;
+import glomers.core.node.Context;
+import glomers.core.node.RequestFailed;
+import java.io.UncheckedIOException;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/**
+ * Runs a node's handlers, timers and callbacks, and tracks which client waits for each. An
+ * exception becomes an error reply as long as a client is waiting for the failed work. Any other
+ * exception ends the node with a {@link NodeFailure}. Not thread-safe.
+ */
+final class HandlerRunner {
+
+  /** A client request, and whether it has been answered. */
+  static final class OpenRequest {
+    private final Message<?> message;
+    private boolean isAnswered;
+
+    private OpenRequest(Message<?> message) {
+      this.message = message;
+    }
+  }
+
+  private final String self;
+  private final Class<? extends Request> requestType;
+  private final Platform platform;
+  private final Agenda timers;
+  private OpenRequest open;
+  private long unansweredCount;
+
+  HandlerRunner(
+      String self, Class<? extends Request> requestType, Platform platform, Agenda timers) {
+    this.self = self;
+    this.requestType = requestType;
+    this.platform = platform;
+    this.timers = timers;
+  }
+
+  /** Returns the client request that the running handler belongs to, or null. */
+  OpenRequest openRequest() {
+    return open;
+  }
+
+  /** Returns whether the node has sent fewer replies than it has received requests. */
+  boolean hasUnansweredRequests() {
+    return unansweredCount > 0;
+  }
+
+  void runRequestHandler(Message<?> request, Runnable handler) {
+    unansweredCount += expectsReply(request) ? 1 : 0;
+    run(() -> describe(request), new OpenRequest(request), handler);
+  }
+
+  /**
+   * Runs the handler of a peer message, which may refuse the message with {@link RequestFailed}.
+   */
+  void runPeerHandler(Message<?> message, Runnable handler) {
+    run(
+        () -> describe(message),
+        null,
+        () -> {
+          try {
+            handler.run();
+          } catch (RequestFailed e) {
+            if (message.msgId().isPresent()) {
+              reply(message, e.toReply());
+            } else if (!e.toReply().is(ErrorCode.TEMPORARILY_UNAVAILABLE)) {
+              // No caller receives this error. Only an overloaded node drops a message silently.
+              logException(describe(message), e);
+            }
+          }
+        });
+  }
+
+  /** Schedules an action that belongs to a client request, or to none if the request is null. */
+  Context.Timer setTimer(long delayNanos, OpenRequest request, Runnable action) {
+    return timers.add(
+        platform.nanoTime() + delayNanos, () -> run(() -> "a timer", request, action));
+  }
+
+  /**
+   * Runs one of the node's handlers. If it throws, the waiting client gets an error reply.
+   *
+   * @param request the client request that the handler belongs to, or null
+   * @throws NodeFailure if the handler throws and no client is waiting
+   */
+  void run(Supplier<String> work, OpenRequest request, Runnable action) {
+    open = request;
+    try {
+      action.run();
+    } catch (UncheckedIOException e) {
+      throw e; // an I/O failure is not the node's bug
+    } catch (RuntimeException e) {
+      if (request == null || request.isAnswered) {
+        logException(work.get(), e);
+        throw new NodeFailure(work.get(), e);
+      }
+      if (!(e instanceof RequestFailed)) {
+        logException(work.get(), e);
+      }
+      reply(request.message, RequestFailed.replyFor(e));
+    } finally {
+      open = null;
+    }
+  }
+
+  /** Implements {@link Context#reply}. */
+  void reply(Message<?> request, Body body) {
+    if (open != null && open.message == request) {
+      open.isAnswered = true;
+    }
+    unansweredCount -= expectsReply(request) ? 1 : 0;
+    if (request.msgId().isEmpty()) {
+      return;
+    }
+    try {
+      transmitReply(request, body);
+    } catch (MessageEncoder.TooLarge e) {
+      // The error is indefinite, because the request may have taken effect.
+      transmitReply(request, new ErrorReply(ErrorCode.CRASH, "cannot reply: " + e.getMessage()));
+    }
+  }
+
+  private void transmitReply(Message<?> request, Body body) {
+    platform.transmit(
+        new Message<>(self, request.src(), body, OptionalLong.empty(), request.msgId()));
+  }
+
+  private boolean expectsReply(Message<?> message) {
+    return message.msgId().isPresent() && requestType.isInstance(message.body());
+  }
+
+  private static String describe(Message<?> message) {
+    return message.body().getClass().getSimpleName() + " from " + message.src();
+  }
+
+  /** Logs an exception with its stack trace. */
+  private void logException(String work, RuntimeException e) {
+    StringBuilder text = new StringBuilder("failed on " + work + ": " + e);
+    for (StackTraceElement frame : e.getStackTrace()) {
+      text.append("\n    at ").append(frame);
+    }
+    platform.log(text.toString());
+  }
+}

@@ -1,0 +1,168 @@
+package glomers.core.runtime;
+
+import glomers.core.message.Body;
+import glomers.core.message.Init;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.node.Archive;
+import glomers.core.node.CallResult;
+import glomers.core.node.Context;
+import glomers.core.node.Journal;
+import glomers.core.node.Options;
+import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.disk.ArchiveFile;
+import glomers.core.runtime.disk.JournalFile;
+import glomers.core.runtime.wire.BodyFormat;
+import glomers.core.runtime.wire.BodyMeter;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** The {@link Context} that a {@link NodeHost} gives its node. Not thread-safe. */
+final class NodeContext implements Context {
+
+  private static final int RADIX = 36;
+
+  private final String self;
+  private final String incarnation;
+  private final List<String> members;
+  private final List<String> peers;
+  private final Options options;
+  private final Platform platform;
+  private final HandlerRunner handlers;
+  private final PendingCalls calls;
+  private final BodyFormat bodies = new BodyFormat();
+
+  /** Null unless the node has opened a journal on disk. */
+  private Disk disk;
+
+  /** Null until the node opens its archive. */
+  private BlockFile blocks;
+
+  NodeContext(Init init, Options options, Platform platform, HandlerRunner handlers) {
+    this.self = init.nodeId();
+    // One sample exposes all 64 bits of the generator's state, so a longer ID would be no more
+    // unique.
+    this.incarnation = self + "@" + Long.toUnsignedString(platform.random().nextLong(), RADIX);
+    this.members = List.copyOf(init.nodeIds());
+    this.peers = members.stream().filter(member -> !member.equals(self)).toList();
+    this.options = options;
+    this.platform = platform;
+    this.handlers = handlers;
+    this.calls = new PendingCalls(this, platform, handlers);
+  }
+
+  PendingCalls calls() {
+    return calls;
+  }
+
+  /** Logs that a line was unreadable, and adds the likely cause if another node is involved. */
+  void logUnreadable(String party, String problem) {
+    String hint =
+        ". Does " + party + " run another release or step? All nodes must run the same one";
+    log(peers.contains(party) ? problem + hint : problem);
+  }
+
+  @Override
+  public String self() {
+    return self;
+  }
+
+  @Override
+  public String incarnation() {
+    return incarnation;
+  }
+
+  @Override
+  public List<String> members() {
+    return members;
+  }
+
+  @Override
+  public List<String> peers() {
+    return peers;
+  }
+
+  @Override
+  public void send(String dest, Body body) {
+    platform.transmit(new Message<>(self, dest, body));
+  }
+
+  @Override
+  public void reply(Message<?> request, Body body) {
+    handlers.reply(request, body);
+  }
+
+  @Override
+  public <T extends Body> void call(
+      String dest,
+      Body request,
+      Class<T> replyType,
+      RetryPolicy policy,
+      Consumer<CallResult<T>> onResult) {
+    calls.start(dest, request, replyType, policy, onResult);
+  }
+
+  @Override
+  public Timer after(Duration delay, Runnable action) {
+    return handlers.setTimer(delay.toNanos(), handlers.openRequest(), action);
+  }
+
+  @Override
+  public <R extends PeerMessage> Journal<R> journal(Class<R> type, Consumer<R> stored) {
+    if (!options.hasDisk()) {
+      return Journal.none();
+    }
+    disk = platform.disk(options.text(Journal.OPTION, ""), self + ".journal");
+    return new JournalFile<>(disk, self, type, stored, platform::log);
+  }
+
+  @Override
+  public <B extends PeerMessage> Archive<B> archive(Class<B> type) {
+    if (blocks == null) {
+      blocks = disk == null ? new MemoryBlockFile() : disk.archive();
+    }
+    return new ArchiveFile<>(blocks, type, bodies);
+  }
+
+  @Override
+  public long fingerprint(Body body) {
+    return BodyMeter.measure(body, bodies).fingerprint();
+  }
+
+  @Override
+  public long heapBytes(Body body) {
+    return BodyMeter.measure(body, bodies).heapBytes();
+  }
+
+  @Override
+  public long backlogBytes() {
+    return calls.backlogBytes();
+  }
+
+  @Override
+  public long wireBytes(Body body) {
+    return BodyMeter.measure(body, bodies).wireBytes();
+  }
+
+  @Override
+  public long nanoTime() {
+    return platform.nanoTime();
+  }
+
+  @Override
+  public long wallClockMillis() {
+    return platform.wallClockMillis();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return platform.random();
+  }
+
+  @Override
+  public void log(String line) {
+    platform.log(line);
+  }
+}

@@ -1,0 +1,149 @@
+package glomers.core.runtime;
+
+import glomers.core.message.Body;
+import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
+import glomers.core.message.Message;
+import glomers.core.node.CallResult;
+import glomers.core.node.Context;
+import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.HandlerRunner.OpenRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The calls of one node that wait for a response. Each call is resent until its response arrives or
+ * its {@link RetryPolicy} gives up, and then runs its callback once. Not thread-safe.
+ */
+final class PendingCalls {
+
+  /**
+   * Each incarnation numbers its calls from a random start below this bound, so that a late
+   * response to an earlier incarnation is not mistaken for a current one. If two incarnations make
+   * a million calls each, their ranges overlap with a probability of 5 in 10^10. For 2^52 calls the
+   * IDs stay below 2^53, which every JSON parser reads exactly.
+   */
+  private static final long FIRST_MSG_ID_BOUND = 1L << 52;
+
+  private final NodeContext context;
+  private final Platform platform;
+  private final HandlerRunner handlers;
+  private final Backlog backlog;
+  private final Map<Long, Call<?>> callsByMsgId = new HashMap<>();
+  private long nextMsgId;
+
+  PendingCalls(NodeContext context, Platform platform, HandlerRunner handlers) {
+    this.context = context;
+    this.platform = platform;
+    this.handlers = handlers;
+    this.backlog = new Backlog(context::heapBytes);
+    this.nextMsgId = platform.random().nextLong(FIRST_MSG_ID_BOUND);
+  }
+
+  /** Implements {@link Context#call}. */
+  <T extends Body> void start(
+      String dest,
+      Body request,
+      Class<T> replyType,
+      RetryPolicy policy,
+      Consumer<CallResult<T>> onResult) {
+    long msgId = nextMsgId++;
+    var message =
+        new Message<>(context.self(), dest, request, OptionalLong.of(msgId), OptionalLong.empty());
+    var call = new Call<>(message, replyType, policy, onResult);
+    if (call.isToNode) {
+      backlog.add(request);
+    }
+    callsByMsgId.put(msgId, call);
+    call.attempt();
+  }
+
+  /** Completes the call that a response belongs to. Late and duplicate responses are ignored. */
+  void complete(Inbound.Response response) {
+    Call<?> call = callsByMsgId.get(response.inReplyTo());
+    if (call != null && call.dest.equals(response.src())) {
+      handlers.run(() -> "the reply from " + call.dest, call.open, () -> call.complete(response));
+    }
+  }
+
+  /** Implements {@link Context#backlogBytes}. */
+  long backlogBytes() {
+    return backlog.heapBytes();
+  }
+
+  private final class Call<T extends Body> {
+    private final Message<?> message;
+    private final String dest;
+    private final boolean isToNode;
+    private final Class<T> replyType;
+    private final RetryPolicy policy;
+    private final Consumer<CallResult<T>> onResult;
+    private final long startNanos = platform.nanoTime();
+
+    /** The client request that a service call belongs to. Null for calls between nodes. */
+    private final OpenRequest open;
+
+    private int attempts;
+    private Context.Timer timer;
+
+    Call(
+        Message<?> message,
+        Class<T> replyType,
+        RetryPolicy policy,
+        Consumer<CallResult<T>> onResult) {
+      this.message = message;
+      this.dest = message.dest();
+      this.replyType = replyType;
+      this.policy = policy;
+      this.onResult = onResult;
+      this.isToNode = context.members().contains(dest);
+      this.open = isToNode ? null : handlers.openRequest();
+    }
+
+    void attempt() {
+      long leftNanos = policy.giveUpAfter().toNanos() - (platform.nanoTime() - startNanos);
+      if (attempts > 0 && leftNanos <= 0) {
+        finish(
+            new CallResult.Failed<>(
+                new ErrorReply(ErrorCode.TIMEOUT, dest + " did not answer in time")));
+        return;
+      }
+      long waitNanos = Math.min(policy.waitNanos(attempts++, platform.random()), leftNanos);
+      timer = handlers.setTimer(waitNanos, open, this::attempt);
+      platform.transmit(message);
+    }
+
+    void complete(Inbound.Response response) {
+      CallResult<T> result;
+      try {
+        result =
+            response.isError()
+                ? new CallResult.Failed<>(response.body().as(ErrorReply.class))
+                : new CallResult.Answered<>(response.body().as(replyType));
+      } catch (JacksonException e) {
+        // Treat an unreadable response as lost, so that the call is retried.
+        String reason = e.getOriginalMessage();
+        context.logUnreadable(dest, "the reply from " + dest + " is malformed: " + reason);
+        return;
+      }
+      if (isToNode
+          && result instanceof CallResult.Failed<T>(ErrorReply error)
+          && (error.is(ErrorCode.MALFORMED_REQUEST) || error.is(ErrorCode.NOT_SUPPORTED))) {
+        context.logUnreadable(dest, dest + " rejected a request: " + error.text());
+      }
+      finish(result);
+    }
+
+    private void finish(CallResult<T> result) {
+      callsByMsgId.remove(message.msgId().getAsLong());
+      timer.cancel();
+      if (isToNode) {
+        backlog.remove(message.body());
+      }
+      onResult.accept(result);
+    }
+  }
+}

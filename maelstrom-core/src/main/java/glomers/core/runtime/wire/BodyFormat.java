@@ -1,0 +1,134 @@
+package glomers.core.runtime.wire;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.json.BodyCodec;
+import glomers.core.json.OtherKeys;
+import glomers.core.message.Body;
+import glomers.core.message.Request;
+import java.io.OutputStream;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Converts between message bodies and JSON objects, for the network and for the disk. It uses a
+ * record's generated {@link BodyCodec} if there is one, and otherwise {@link Databind}.
+ * Thread-safe.
+ */
+public final class BodyFormat {
+
+  private final JsonFactory peers = JsonLimits.PEERS.factory();
+  private final JsonFactory requests = JsonLimits.REQUESTS.factory();
+
+  /**
+   * Holds the shared mapper. Jackson's introspection is slow, so sharing it pays off. It also pins
+   * the classes that it has seen, so it is used only for those from this class's own loader.
+   */
+  private static final class Jackson {
+    static final Databind DATABIND = new Databind();
+  }
+
+  /** The mapper for classes that a simulation reloads per incarnation; null until needed. */
+  private Databind databindOfOthers;
+
+  /** Returns the name of a message type on the wire. */
+  public static String verbOf(Class<? extends Body> body) {
+    var codec = BodyCodecs.of(body);
+    if (codec.isPresent()) {
+      return codec.get().verb(); // reading an annotation would slow down startup
+    }
+    JsonTypeName name = body.getAnnotation(JsonTypeName.class);
+    if (name == null) {
+      throw new IllegalArgumentException(
+          body.getName() + (body.isInterface() ? " must be sealed" : " needs a @JsonTypeName"));
+    }
+    return name.value();
+  }
+
+  private synchronized Databind databind(Class<?> body) {
+    if (body.getClassLoader() == BodyFormat.class.getClassLoader()) {
+      return Jackson.DATABIND;
+    }
+    if (databindOfOthers == null) {
+      databindOfOthers = new Databind();
+    }
+    return databindOfOthers;
+  }
+
+  /**
+   * Reads a message body.
+   *
+   * @param type a record, or an interface whose record the body's {@code type} names
+   * @throws JacksonException if the input does not match the type
+   */
+  public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
+    T bound = bindWithCodec(bytes, offset, length, type);
+    return bound != null ? bound : databind(type).bind(bytes, offset, length, type);
+  }
+
+  /** Reads a record that this node wrote to disk. Unlike a message, it may have null fields. */
+  public <T extends Body> T bindStored(byte[] bytes, int offset, int length, Class<T> type) {
+    T bound = bindWithCodec(bytes, offset, length, type);
+    return bound != null ? bound : databind(type).bindStored(bytes, offset, length, type);
+  }
+
+  /** Returns null if the type has no generated codec, or if the codec rejects the input. */
+  private <T extends Body> T bindWithCodec(byte[] bytes, int offset, int length, Class<T> type) {
+    Optional<BodyCodec<T>> codec = BodyCodecs.of(type);
+    if (codec.isPresent()) {
+      JsonFactory factory = Request.class.isAssignableFrom(type) ? requests : peers;
+      try (JsonParser in = factory.createParser(ObjectReadContext.empty(), bytes, offset, length)) {
+        if (in.nextToken() == JsonToken.START_OBJECT) {
+          return codec.get().readKeys(in, OtherKeys.IGNORED);
+        }
+      } catch (RuntimeException e) {
+        // Databind either accepts the input or reports what is wrong with it.
+      }
+    }
+    return null;
+  }
+
+  /** Writes a body's fields as a JSON object, in the form that {@link #bind} reads. */
+  public <B extends Body> void encode(B body, OutputStream out) {
+    Optional<BodyCodec<B>> codec = BodyCodecs.ofClassOf(body);
+    if (codec.isEmpty()) {
+      databind(body.getClass()).encode(body, out);
+      return;
+    }
+    try (JsonGenerator json = generator(out)) {
+      json.writeStartObject();
+      codec.get().writeKeys(body, json);
+      json.writeEndObject();
+    }
+  }
+
+  /** Appends a body's fields to a JSON object that already has fields. */
+  public <B extends Body> void writeKeys(B body, JsonGenerator json) {
+    Optional<BodyCodec<B>> codec = BodyCodecs.ofClassOf(body);
+    if (codec.isPresent()) {
+      codec.get().writeKeys(body, json);
+    } else {
+      databind(body.getClass()).writeKeys(body, json);
+    }
+  }
+
+  /** Creates a parser with the limits that apply to messages between nodes. */
+  public JsonParser parser(byte[] bytes, int offset, int length) {
+    return peers.createParser(ObjectReadContext.empty(), bytes, offset, length);
+  }
+
+  /** Creates a parser with the stricter limits that apply to client requests. */
+  public JsonParser requestParser(byte[] bytes, int offset, int length) {
+    return requests.createParser(ObjectReadContext.empty(), bytes, offset, length);
+  }
+
+  /** Creates a generator that leaves its stream open. */
+  public JsonGenerator generator(OutputStream out) {
+    return peers.createGenerator(ObjectWriteContext.empty(), out);
+  }
+}
