@@ -2,6 +2,7 @@ package glomers.broadcast;
 
 import glomers.broadcast.messages.Gossip;
 import glomers.core.gossip.LogPrefixes;
+import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 
 /**
  * Challenge 3c with few messages: <em>anti-entropy</em> (Demers et al., "Epidemic Algorithms for
@@ -39,6 +41,9 @@ public final class GossipNode implements Node<Request, Gossip> {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
+  /** The prefix of the logs that hold a start marker instead of values. */
+  private static final String START = "start of ";
+
   final SequencedSet<JsonNode> values = new LinkedHashSet<>();
   private final Context context;
 
@@ -51,6 +56,9 @@ public final class GossipNode implements Node<Request, Gossip> {
   /** Creates a node without values. */
   public GossipNode(Context context) {
     this.context = context;
+    // A delayed vector from before a restart could suggest that nobody is behind. No such vector
+    // includes this marker, so gossip continues until every peer has sent a newer vector.
+    logs.append(START + context.incarnation(), BooleanNode.TRUE);
     context.after(INTERVAL, this::gossip);
   }
 
@@ -72,7 +80,12 @@ public final class GossipNode implements Node<Request, Gossip> {
   public void onPeerMessage(Message<Gossip> message) {
     // Replace the vector instead of merging it: a restarted peer has fewer values than before.
     knownByPeer.put(message.src(), message.body().known());
-    message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
+    for (Segment<JsonNode> segment : message.body().segments()) {
+      List<JsonNode> entries = logs.accept(segment);
+      if (!segment.log().startsWith(START)) {
+        values.addAll(entries);
+      }
+    }
     if (message.body().wantsReply()) {
       sendGossip(message.src(), false);
     }
@@ -86,9 +99,8 @@ public final class GossipNode implements Node<Request, Gossip> {
     context.after(INTERVAL, this::gossip);
   }
 
-  /** Includes peers that have never sent a message, so that a restarted node contacts everybody. */
   private boolean mayBeBehind(String peer) {
-    return !knownByPeer.containsKey(peer) || logs.hasUpdatesFor(knownByPeer.get(peer));
+    return logs.hasUpdatesFor(knownByPeer.getOrDefault(peer, new VersionVector()));
   }
 
   private void sendGossip(String peer, boolean wantsReply) {

@@ -7,6 +7,7 @@ import glomers.bench.network.Network;
 import glomers.bench.network.Partition;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.options.TestOptions.NemesisTiming;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class Nemesis {
   }
 
   /** Returns the given nodes without those that {@code --never-kill} protects from this fault. */
-  private List<String> eligible(NemesisKind kind, List<String> nodes) {
+  List<String> eligible(NemesisKind kind, List<String> nodes) {
     List<String> exempt = kind.takesMemory() ? options.adversity().neverKilled() : List.of();
     return nodes.stream().filter(node -> !exempt.contains(node)).toList();
   }
@@ -131,7 +132,9 @@ public final class Nemesis {
     watch();
     long delayNanos = (long) (1e9 * options.adversity().nemesisDelaySeconds());
     for (NemesisKind kind : NemesisKind.values()) {
-      if (options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind)) {
+      if (kind == NemesisKind.KILL && options.adversity().timing() == NemesisTiming.RESTART) {
+        FinalRestart.schedule(options, loop, network, this, chance);
+      } else if (options.adversity().nemeses().stream().anyMatch(one -> one.scheduled() == kind)) {
         // Maelstrom starts all faults at once. Here, node faults wait for one gap, because a node
         // that is killed before its first reply has no state to lose.
         int step = kind == NemesisKind.PARTITION ? 0 : 1;

@@ -174,10 +174,10 @@ public record TestOptions(
       return nemeses.stream().anyMatch(NemesisKind::takesMemory);
     }
 
-    /** Returns whether faults are timed in reaction to the nodes' behavior. */
+    /** Returns whether the nemesis watches the nodes' messages, and may delay any of them. */
     @JsonIgnore
     public boolean isAdaptive() {
-      return timing == NemesisTiming.ADAPTIVE;
+      return timing != NemesisTiming.RANDOM;
     }
 
     /** Returns a copy that delays the first fault by the given time. */
@@ -318,7 +318,12 @@ public record TestOptions(
     /** At random times, as on Maelstrom. */
     RANDOM,
     /** In reaction to what the nodes do, for example when a node starts an election. */
-    ADAPTIVE
+    ADAPTIVE,
+    /**
+     * Like {@link #RANDOM}, but the only kill comes as the clients stop, and old messages arrive
+     * after it.
+     */
+    RESTART
   }
 
   /** A kind of fault. {@code NodeFaults} defines what each fault does to a node. */

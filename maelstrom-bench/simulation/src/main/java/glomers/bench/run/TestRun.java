@@ -216,7 +216,7 @@ public final class TestRun {
   }
 
   private void startRandomFaults() {
-    if (options.adversity().isAdaptive()) {
+    if (options.adversity().timing() == TestOptions.NemesisTiming.ADAPTIVE) {
       nemesis.start(List.of());
       adaptive = Optional.of(new AdaptiveNemesis(options, loop, network, nemesis, chance));
     } else {

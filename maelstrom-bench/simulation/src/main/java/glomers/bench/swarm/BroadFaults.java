@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Samples the network and the faults of a broad run, and the checks that they allow. Each fault is
@@ -208,7 +207,7 @@ final class BroadFaults {
   /** Sets the checks beyond the workload's own rules. */
   void addChecks() {
     sample.settings = sample.space.withCommonChecks(sample.settings, promises);
-    if (sample.settings.get(NEMESIS_TIMING).equals(Optional.of(NemesisTiming.ADAPTIVE))) {
+    if (sample.settings.get(NEMESIS_TIMING).orElse(NemesisTiming.RANDOM) != NemesisTiming.RANDOM) {
       return; // adaptive faults leave no stable period to check
     }
     promises.stall().ifPresent(stall -> sample.setRounded(MAX_STALL, sample.spanSeconds(stall)));

@@ -37,6 +37,7 @@ import glomers.core.node.Promises.Durability;
 import java.math.BigDecimal;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -56,6 +57,8 @@ final class DeepSample {
 
   /** Well below a client's timeout, so that a delayed operation usually still succeeds. */
   private static final double MAX_SERVICE_DELAY_SECONDS = 2;
+
+  private static final double FINAL_RESTART_SHARE = 0.15;
 
   private final SearchSpace space;
   private final long seed;
@@ -84,8 +87,14 @@ final class DeepSample {
         isDurable
             ? declared.alsoTolerating(Hardship.KILL).underKills(Down.ALL, Durability.CLUSTER)
             : declared;
-    this.nodes =
-        (int) setRounded(NODE_COUNT, Math.max(oneOf(3, 5), space.smallestCluster(promises)));
+    if (mayCrash()
+        && toleratesAnyDelay()
+        && new Chance(seed).source("ends with a restart").nextDouble() < FINAL_RESTART_SHARE) {
+      set(NEMESIS_TIMING, NemesisTiming.RESTART);
+    }
+    // Every further peer of a restarted node could repair it.
+    int size = endsWithRestart() ? oneOf(promises.down() == Down.MINORITY ? 3 : 2, 3) : oneOf(3, 5);
+    this.nodes = (int) setRounded(NODE_COUNT, Math.max(size, space.smallestCluster(promises)));
     double guess = GUESSED_PACES.get(random.nextInt(GUESSED_PACES.size()));
     double interval =
         setRounded(
@@ -94,6 +103,9 @@ final class DeepSample {
   }
 
   Configuration toConfiguration() {
+    if (endsWithRestart()) {
+      shortenForRestart();
+    }
     sampleLoad();
     sampleFaults();
     settings = space.withCommonChecks(settings, promises);
@@ -110,6 +122,28 @@ final class DeepSample {
       setRounded(SERVICE_DELAY, Math.min(2 * paceSeconds, MAX_SERVICE_DELAY_SECONDS));
     }
     return new Configuration(seed, settings, arguments);
+  }
+
+  private boolean mayCrash() {
+    int size = settings.has(NODE_COUNT) ? (int) settings.number(NODE_COUNT) : 3;
+    return settings.has(NEMESIS)
+        ? settings.hasFault(NemesisKind.KILL::equals)
+        : promises.tolerates(Hardship.KILL) && space.maxDown(promises, size) > 0;
+  }
+
+  private boolean endsWithRestart() {
+    return settings.get(NEMESIS_TIMING).equals(Optional.of(NemesisTiming.RESTART));
+  }
+
+  /**
+   * Chooses a light load without other faults, so that the cluster converges before the restart.
+   */
+  private void shortenForRestart() {
+    if (mayCrash()) {
+      set(NEMESIS, Set.of(NemesisKind.KILL));
+    }
+    setRounded(RATE, oneOf(1, 3) / paceSeconds);
+    setRounded(TIME_LIMIT, Math.ceil(settings.number(NEMESIS_DELAY) + 15 * paceSeconds));
   }
 
   private void sampleLoad() {
