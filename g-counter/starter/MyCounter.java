@@ -9,15 +9,23 @@
 //   context.send(peer, message)               sends a message once; the network may drop it
 //   context.after(Duration.ofSeconds(1), () -> ...)   sets a timer that fires once
 //   context.call(peer, message, StateOk.class, RETRY, result -> ...)
-//                                             resends a message until the peer replies
+//                                             resends a message until the peer replies;
+//                                             the result is Answered(reply) or Failed(error)
+//
+// One thread runs the node, so a handler must not wait for a reply or start a thread: continue in
+// a callback instead. System.out goes to the node's log.
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.CounterVerbs.*;
 import glomers.core.message.ErrorCode;
+import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Reply;
 import glomers.core.node.*;
+import glomers.core.node.CallResult.*;
+import glomers.core.node.KeyValueStore.Outcome;
+import glomers.core.node.KeyValueStore.Outcome.*;
 import glomers.core.runtime.Nodes;
 import java.time.Duration;
 import java.util.*;
@@ -46,6 +54,7 @@ class MyNode implements Node<Request, Protocol> {
 
   // To keep the sum in Maelstrom's store instead of sending messages between nodes, use
   // new KeyValueStore<>(context, KeyValueStore.SEQUENTIAL, Long.class).
+  // Its read, write and compareAndSet pass Known(value) or Unknown(error) to a callback.
 
   @Override
   public void onRequest(Message<Request> request) {

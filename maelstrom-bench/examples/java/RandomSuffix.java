@@ -7,12 +7,11 @@ import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 
-/** Reads the machine's clock by itself. Its identifiers are unique all the same. */
-public final class ClockReader implements NodeProgram<Request, PeerMessage> {
+/** Generates unique IDs, but its runs are not reproducible because it calls {@code Math.random}. */
+public final class RandomSuffix implements NodeProgram<Request, PeerMessage> {
   public static void main(String[] commandLine) {
-    glomers.core.runtime.Nodes.run(commandLine, new ClockReader());
+    glomers.core.runtime.Nodes.run(commandLine, new RandomSuffix());
   }
-
 
   @Override
   public Class<Request> requestType() {
@@ -33,7 +32,7 @@ public final class ClockReader implements NodeProgram<Request, PeerMessage> {
       public void onRequest(Message<Request> request) {
         context.reply(
             request,
-            new GenerateOk(context.self() + "-" + System.nanoTime() + "-" + count++));
+            new GenerateOk(context.self() + "-" + Math.random() + "-" + count++));
       }
     };
   }

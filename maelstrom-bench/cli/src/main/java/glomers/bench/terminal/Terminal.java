@@ -31,12 +31,14 @@ public final class Terminal {
   private static final int MANY_OPERATIONS = 1_000_000;
 
   private final PrintStream out;
+  private final boolean isStandardOutput;
   private final boolean isInteractive;
   private final boolean hasColor;
   private boolean isLineOpen;
 
   public Terminal(PrintStream out, boolean isInteractive, boolean hasColor) {
     this.out = out;
+    this.isStandardOutput = out == System.out; // loading a Java node later replaces System.out
     this.isInteractive = isInteractive;
     this.hasColor = hasColor;
   }
@@ -133,7 +135,7 @@ public final class Terminal {
   public Process start(ProcessBuilder builder) throws IOException {
     // With inherited streams, the child can detect whether it writes to a terminal.
     Process process =
-        (out == System.out ? builder.inheritIO() : builder.redirectErrorStream(true)).start();
+        (isStandardOutput ? builder.inheritIO() : builder.redirectErrorStream(true)).start();
     process.getOutputStream().close();
     return process;
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 final class NondeterminismTest {
 
-  private static final String CLOCK_READER = "../examples/java/ClockReader.java";
+  private static final String RANDOM_SUFFIX = "../examples/java/RandomSuffix.java";
 
   private static final String IDS =
       "test --simulate -w unique-ids --node-count 3 --time-limit 10 --rate 100 --no-store --no-shrink --bin ";
@@ -70,8 +70,8 @@ final class NondeterminismTest {
   }
 
   @Test
-  void a_node_that_reads_the_system_clock_is_reported_as_not_repeatable() {
-    BenchCli bench = BenchCli.run(IDS + CLOCK_READER + " --seed 1 --runs 2");
+  void a_node_that_calls_math_random_is_reported_as_not_repeatable() {
+    BenchCli bench = BenchCli.run(IDS + RANDOM_SUFFIX + " --seed 1 --runs 2");
     assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
     assertThat(bench.out())
         .containsPattern(

@@ -16,8 +16,8 @@ final class ExceptionFinder {
   /** Java, JavaScript and Go print the message first, then the stack, innermost frame first. */
   private static final Pattern WHAT =
       Pattern.compile(
-          "(?:Exception in thread \".*?\" |Uncaught )?"
-              + "([\\w.$]*(?:Error|Exception)(?: \\[\\w+])?(?:: .*)?|(?:panic|fatal error): .*)");
+          "(?:Exception in thread \".*?\" |Uncaught |failed on .*?: )?"
+              + "([\\w.$]*(?:Error|Exception|RequestFailed)(?: \\[\\w+])?(?:: .*)?|(?:panic|fatal error): .*)");
 
   private static final Pattern AT =
       Pattern.compile(
@@ -74,7 +74,7 @@ final class ExceptionFinder {
    * with a digit, or contains one of these keywords.
    */
   private static final List<String> KEYWORDS =
-      List.of("Error", "Exception", "panic", "fatal error", "Traceback", ".rb:");
+      List.of("Error", "Exception", "RequestFailed", "panic", "fatal error", "Traceback", ".rb:");
 
   private String what = "";
   private String place = "";

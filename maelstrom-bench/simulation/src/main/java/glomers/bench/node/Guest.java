@@ -80,8 +80,25 @@ public interface Guest {
   final class Breakdown extends Error {
     private static final long serialVersionUID = 1L;
 
+    private final String advice;
+
     public Breakdown(String what) {
+      this(what, "");
+    }
+
+    /**
+     * Creates the error.
+     *
+     * @param advice sentences that say what the program should do instead, without the last full
+     *     stop
+     */
+    Breakdown(String what, String advice) {
       super(what);
+      this.advice = advice;
+    }
+
+    Optional<String> advice() {
+      return advice.isEmpty() ? Optional.empty() : Optional.of(advice);
     }
   }
 

@@ -1,16 +1,22 @@
 package glomers.bench.node;
 
+import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
@@ -18,89 +24,147 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.util.Arrays;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 
 /**
- * Rewrites a Java node's bytecode so that it can neither hang nor exit the bench's JVM.
+ * Rewrites a class of a Java node so that it can share the bench's JVM.
  *
  * <p>Java cannot stop an uncooperative thread, so every backward jump and method entry calls {@link
  * Watchdog#turn}. The calls at method entries catch an endless loop in library code that calls back
- * into the node. Calls to {@link System#exit} and its equivalents become calls to {@link
- * Watchdog#exit}.
+ * into the node. The {@link InterceptedCalls} are replaced, also where a method reference makes
+ * them.
  */
-final class GuestCode implements CodeTransform {
+final class GuestCode {
 
   private static final ClassDesc WATCHDOG = Watchdog.class.describeConstable().orElseThrow();
-  private static final ClassDesc RUNTIME = Runtime.class.describeConstable().orElseThrow();
-  private static final MethodTypeDesc TURN = MethodTypeDesc.of(ConstantDescs.CD_void);
-  private static final MethodTypeDesc EXIT =
-      MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
 
-  /**
-   * Maps each method that exits the JVM to the signature of its replacement. The replacement of an
-   * instance method takes the receiver as its first argument.
-   */
-  private static final Map<String, MethodTypeDesc> EXITS =
-      Map.of(
-          "System.exit", EXIT,
-          "Runtime.exit", EXIT.insertParameterTypes(0, RUNTIME),
-          "Runtime.halt", EXIT.insertParameterTypes(0, RUNTIME));
+  /** The position of a lambda's implementation among the arguments of its bootstrap method. */
+  private static final int IMPLEMENTATION = 1;
 
-  private final Set<Label> passed = new HashSet<>();
+  /** A new static method that makes the call for which a method reference stands. */
+  private record Bridge(
+      String name, MethodTypeDesc type, DirectMethodHandleDesc target, int line) {}
+
+  private final ClassModel model;
+  private final InterceptedCalls calls;
+  private final List<Bridge> bridges = new ArrayList<>();
+
+  private GuestCode(ClassModel model, InterceptedCalls calls) {
+    this.model = model;
+    this.calls = calls;
+  }
 
   /** Returns the rewritten class, or the original if it cannot be rewritten. */
-  static byte[] change(byte[] classFile, ClassHierarchyResolver types) {
+  static byte[] change(byte[] classFile, ClassHierarchyResolver types, InterceptedCalls calls) {
     try {
       ClassFile files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(types));
-      CodeTransform change = CodeTransform.ofStateful(GuestCode::new);
-      return files.transformClass(
-          files.parse(classFile), ClassTransform.transformingMethodBodies(change));
+      ClassModel model = files.parse(classFile);
+      return files.transformClass(model, new GuestCode(model, calls).transform());
     } catch (IllegalArgumentException e) {
       return classFile;
     }
   }
 
-  @Override
-  public void atStart(CodeBuilder code) {
-    code.invokestatic(WATCHDOG, "turn", TURN);
+  private ClassTransform transform() {
+    return ClassTransform.transformingMethodBodies(CodeTransform.ofStateful(MethodRewriter::new))
+        .andThen(ClassTransform.endHandler(this::addBridges));
   }
 
-  @Override
-  public void accept(CodeBuilder code, CodeElement element) {
-    switch (element) {
-      case InvokeInstruction call when exit(call.owner().asSymbol(), call.name()) != null ->
-          code.invokestatic(WATCHDOG, "exit", exit(call.owner().asSymbol(), call.name()));
-      case InvokeDynamicInstruction call -> {
-        DynamicCallSiteDesc site = call.invokedynamic().asSymbol();
-        var constants = Arrays.stream(site.bootstrapArgs()).map(GuestCode::changed);
-        code.invokedynamic(site.withArgs(constants.toArray(ConstantDesc[]::new)));
-      }
-      case LabelTarget target -> {
-        passed.add(target.label());
-        code.with(element);
-      }
-      case BranchInstruction jump when passed.contains(jump.target()) -> {
-        code.invokestatic(WATCHDOG, "turn", TURN);
-        code.with(element);
-      }
-      default -> code.with(element);
+  private void addBridges(ClassBuilder type) {
+    int flags = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
+    for (Bridge bridge : bridges) {
+      type.withMethodBody(
+          bridge.name,
+          bridge.type,
+          flags,
+          code -> code.transforming(new MethodRewriter(), body -> emit(body, bridge)));
     }
   }
 
-  private static MethodTypeDesc exit(ClassDesc owner, CharSequence method) {
-    return owner.packageName().equals("java.lang")
-        ? EXITS.get(owner.displayName() + "." + method)
-        : null;
+  private static void emit(CodeBuilder code, Bridge bridge) {
+    DirectMethodHandleDesc target = bridge.target;
+    code.lineNumber(bridge.line);
+    if (target.kind() == DirectMethodHandleDesc.Kind.CONSTRUCTOR) {
+      code.new_(target.owner()).dup();
+    }
+    for (int i = 0; i < bridge.type.parameterCount(); i++) {
+      code.loadLocal(TypeKind.from(bridge.type.parameterType(i)), code.parameterSlot(i));
+    }
+    Opcode opcode =
+        switch (target.kind()) {
+          case STATIC, INTERFACE_STATIC -> Opcode.INVOKESTATIC;
+          case VIRTUAL -> Opcode.INVOKEVIRTUAL;
+          case INTERFACE_VIRTUAL -> Opcode.INVOKEINTERFACE;
+          default -> Opcode.INVOKESPECIAL;
+        };
+    MethodTypeDesc type = MethodTypeDesc.ofDescriptor(target.lookupDescriptor());
+    code.invoke(opcode, target.owner(), target.methodName(), type, target.isOwnerInterface());
+    code.return_(TypeKind.from(bridge.type.returnType()));
   }
 
-  /** Rewrites method references, which are constants rather than calls. */
-  private static ConstantDesc changed(ConstantDesc constant) {
-    return constant instanceof DirectMethodHandleDesc method
-            && exit(method.owner(), method.methodName()) instanceof MethodTypeDesc type
-        ? MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC, WATCHDOG, "exit", type)
-        : constant;
+  /** Points a reference to an intercepted method at a bridge, whose call can be rewritten. */
+  private DynamicCallSiteDesc bridged(DynamicCallSiteDesc site, int line) {
+    ConstantDesc[] arguments = site.bootstrapArgs();
+    if (!(arguments[IMPLEMENTATION] instanceof DirectMethodHandleDesc target)
+        || !calls.intercepts(target)) {
+      return site;
+    }
+    // A bound receiver must have exactly the type that the call site captures.
+    MethodTypeDesc captured = site.invocationType();
+    MethodTypeDesc type =
+        target
+            .invocationType()
+            .dropParameterTypes(0, captured.parameterCount())
+            .insertParameterTypes(0, captured.parameterArray());
+    Bridge bridge = new Bridge("methodReference$" + bridges.size(), type, target, line);
+    bridges.add(bridge);
+    var kind =
+        model.flags().has(AccessFlag.INTERFACE)
+            ? DirectMethodHandleDesc.Kind.INTERFACE_STATIC
+            : DirectMethodHandleDesc.Kind.STATIC;
+    arguments[IMPLEMENTATION] =
+        MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), bridge.name, type);
+    return site.withArgs(arguments);
+  }
+
+  private static boolean isLambda(InvokeDynamicInstruction call) {
+    return call.bootstrapMethod().owner().displayName().equals("LambdaMetafactory");
+  }
+
+  private final class MethodRewriter implements CodeTransform {
+    private final Set<Label> passed = new HashSet<>();
+    private int line;
+
+    @Override
+    public void atStart(CodeBuilder code) {
+      code.invokestatic(WATCHDOG, "turn", ConstantDescs.MTD_void);
+    }
+
+    @Override
+    public void accept(CodeBuilder code, CodeElement element) {
+      switch (element) {
+        case InvokeInstruction call -> calls.emit(code, call);
+        case FieldInstruction access -> calls.emit(code, access);
+        case InvokeDynamicInstruction call when isLambda(call) ->
+            code.invokedynamic(bridged(call.invokedynamic().asSymbol(), line));
+        case LineNumber number -> {
+          line = number.line();
+          code.with(element);
+        }
+        case LabelTarget target -> {
+          passed.add(target.label());
+          code.with(element);
+        }
+        case BranchInstruction jump when passed.contains(jump.target()) -> {
+          code.invokestatic(WATCHDOG, "turn", ConstantDescs.MTD_void);
+          code.with(element);
+        }
+        default -> code.with(element);
+      }
+    }
   }
 }

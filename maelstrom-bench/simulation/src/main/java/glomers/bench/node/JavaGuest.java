@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * An incarnation of a program built on {@code maelstrom-core}. It uses the same node host and the
  * same message serialization as when the program runs as a process.
  */
-public final class JavaGuest implements Guest, Platform {
+public class JavaGuest implements Guest, Platform {
 
   private final World world;
   private final MessageCodec codec;
@@ -28,6 +28,7 @@ public final class JavaGuest implements Guest, Platform {
   private final MessageEncoder encoder;
   private final NodeHost host;
 
+  @SuppressWarnings("this-escape") // the host only stores its platform until init arrives
   public JavaGuest(
       NodeProgram<?, ?> program, MessageCodec codec, List<String> arguments, World world) {
     this.world = world;
@@ -82,7 +83,11 @@ public final class JavaGuest implements Guest, Platform {
     encoded.reset();
     encoder.write(message);
     encoder.flush();
-    world.send(message.src(), message.dest(), encoded.toByteArray());
+    send(message.src(), message.dest(), encoded.toByteArray());
+  }
+
+  void send(String src, String dest, byte[] json) {
+    world.send(src, dest, json);
   }
 
   @Override

@@ -55,17 +55,28 @@ public final class LoadedProgram implements ProgramSource {
   private static LoadedProgram load(
       ClassLoader all, String mainClass, String method, List<String> arguments)
       throws ReflectiveOperationException {
+    GuestConsole.install();
     var own = new OwnClasses(all);
     Classes classes = Classes.load(own, mainClass, method);
-    ClassLoader loader = classes.main.getDeclaringClass().getClassLoader();
-    Optional<String> changingField =
-        StaticFields.changing(own.usedBy(mainClass), loader).findFirst();
-    return new LoadedProgram(classes, classes.again(), changingField, arguments).tried();
+    Classes others = classes.again();
+    try {
+      Optional<String> changingField =
+          StaticFields.changing(own.usedBy(mainClass), classes.loader(), others.loader())
+              .findFirst();
+      return new LoadedProgram(classes, others, changingField, arguments).tried();
+    } catch (Guest.Breakdown end) {
+      throw rejection("a static initializer", end);
+    }
+  }
+
+  private static IllegalArgumentException rejection(String code, Guest.Breakdown end) {
+    return new IllegalArgumentException(
+        code + " " + end.getMessage() + end.advice().map(". "::concat).orElse(""), end);
   }
 
   /** Instantiates the program once, so that a failure is reported before any run begins. */
   private LoadedProgram tried() throws ReflectiveOperationException {
-    classes.codecFor(classes.program(arguments));
+    classes.codecFor(classes.program(arguments, JavaEnvironment.forInspection()));
     return this;
   }
 
@@ -151,7 +162,7 @@ public final class LoadedProgram implements ProgramSource {
 
   @Override
   public Optional<NodeProgram<?, ?>> program() {
-    return Optional.of(newProgram(classes));
+    return Optional.of(newProgram(classes, JavaEnvironment.forInspection()));
   }
 
   @Override
@@ -166,14 +177,15 @@ public final class LoadedProgram implements ProgramSource {
   public Function<Guest.World, Guest> starter(List<String> arguments) {
     return world -> {
       Classes own = changingField.isPresent() ? classes.again() : classes;
-      NodeProgram<?, ?> program = newProgram(own);
-      return new JavaGuest(program, own.codecFor(program), arguments, world);
+      var environment = new JavaEnvironment(world::nanoTime, world::wallClockNanos, world::log);
+      NodeProgram<?, ?> program = newProgram(own, environment);
+      return new LoadedGuest(program, own.codecFor(program), arguments, world, environment);
     };
   }
 
-  private NodeProgram<?, ?> newProgram(Classes own) {
+  private NodeProgram<?, ?> newProgram(Classes own, JavaEnvironment environment) {
     try {
-      return own.program(arguments);
+      return own.program(arguments, environment);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot create another instance of the node program", e);
     }
@@ -196,6 +208,10 @@ public final class LoadedProgram implements ProgramSource {
       return new Classes(own, main, new ConcurrentHashMap<>());
     }
 
+    ClassLoader loader() {
+      return main.getDeclaringClass().getClassLoader();
+    }
+
     Classes again() {
       try {
         return load(own, main.getDeclaringClass().getName(), main.getName());
@@ -205,14 +221,15 @@ public final class LoadedProgram implements ProgramSource {
     }
 
     /** Returns the program that {@code main} starts. */
-    NodeProgram<?, ?> program(List<String> commandLine) throws ReflectiveOperationException {
+    NodeProgram<?, ?> program(List<String> commandLine, JavaEnvironment environment)
+        throws ReflectiveOperationException {
       try {
-        return Nodes.programOf(this::callMain, commandLine.toArray(String[]::new));
+        return environment.call(
+            () -> Nodes.programOf(this::callMain, commandLine.toArray(String[]::new)));
       } catch (InvocationTargetException e) {
         switch (e.getCause()) {
           case IllegalArgumentException nonsense -> throw nonsense;
-          case Guest.Breakdown end ->
-              throw new IllegalArgumentException("its main " + end.getMessage(), end);
+          case Guest.Breakdown end -> throw rejection("its main", end);
           default -> throw e;
         }
       } catch (IllegalArgumentException e) {

@@ -88,7 +88,9 @@ public final class NodeOutput {
    * @param logged the line as it should appear in the log
    */
   void log(String line, String logged) {
-    exceptions.look(line);
+    for (String part : line.split("\n")) { // a Java node logs a whole stack trace at once
+      exceptions.look(part);
+    }
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);
     log.line(logged);

@@ -54,6 +54,7 @@ final class OwnClasses {
   private final ClassLoader all;
   private final Set<String> sharedPlaces;
   private final ClassHierarchyResolver types;
+  private final InterceptedCalls calls;
 
   /** The rewritten class files by name; empty for a class that is not the program's own. */
   private final Map<String, Optional<byte[]>> files = new ConcurrentHashMap<>();
@@ -67,6 +68,7 @@ final class OwnClasses {
     this.all = all;
     this.sharedPlaces =
         SHARED.stream().map(type -> place(type.getName())).collect(Collectors.toSet());
+    this.calls = new InterceptedCalls(all);
     this.types = ClassHierarchyResolver.ofResourceParsing(all);
   }
 
@@ -93,7 +95,7 @@ final class OwnClasses {
       return Optional.empty();
     }
     try (InputStream in = all.getResourceAsStream(entry(name))) {
-      return Optional.of(GuestCode.change(in.readAllBytes(), types));
+      return Optional.of(GuestCode.change(in.readAllBytes(), types, calls));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

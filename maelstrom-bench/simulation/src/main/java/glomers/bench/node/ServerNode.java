@@ -239,8 +239,9 @@ public final class ServerNode implements Receiver {
     boolean isWhole = e instanceof NodeFailure || e instanceof StackOverflowError;
     String reason = PlainText.line(isWhole ? e.toString() : RequestFailed.describe(e));
     String sentence =
-        (isBreakdown
+        (e instanceof Guest.Breakdown breakdown
                 ? output.ending(e.getMessage())
+                    + breakdown.advice().map(it -> " " + it + ".").orElse("")
                 : output.name() + " crashed at " + output.now() + ": " + reason)
             + lastOutput();
     if (!(e instanceof AssertionError)) { // a failed assertion may come from a test's listener

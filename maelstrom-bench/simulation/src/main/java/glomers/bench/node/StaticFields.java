@@ -43,23 +43,29 @@ final class StaticFields {
 
   private StaticFields() {}
 
-  /** Returns the mutable static fields with their classes. Classes are inspected lazily. */
-  static Stream<String> changing(Collection<String> classes, ClassLoader loader) {
+  /**
+   * Returns the static fields that nodes cannot share, with their classes. Classes are inspected
+   * lazily.
+   *
+   * @param secondLoader loads a second copy of each class, whose constants must equal the first's
+   */
+  static Stream<String> changing(
+      Collection<String> classes, ClassLoader loader, ClassLoader secondLoader) {
     var look = new StaticFields();
     return classes.stream()
-        .flatMap(name -> look.changingOf(name, loader).stream())
+        .flatMap(name -> look.changingOf(name, loader, secondLoader).stream())
         .map(field ->
             field.getDeclaringClass().getName().replaceFirst(".*\\.", "").replace('$', '.')
                 + "."
                 + field.getName());
   }
 
-  private List<Field> changingOf(String name, ClassLoader loader) {
+  private List<Field> changingOf(String name, ClassLoader loader, ClassLoader secondLoader) {
     try {
       // Skip the synthetic fields that the compiler generates for enums, which never change.
       return Arrays.stream(Class.forName(name, false, loader).getDeclaredFields())
           .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
-          .filter(field -> !isFixed(field, null))
+          .filter(field -> !isFixed(field, null) || differsBetweenLoads(field, secondLoader))
           .toList();
     } catch (ClassNotFoundException | LinkageError e) {
       return List.of(); // the program cannot load this class either
@@ -73,9 +79,29 @@ final class StaticFields {
     if (field.getType().isPrimitive() || field.getType() == String.class) {
       return true;
     }
+    return isFixed(read(field, owner));
+  }
+
+  /** Detects a constant that each process would compute differently, such as a random ID. */
+  private static boolean differsBetweenLoads(Field field, ClassLoader secondLoader) {
+    Object value = read(field, null);
+    // Only the JDK's value classes, which are comparable, can be equal across class loaders.
+    if (!(value instanceof Comparable) || value.getClass().getClassLoader() != null) {
+      return false;
+    }
+    try {
+      Class<?> copy = Class.forName(field.getDeclaringClass().getName(), false, secondLoader);
+      return !value.equals(read(copy.getDeclaredField(field.getName()), null));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Reads a field, which may run the static initializer of its class. */
+  private static Object read(Field field, Object owner) {
     field.setAccessible(true);
     try {
-      return isFixed(field.get(owner));
+      return JavaEnvironment.forInspection().call(() -> field.get(owner));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }

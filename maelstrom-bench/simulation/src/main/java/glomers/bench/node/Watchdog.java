@@ -11,9 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stops a Java node without stopping the bench, when the node calls {@link #exit} or hangs. A hang
- * is measured in the thread's processor time plus its sleeping time, so a busy machine cannot make
- * a healthy node appear to hang. Each thread that runs nodes has its own watchdog.
+ * Stops a Java node without stopping the bench, when the node hangs or {@link GuestSystem} refuses
+ * one of its calls. A hang is measured in the thread's processor time plus its sleeping time, so a
+ * busy machine cannot make a healthy node appear to hang. Each thread that runs nodes has its own
+ * watchdog.
  */
 public final class Watchdog {
 
@@ -45,6 +46,7 @@ public final class Watchdog {
   /** The thread to interrupt if the node hangs; null while no node is running. */
   private Thread worker;
 
+  private boolean isJavaNode;
   private long runs;
   private long lastSeen;
   private long firstSeenNanos;
@@ -66,7 +68,7 @@ public final class Watchdog {
    */
   static void run(Guest guest, Runnable step) {
     Watchdog watchdog = OF_THREAD.get();
-    watchdog.begin(guest.thread());
+    watchdog.begin(guest);
     Breakdown thrown = null;
     try {
       step.run();
@@ -90,17 +92,11 @@ public final class Watchdog {
   }
 
   /**
-   * Replaces {@link System#exit} in rewritten code.
-   *
-   * @throws Breakdown always. The node is stopped even if it catches this
+   * Stops the node that runs on this thread, and returns the error for the caller to throw. The
+   * node is stopped even if it catches that error.
    */
-  public static void exit(int status) {
-    throw OF_THREAD.get().exited(new Breakdown("exited with status " + status));
-  }
-
-  /** Replaces the exit methods of {@link Runtime} in rewritten code. */
-  public static void exit(Runtime runtime, int status) {
-    exit(status);
+  static Breakdown stop(Breakdown why) {
+    return OF_THREAD.get().stopped(why);
   }
 
   /** Returns the error for a hang, with the program's source line if it is known. */
@@ -113,11 +109,14 @@ public final class Watchdog {
             .filter(frame -> !frame.getClassName().startsWith("glomers.core."))
             .map(frame -> " in " + frame)
             .reduce((inner, outer) -> outer);
-    return new Breakdown("hung" + place.orElse("") + " and was stopped");
+    return new Breakdown(
+        "hung" + place.orElse("") + " and was stopped",
+        isJavaNode ? GuestSystem.INSTEAD_OF_WAITING : "");
   }
 
-  private synchronized void begin(Thread codeThread) {
-    worker = codeThread;
+  private synchronized void begin(Guest guest) {
+    worker = guest.thread();
+    isJavaNode = guest instanceof JavaGuest;
     isOverdue = false;
     runs++;
   }
@@ -128,7 +127,7 @@ public final class Watchdog {
     }
   }
 
-  private synchronized Breakdown exited(Breakdown how) {
+  private synchronized Breakdown stopped(Breakdown how) {
     end = worker == null ? null : how;
     return how;
   }

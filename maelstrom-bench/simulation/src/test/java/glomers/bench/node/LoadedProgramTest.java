@@ -66,7 +66,6 @@ final class LoadedProgramTest {
       List.of(
           "",
           "static final int MAX = 3;",
-          "static final long STARTED = System.nanoTime();",
           "static final String NAME = \"x\" + System.getProperty(\"a.b\");",
           "static final Duration ROUND = Duration.ofMillis(250);",
           "static final Integer COUNT = Integer.valueOf(7);",
@@ -93,6 +92,8 @@ final class LoadedProgramTest {
   private static final List<String> CHANGING =
       List.of(
           "static int it;",
+          "static final long it = System.currentTimeMillis();",
+          "static final String it = UUID.randomUUID().toString();",
           "static final int[] it = {1};",
           "static final String[] it = {};",
           "static final List<String> it = new ArrayList<>();",
@@ -205,7 +206,9 @@ final class LoadedProgramTest {
               .map(file -> file.replace(".class", "").replace('/', '.'))
               .toList();
     }
-    assertThat(StaticFields.changing(names, NodeHost.class.getClassLoader()))
+    assertThat(
+            StaticFields.changing(
+                names, NodeHost.class.getClassLoader(), NodeHost.class.getClassLoader()))
         .containsExactlyInAnyOrder(
             "GCounter.ZERO",
             "Values.SMALL_NUMBERS",
@@ -218,7 +221,7 @@ final class LoadedProgramTest {
             "MessageCodec.TYPE",
             "MessageCodec.MSG_ID",
             "MessageCodec.IN_REPLY_TO",
-            "MessageCodec.Jackson.DATABIND",
+            "BodyFormat.Jackson.DATABIND",
             "Nodes.TAKER");
   }
 }

@@ -1,0 +1,99 @@
+package glomers.bench.node;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The clocks and the console that one incarnation of a Java node sees through the JDK.
+ *
+ * <p>A simulated node cannot block, because it runs on the event loop's thread. To sleep, it moves
+ * its own clocks ahead of the simulation, and {@link LoadedGuest} then holds back its messages
+ * until the simulation has caught up. Not thread-safe.
+ */
+final class JavaEnvironment {
+
+  private static final ScopedValue<JavaEnvironment> CURRENT = ScopedValue.newInstance();
+
+  private final LongSupplier monotonicNanos;
+  private final LongSupplier wallNanos;
+  private final Consumer<String> log;
+  private final ByteArrayOutputStream unfinishedLine = new ByteArrayOutputStream();
+  private long wakeUpNanos;
+
+  JavaEnvironment(LongSupplier monotonicNanos, LongSupplier wallNanos, Consumer<String> log) {
+    this.monotonicNanos = monotonicNanos;
+    this.wallNanos = wallNanos;
+    this.log = log;
+  }
+
+  /**
+   * Returns an environment for code that runs outside any node, while the bench inspects a program.
+   * Its output is discarded. Its time is arbitrary, so that {@link StaticFields} notices a field
+   * that depends on the clock.
+   */
+  static JavaEnvironment forInspection() {
+    long nanos =
+        TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())
+            + ThreadLocalRandom.current().nextLong(TimeUnit.DAYS.toNanos(365));
+    return new JavaEnvironment(() -> nanos, () -> nanos, _ -> {});
+  }
+
+  /** Returns the environment of the program's code that runs on this thread, if any does. */
+  static Optional<JavaEnvironment> current() {
+    return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+  }
+
+  /** Runs a program's code in this environment, and returns its result. */
+  <T, X extends Throwable> T call(ScopedValue.CallableOp<T, X> code) throws X {
+    try {
+      return ScopedValue.where(CURRENT, this).call(code);
+    } finally {
+      if (unfinishedLine.size() > 0) {
+        endLine();
+      }
+    }
+  }
+
+  void run(Runnable code) {
+    call(() -> {
+      code.run();
+      return null;
+    });
+  }
+
+  long nanoTime() {
+    return Math.max(monotonicNanos.getAsLong(), wakeUpNanos);
+  }
+
+  long wallClockNanos() {
+    return wallNanos.getAsLong() + remainingSleepNanos();
+  }
+
+  void sleep(long nanos) {
+    wakeUpNanos = nanoTime() + nanos;
+  }
+
+  /** Returns how far the node's clocks are ahead of the simulation. */
+  long remainingSleepNanos() {
+    return Math.max(0, wakeUpNanos - monotonicNanos.getAsLong());
+  }
+
+  /** Appends a byte of console output to the node's log. */
+  void print(byte next) {
+    if (next == '\n') {
+      endLine();
+    } else {
+      unfinishedLine.write(next);
+    }
+  }
+
+  private void endLine() {
+    String line = unfinishedLine.toString(System.out.charset());
+    unfinishedLine.reset();
+    log.accept(line);
+  }
+}
