@@ -128,6 +128,8 @@ $(SCENARIOS):
 	$(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(call limits,$@)))
 endif
 
+jackson-version = $(shell sed -n 's,.*<jackson.version>\(.*\)<.*,\1,p' pom.xml)
+
 # Copies each challenge's starter to ./practice, which Git ignores. An existing file is the reader's work, and is kept.
 .PHONY: practice
 practice:
@@ -136,6 +138,9 @@ practice:
 	copy="practice/$${starter##*/}"; [ "$$copy" != "$$previous" ] || continue; previous=$$copy; \
 	if [ -e "$$copy" ] || [ -L "$$copy" ]; then action=Kept; else action=Created; cp "$${starter#*:}" "$$copy" || exit; fi; \
 	printf '%-7s %-29s Check it with: make %s FILE=%s\n' "$$action" "$$copy" "$${starter%%:*}" "$$copy"; done
+	@[ -e practice/glomers ] || [ -L practice/glomers ] || ln -s ../maelstrom-core/src/main/java/glomers practice/glomers
+	@[ -e practice/pom.xml ] || sed 's/JACKSON_VERSION/$(jackson-version)/' maelstrom-core/src/main/packaging/practice-pom.xml > practice/pom.xml
+	@echo "For completion and core's sources, open the folder practice in your IDE."
 
 # Aliases: a challenge number runs that challenge, and a module name runs all of the module's scenarios.
 .PHONY: $(sort $(foreach s,$(SCENARIOS),$($(s).challenge) $($(s).module)))
@@ -231,9 +236,11 @@ find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot
 need-jdk:
 	@sh maelstrom-core/src/main/packaging/need-jdk.sh
 
-SOURCES := pom.xml $(COURSE) $(wildcard */pom.xml */*/pom.xml) $(shell find . -path './maelstrom-bench/web' -prune -o -path './*/src/main/*' -type f -print)
-
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
+
+# Directories are listed too, because deleting a file changes only its directory. The playground includes the lessons.
+SOURCES := pom.xml $(COURSE) $(filter-out practice/%,$(wildcard */pom.xml */*/pom.xml)) $(MODULES:%=%/README.md) kafka-log/raft.md \
+	$(shell find . \( -path ./maelstrom-bench/web -o -path ./practice -o -name target \) -prune -o -path './*/src/main*' -print)
 
 # Other Maven builds replace the bench's jar without renewing its ahead-of-time cache.
 target/built: $(SOURCES) $(wildcard $(BENCH)) | need-jdk

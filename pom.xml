@@ -519,6 +519,19 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>remove-stale-output</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/maelstrom-core/src/main/packaging/remove-stale-output.sh</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- Maven itself may run on an older Java: what compiles and tests is a JDK 25 found on this machine. -->
@@ -556,7 +569,7 @@
             <inherited>false</inherited>
             <executions>
               <execution>
-                <id>compile-at-once</id>
+                <id>compile-on-new-jdk</id>
                 <phase>compile</phase>
                 <goals>
                   <goal>exec</goal>
@@ -564,12 +577,21 @@
                 <configuration>
                   <executable>sh</executable>
                   <arguments>
-                    <argument>${project.basedir}/maelstrom-core/src/main/packaging/compile-at-once.sh</argument>
-                    <argument>${maven.home}</argument>
-                    <argument>${settings.localRepository}</argument>
-                    <argument>goals: ${session.goals}, without tests: ${maven.test.skip}</argument>
-                    <argument>projects: ${session.request.selectedProjects}</argument>
+                    <argument>${project.basedir}/maelstrom-core/src/main/packaging/compile-on-new-jdk.sh</argument>
                   </arguments>
+                  <!-- A prefix makes Maven convert a list or a boolean to a string. -->
+                  <environmentVariables>
+                    <BUILD_MAVEN_HOME>${maven.home}</BUILD_MAVEN_HOME>
+                    <BUILD_REPOSITORY>${settings.localRepository}</BUILD_REPOSITORY>
+                    <BUILD_SETTINGS>${session.request.userSettingsFile.path}</BUILD_SETTINGS>
+                    <BUILD_GLOBAL_SETTINGS>${session.request.globalSettingsFile.path}</BUILD_GLOBAL_SETTINGS>
+                    <BUILD_OFFLINE>offline=${session.offline}</BUILD_OFFLINE>
+                    <BUILD_GOALS>goals=${session.goals}</BUILD_GOALS>
+                    <BUILD_PROFILES>profiles=${session.request.activeProfiles}</BUILD_PROFILES>
+                    <BUILD_INACTIVE_PROFILES>profiles=${session.request.inactiveProfiles}</BUILD_INACTIVE_PROFILES>
+                    <BUILD_PROJECTS>projects=${session.request.selectedProjects}</BUILD_PROJECTS>
+                    <BUILD_EXCLUDED_PROJECTS>projects=${session.request.excludedProjects}</BUILD_EXCLUDED_PROJECTS>
+                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>
