@@ -107,6 +107,26 @@ final class GuaranteesTest {
     }
   }
 
+  static Stream<Solution> toleratingCrashes() {
+    return steps()
+        .filter(solution -> solution.program().promises(Options.parse(List.of())).tolerates(KILL));
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @MethodSource("toleratingCrashes")
+  void an_idle_cluster_recovers_from_messages_that_outlive_a_restart(Solution solution) {
+    var program = ProgramSource.of(solution.program());
+    Settings given = Settings.parse("--nemesis-timing restart -w " + solution.workload());
+    var space = new SearchSpace(program, given, List.of());
+    Probe probe = space.probe();
+
+    for (long seed = 0; seed < Seeds.times(100); seed++) {
+      Configuration sampled = space.sampleDeep(seed, probe);
+      assertThat(Runs.outcome(sampled.toTest(program)).findings()).as("%s", sampled).isEmpty();
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("withoutService")
   void a_single_node_replies_to_a_request_that_ends_its_input(Solution solution) {

@@ -31,6 +31,26 @@ class OptionsTest {
   }
 
   @Test
+  void an_option_with_an_equals_sign_is_shown_in_the_accepted_spelling() {
+    assertThatThrownBy(() -> Options.parse(List.of("--step=flood")))
+        .hasMessageEndingWith("--step flood");
+  }
+
+  @Test
+  void the_latest_default_of_an_option_is_reported() {
+    Options options = Options.parse(List.of());
+    options.number("--max", Long.MAX_VALUE, 1);
+    options.number("--max", 400, 1);
+    assertThat(options.defaults()).containsEntry("--max", "400");
+  }
+
+  @Test
+  void the_longest_duration_does_not_overflow_a_timer() {
+    Options options = Options.parse(List.of("--round-millis", "" + Long.MAX_VALUE));
+    assertThat(options.millis("--round-millis", 1, 1)).isEqualTo(Duration.ofDays(3_650));
+  }
+
+  @Test
   void a_tunable_option_needs_a_valid_range_or_at_least_one_choice() {
     assertThatThrownBy(() -> new Tunable.Number("--size", 2, 1))
         .hasMessage("invalid range 2 to 1 for --size: expected 0 <= min <= max");

@@ -72,6 +72,23 @@ class NodeHostTest {
   private record Gossip() implements PeerMessage {}
 
   @Test
+  void an_unknown_type_before_init_gets_its_error_reply_after_init() {
+    receive("c1", "{\"type\":\"nonsense\",\"msg_id\":7}");
+    init();
+    assertThat(world.sent.get(1)).contains("\"in_reply_to\":7,\"code\":10");
+  }
+
+  @Test
+  void the_refusal_of_a_one_way_peer_message_is_logged() {
+    init();
+    host.receive(new Inbound.Delivered(new Message<>("n0", "n1", new Gossip())));
+    assertThat(world.logged)
+        .singleElement()
+        .asString()
+        .contains("Gossip from n0", "does not accept peer messages");
+  }
+
+  @Test
   void a_client_may_not_send_peer_messages() {
     init();
     host.receive(

@@ -69,6 +69,44 @@ final class PracticeTest {
     assertThat(check("3c", second).status()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "send(peer, new Gossip(value))",
+        "call(peer, new Gossip(value), GossipOk.class, RETRY, _ -> {})"
+      })
+  void a_todo_in_a_peer_handler_is_shown(String forwarding) throws IOException {
+    String source =
+        Files.readString(ROOT.resolve("broadcast/starter/MyBroadcast.java"))
+            .replace(
+                "throw todo(\"store a value\");",
+                """
+                { all.add(value);
+                  context.peers().forEach(peer -> context.%s);
+                  context.reply(request, new BroadcastOk()); }
+                """
+                    .formatted(forwarding))
+            .replace("throw todo(\"return all values\")", "context.reply(request, new ReadOk(all))")
+            .replace(
+                "final Context context;",
+                "final Context context; Set<JsonNode> all = new HashSet<>();");
+
+    assertThat(check("3b", Files.writeString(folder.resolve("Todo.java"), source)).out())
+        .contains("TODO: receive a value from a peer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, g-counter/starter/MyCounter.java", "5a, kafka-log/starter/MyLog.java"})
+  void a_starter_imports_the_results_of_calls_and_stores(String challenge, String starter)
+      throws IOException {
+    String source =
+        Files.readString(ROOT.resolve(starter))
+            + "record Used(Known<Long> a, Unknown<Long> b, Answered<Reply> c, ErrorReply d) {}";
+
+    assertThat(check(challenge, Files.writeString(folder.resolve("Imports.java"), source)).out())
+        .contains("not-supported: TODO: ");
+  }
+
   @Test
   void make_practice_copies_the_missing_starters_and_keeps_the_readers_work() throws Exception {
     try (Stream<Path> entries = Files.list(ROOT)) {
@@ -76,13 +114,19 @@ final class PracticeTest {
         Files.createSymbolicLink(folder.resolve(module.getFileName()), module);
       }
     }
+    Files.copy(ROOT.resolve("pom.xml"), folder.resolve("pom.xml"));
     Path practice = Files.createDirectory(folder.resolve("practice"));
     Files.writeString(practice.resolve("MyLog.java"), "mine");
 
     assertThat(make(folder, "practice")).contains("Kept    practice/MyLog.java");
 
     assertThat(practice.resolve("MyLog.java")).hasContent("mine");
-    assertThat(practice.toFile().list()).hasSize(6);
+    assertThat(practice.toFile().list((_, name) -> name.endsWith(".java"))).hasSize(6);
+    assertThat(practice.resolve("pom.xml"))
+        .content()
+        .containsPattern("jackson-databind</artifactId>\\s+<version>\\d");
+    assertThat(practice.resolve("glomers/core/node/Context.java")).exists();
+    assertThat(check("1", practice.resolve("MyEcho.java")).out()).contains("TODO: ");
   }
 
   @Test

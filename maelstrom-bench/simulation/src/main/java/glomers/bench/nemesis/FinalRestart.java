@@ -38,6 +38,9 @@ final class FinalRestart {
   /** Most runs delay one message per link, because every further one could start a repair. */
   private final boolean delaysMany;
 
+  /** Whether the victim's own messages are delayed too, and not only those to it. */
+  private final boolean delaysOutgoing;
+
   /** The time from which each link's messages may be delayed. */
   private final Map<Link, Long> startNanosByLink = new HashMap<>();
 
@@ -56,6 +59,7 @@ final class FinalRestart {
     this.victim = victim;
     this.restartNanos = restartNanos;
     this.delaysMany = random.nextInt(4) == 0;
+    this.delaysOutgoing = random.nextBoolean();
     this.duplicateProbability = adversity.linkFaults().duplicateProbability();
   }
 
@@ -96,7 +100,7 @@ final class FinalRestart {
    * held.
    */
   private boolean holds(Packet packet) {
-    if (!packet.src().equals(victim) && !packet.dest().equals(victim)) {
+    if (!packet.dest().equals(victim) && !(delaysOutgoing && packet.src().equals(victim))) {
       return false;
     }
     Link link = new Link(packet.src(), packet.dest());

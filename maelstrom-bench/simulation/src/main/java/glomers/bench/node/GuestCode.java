@@ -114,12 +114,10 @@ final class GuestCode {
       return site;
     }
     // A bound receiver must have exactly the type that the call site captures.
-    MethodTypeDesc captured = site.invocationType();
-    MethodTypeDesc type =
-        target
-            .invocationType()
-            .dropParameterTypes(0, captured.parameterCount())
-            .insertParameterTypes(0, captured.parameterArray());
+    MethodTypeDesc type = target.invocationType();
+    if (site.invocationType().parameterCount() > 0) {
+      type = type.changeParameterType(0, site.invocationType().parameterType(0));
+    }
     Bridge bridge = new Bridge("methodReference$" + bridges.size(), type, target, line);
     bridges.add(bridge);
     var kind =

@@ -44,8 +44,8 @@ final class FaultKindsTest {
 
   @ParameterizedTest
   @EnumSource(NemesisKind.class)
-  void each_fault_occurs_under_both_timings_and_replays_from_its_stored_plan(NemesisKind kind) {
-    for (String timing : List.of("random", "adaptive")) {
+  void each_fault_occurs_under_every_timing_and_replays_from_its_stored_plan(NemesisKind kind) {
+    for (String timing : List.of("random", "adaptive", "restart")) {
       SeedTest test = test("--nemesis " + PlainText.label(kind) + " --nemesis-timing " + timing);
       RunRecord original = run(test);
       assertThat(original.faults())
