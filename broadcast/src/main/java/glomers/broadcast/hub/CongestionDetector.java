@@ -22,10 +22,10 @@ final class CongestionDetector {
   /** The lowest delay from one sender. A restart changes its clock, and so starts a new minimum. */
   private record BaseDelay(List<String> incarnations, long millis) {}
 
-  private final Map<String, BaseDelay> baseDelays = new HashMap<>();
+  private final Map<Peer, BaseDelay> baseDelays = new HashMap<>();
   private double averageMillis;
 
-  void observe(String sender, Gossip gossip, long nowMillis) {
+  void observe(Peer sender, Gossip gossip, long nowMillis) {
     long delay = nowMillis - gossip.sentAtMillis();
     BaseDelay previous = baseDelays.get(sender);
     boolean isSameClock = previous != null && previous.incarnations().equals(gossip.incarnations());

@@ -38,17 +38,19 @@ final class Hub implements Role {
   }
 
   private void sendNewValues() {
-    leaves.stream().filter(Peer::hasUnsentValues).forEach(leaf -> send(leaf, false));
+    leaves.stream().filter(Peer::hasUnsentValues).forEach(leaf -> leaf.push(this));
   }
 
   @Override
   public void onClientValue() {
-    // The next round carries the value.
+    if (timing.isDirect()) { // otherwise, the next round carries the value
+      sendNewValues();
+    }
   }
 
   @Override
   public void onGossip(Peer leaf, Gossip gossip) {
-    congestion.observe(leaf.name(), gossip, timing.now());
+    congestion.observe(leaf, gossip, timing.now());
     if (!gossip.segments().isEmpty() && !timing.isDirect() && !congestion.isCongested()) {
       scheduleExtraRoundIfLate();
     }
@@ -69,17 +71,16 @@ final class Hub implements Role {
     List<Peer> overdue =
         leaves.stream()
             .filter(leaf -> !leaf.hasUnsentValues())
-            .filter(leaf -> leaf.needsRepair(congestion.isCongested()))
+            .filter(leaf -> leaf.needsRepair(timing.retransmitMillis(congestion.isCongested())))
             .toList();
     if (!overdue.isEmpty()) {
-      send(overdue.get(context.random().nextInt(overdue.size())), true);
+      overdue.get(context.random().nextInt(overdue.size())).pushPull(this);
     }
     context.after(Timing.TICK, this::repair);
   }
 
   @Override
-  public void send(Peer leaf, boolean wantsReply) {
-    long reportDelayMillis = nextRoundAt - timing.marginMillis() - timing.now();
-    leaf.send(wantsReply, false, reportDelayMillis);
+  public long reportDelayMillis() {
+    return nextRoundAt - timing.marginMillis() - timing.now();
   }
 }

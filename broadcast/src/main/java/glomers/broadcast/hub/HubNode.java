@@ -16,11 +16,11 @@ import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Challenges 3d and 3e with the fewest messages: the star topology of {@link
- * glomers.broadcast.StarNode}, with batching in both directions and a failure detector.
+ * Challenge 3 beyond the course: the star topology of {@link glomers.broadcast.StarNode}, with
+ * batching in both directions and a failure detector.
  *
- * <p>The algorithm is in {@link Hub} and {@link Leaf}. {@link Peer} tracks acknowledgements and
- * splits large updates into chunks, and {@link Replica} stores the values.
+ * <p>The algorithm is in {@link Hub} and {@link Leaf}. They decide when to send, {@link Peer}
+ * decides what a message carries, and {@link Replica} stores the values.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of all nodes but one.
@@ -32,7 +32,6 @@ import tools.jackson.databind.JsonNode;
 public final class HubNode implements Node<Request, Gossip> {
 
   private final Context context;
-  private final Timing timing;
   private final Replica replica;
   private final Map<String, Peer> peers = new LinkedHashMap<>();
   private final String hub;
@@ -47,10 +46,10 @@ public final class HubNode implements Node<Request, Gossip> {
    */
   public HubNode(Context context, long roundMillis, long maxMessageBytes) {
     this.context = context;
-    timing = new Timing(context, roundMillis);
-    replica = new Replica(context);
+    Timing timing = new Timing(context, roundMillis);
+    replica = new Replica(context, maxMessageBytes);
     for (String name : context.peers()) {
-      peers.put(name, new Peer(context, timing, name, replica, maxMessageBytes));
+      peers.put(name, new Peer(context, timing, name, replica));
     }
     hub = context.members().getFirst();
     role =
@@ -65,7 +64,7 @@ public final class HubNode implements Node<Request, Gossip> {
       case Topology topology -> context.reply(request, new TopologyOk()); // the star ignores it
       case Broadcast(JsonNode value) -> {
         if (replica.add(value)) {
-          spread();
+          role.onClientValue();
         }
         context.reply(request, new BroadcastOk());
       }
@@ -78,23 +77,12 @@ public final class HubNode implements Node<Request, Gossip> {
     return replica.values();
   }
 
-  private void spread() {
-    if (timing.isDirect()) {
-      peers.values().forEach(peer -> role.send(peer, false));
-    } else {
-      role.onClientValue();
-    }
-  }
-
   @Override
   public void onPeerMessage(Message<Gossip> message) {
     Gossip gossip = message.body();
     Peer peer = peers.get(message.src());
-    replica.merge(gossip.segments());
-    peer.onReceived(gossip);
+    gossip.segments().forEach(replica::merge);
     role.onGossip(peer, gossip);
-    if (gossip.wantsReply() || peer.needsMore()) {
-      role.send(peer, false);
-    }
+    peer.onGossip(gossip, role);
   }
 }

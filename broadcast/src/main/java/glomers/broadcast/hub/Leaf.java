@@ -1,7 +1,6 @@
 package glomers.broadcast.hub;
 
 import glomers.core.node.Context;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -20,7 +19,7 @@ final class Leaf implements Role {
   private final List<Peer> otherLeaves;
   private final FailureDetector detector;
 
-  private long reportAt;
+  private ReportSchedule schedule;
   private boolean isReportScheduled;
   private long lastFallbackAt = Timing.NEVER;
 
@@ -30,42 +29,42 @@ final class Leaf implements Role {
     this.hub = hub;
     this.otherLeaves = peers.stream().filter(peer -> peer != hub).toList();
     this.detector = new FailureDetector(timing, hub, context.incarnation());
-    send(hub, true); // a restarted leaf needs the hub's values
+    schedule = new ReportSchedule(timing, 0); // arbitrary until the hub replies
+    hub.pushPull(this); // a restarted leaf needs the hub's values
     tick();
   }
 
   @Override
   public void onClientValue() {
-    if (!isReportScheduled) {
+    if (timing.isDirect()) {
+      hub.push(this);
+      for (Peer leaf : otherLeaves) {
+        leaf.assumeUntilFirstContact(hub.known());
+        leaf.push(this);
+      }
+    } else if (!isReportScheduled) {
       isReportScheduled = true;
-      context.after(timeUntilReport(), this::report);
+      context.after(schedule.timeUntilReport(), this::report);
     }
   }
 
   private void report() {
     isReportScheduled = false;
-    send(hub, false);
-  }
-
-  /** Returns the time until the next report is due, or zero if a late one can still be in time. */
-  private Duration timeUntilReport() {
-    long grace = timing.marginMillis() - 1;
-    long wait = Math.floorMod(reportAt - timing.now() + grace, timing.roundMillis()) - grace;
-    return Duration.ofMillis(Math.max(0, wait));
+    hub.push(this);
   }
 
   @Override
   public void onGossip(Peer sender, Gossip gossip) {
     if (sender == hub) {
-      reportAt = gossip.echoMillis() + gossip.reportDelayMillis();
+      schedule = ReportSchedule.announcedIn(gossip, timing);
       detector.observe(gossip);
     }
   }
 
   private void tick() {
     detector.update();
-    if (!isReportScheduled && hub.needsRepair(detector.isHubSlow())) {
-      send(hub, true);
+    if (!isReportScheduled && hub.needsRepair(timing.retransmitMillis(detector.isHubSlow()))) {
+      hub.pushPull(this);
     }
     // The fallback is rate-limited, because a slow hub looks like a crashed one. If every report
     // went to all leaves, a false suspicion would multiply the load that caused it.
@@ -83,15 +82,17 @@ final class Leaf implements Role {
     }
     for (Peer leaf : targets) {
       lastFallbackAt = timing.now();
-      send(leaf, !leaf.isFallingBack()); // its own fallback will serve as the reply
+      leaf.assumeUntilFirstContact(hub.known());
+      if (leaf.isFallingBack()) {
+        leaf.push(this); // its own fallback will serve as the reply
+      } else {
+        leaf.pushPull(this);
+      }
     }
   }
 
   @Override
-  public void send(Peer peer, boolean wantsReply) {
-    if (peer != hub) {
-      peer.assumeUntilFirstContact(hub.known());
-    }
-    peer.send(wantsReply, detector.suspectsHub(), 0);
+  public boolean suspectsHub() {
+    return detector.suspectsHub();
   }
 }

@@ -1,160 +1,126 @@
 package glomers.broadcast.hub;
 
-import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
-import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import tools.jackson.databind.JsonNode;
 
 /**
- * This node's link to another node: what that node has acknowledged, and what it was last sent.
- *
- * <p>Each message carries all unacknowledged values, so the next message repairs a lost one. An
- * update that is too large for one message is sent in chunks, one per round trip.
+ * This node's link to another node. Each message carries the values that the peer has not
+ * acknowledged, so the next message repairs a lost one. If those values do not fit into one
+ * message, they travel in chunks, one per round trip.
  */
 final class Peer {
+
+  private record Sent(long at, Update update) {}
+
+  /** The offset is the peer's clock when it sent a message, minus this node's clock on arrival. */
+  private record Received(long at, long clockOffsetMillis, boolean suspectsHub) {}
 
   private final Context context;
   private final Timing timing;
   private final String name;
   private final Replica replica;
-  private final long maxMessageBytes;
 
-  /**
-   * All incarnations of both nodes that this node has seen. A delayed message from or to a crashed
-   * incarnation says nothing about its successor, so the nodes are in sync only if the latest
-   * message listed all of these.
-   */
-  private final Set<String> incarnations = new TreeSet<>();
-
-  private boolean knowsAllIncarnations;
-  private VersionVector known = new VersionVector();
-  private boolean suspectsHub;
-  private long receivedAt = Timing.NEVER;
-
-  /** The peer's clock when it sent its latest message, minus this node's clock on arrival. */
-  private long clockOffsetMillis;
-
-  private int sentVersion;
-  private long sentAt = Timing.NEVER;
+  private Acknowledgement acknowledged;
+  private Sent lastSent = new Sent(Timing.NEVER, Update.NONE);
+  private Received lastReceived = new Received(Timing.NEVER, 0, false);
   private long replyRequestedAt = Timing.NEVER;
-  private long transmissionMillis;
 
-  /** Where the latest chunk ended in each log; empty if the latest message was complete. */
-  private VersionVector chunkEnd = new VersionVector();
-
-  /** Whether the latest message came from a new incarnation that has less than was assumed. */
-  private boolean wasOverestimated;
-
-  Peer(Context context, Timing timing, String name, Replica replica, long maxMessageBytes) {
+  Peer(Context context, Timing timing, String name, Replica replica) {
     this.context = context;
     this.timing = timing;
     this.name = name;
     this.replica = replica;
-    this.maxMessageBytes = maxMessageBytes;
-    incarnations.add(context.incarnation());
+    acknowledged = Acknowledgement.assumed(new VersionVector(), context.incarnation());
   }
 
-  String name() {
-    return name;
+  /** Sends the unacknowledged values. A later message from the peer will acknowledge them. */
+  void push(Role sender) {
+    Update update = replica.updateFor(known());
+    // Without an occasional acknowledgement, messages to a silent peer would keep growing.
+    long silentSince = Math.max(lastReceived.at(), replyRequestedAt);
+    boolean isSilent = timing.hasElapsed(timing.silenceMillis(), silentSince);
+    boolean wantsReply = update.isChunk() || (isSilent && !update.segments().isEmpty());
+    send(sender, update, wantsReply);
   }
 
-  /** Returns the version vector in the peer's latest message. */
-  VersionVector known() {
-    return known;
+  /** Sends the unacknowledged values, and requests a reply with the values that this node lacks. */
+  void pushPull(Role sender) {
+    send(sender, replica.updateFor(known()), /* wantsReply= */ true);
+  }
+
+  private void send(Role sender, Update update, boolean wantsReply) {
+    long now = timing.now();
+    lastSent = new Sent(now, update);
+    if (wantsReply) {
+      replyRequestedAt = now;
+    }
+    context.send(
+        name,
+        new Gossip(
+            List.copyOf(acknowledged.incarnations()),
+            replica.known(),
+            update.segments(),
+            wantsReply,
+            sender.suspectsHub(),
+            now,
+            now + lastReceived.clockOffsetMillis(),
+            sender.reportDelayMillis()));
+  }
+
+  /** Records the acknowledgement in a message, and replies if the peer should not have to wait. */
+  void onGossip(Gossip gossip, Role receiver) {
+    boolean hasLostValues = acknowledged.isRevokedBy(gossip);
+    acknowledged = acknowledged.after(gossip);
+    long now = timing.now();
+    lastReceived = new Received(now, gossip.sentAtMillis() - now, gossip.suspectsHub());
+
+    boolean awaitsNextChunk = lastSent.update().isChunk() && lastSent.update().isCoveredBy(known());
+    if (gossip.wantsReply() || ((hasLostValues || awaitsNextChunk) && isMissingValues())) {
+      push(receiver);
+    }
   }
 
   /** Sets an estimate of the peer's vector, so that a first message need not carry every value. */
   void assumeUntilFirstContact(VersionVector estimate) {
-    if (receivedAt == Timing.NEVER) {
-      known = estimate;
+    if (lastReceived.at() == Timing.NEVER) {
+      acknowledged = Acknowledgement.assumed(estimate, context.incarnation());
     }
   }
 
-  void onReceived(Gossip gossip) {
-    boolean isNewIncarnation = incarnations.addAll(gossip.incarnations());
-    wasOverestimated = isNewIncarnation && !gossip.known().covers(known);
-    known = gossip.known(); // not merged: a restarted peer has fewer values than before
-    knowsAllIncarnations = gossip.incarnations().containsAll(incarnations);
-    suspectsHub = gossip.suspectsHub();
-    receivedAt = timing.now();
-    clockOffsetMillis = gossip.sentAtMillis() - receivedAt;
-  }
-
-  void send(boolean wantsReply, boolean suspectingHub, long reportDelayMillis) {
-    List<Segment<JsonNode>> segments = replica.missingFrom(known, maxMessageBytes);
-    long bytes =
-        segments.stream().flatMap(log -> log.entries().stream()).mapToLong(WireSize::of).sum();
-    boolean isChunk = bytes >= maxMessageBytes;
-    chunkEnd = new VersionVector();
-    if (isChunk) {
-      segments.forEach(segment -> chunkEnd.raise(segment.log(), segment.end()));
-    }
-    // Without an occasional acknowledgement, messages to a silent peer would grow without bound.
-    boolean isSilent =
-        !segments.isEmpty()
-            && timing.hasElapsed(timing.silenceMillis(), Math.max(receivedAt, replyRequestedAt));
-    boolean requestsReply = wantsReply || isChunk || isSilent;
-    if (requestsReply) {
-      replyRequestedAt = timing.now();
-    }
-    sentVersion = replica.version();
-    sentAt = timing.now();
-    transmissionMillis = WireSize.travelTime(bytes).toMillis();
-    context.send(
-        name,
-        new Gossip(
-            List.copyOf(incarnations),
-            replica.known(),
-            segments,
-            requestsReply,
-            suspectingHub,
-            sentAt,
-            sentAt + clockOffsetMillis,
-            reportDelayMillis));
-  }
-
-  /**
-   * Returns whether the peer awaits the next chunk, or values that it was wrongly assumed to have.
-   */
-  boolean needsMore() {
-    boolean hasChunk = !chunkEnd.counts().isEmpty() && known.covers(chunkEnd);
-    return (hasChunk || wasOverestimated) && isMissingValues();
+  VersionVector known() {
+    return acknowledged.known();
   }
 
   /** Returns whether this node has received values since it last sent a message to the peer. */
   boolean hasUnsentValues() {
-    return replica.version() > sentVersion;
+    return replica.version() > lastSent.update().version();
   }
 
   boolean isMissingValues() {
-    return replica.hasUpdatesFor(known);
+    return replica.hasUpdatesFor(known());
   }
 
   boolean hasAcknowledgedAll() {
-    return knowsAllIncarnations && !isMissingValues();
+    return acknowledged.isCurrent() && !isMissingValues();
   }
 
   boolean isInSync() {
-    return knowsAllIncarnations && known.equals(replica.known());
+    return acknowledged.isCurrent() && known().equals(replica.known());
   }
 
-  /** Returns whether the peer is still out of sync after the retransmission timeout. */
-  boolean needsRepair(boolean isCongested) {
-    long timeoutMillis = timing.retransmitMillis() * (isCongested ? 3 : 1) + transmissionMillis;
-    return timing.hasElapsed(timeoutMillis, sentAt) && !isInSync();
+  /** Returns whether the peer is still out of sync this long after the latest message to it. */
+  boolean needsRepair(long timeoutMillis) {
+    return timing.hasElapsed(timeoutMillis + transmissionMillis(), lastSent.at()) && !isInSync();
+  }
+
+  long transmissionMillis() {
+    return lastSent.update().transmissionMillis();
   }
 
   /** Returns whether the peer is a leaf that currently sends its values to all other leaves. */
   boolean isFallingBack() {
-    return suspectsHub && !timing.hasElapsed(2 * timing.suspicionMillis(), receivedAt);
-  }
-
-  /** Returns how much longer than a small message the latest message may take to arrive. */
-  long transmissionMillis() {
-    return transmissionMillis;
+    return lastReceived.suspectsHub()
+        && !timing.hasElapsed(2 * timing.suspicionMillis(), lastReceived.at());
   }
 }

@@ -1,6 +1,6 @@
 package glomers.broadcast.hub;
 
-import glomers.core.gossip.OriginLogs;
+import glomers.core.gossip.LogPrefixes;
 import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.WireSize;
@@ -15,29 +15,31 @@ final class Replica {
 
   private final String ownLog;
   private final SequencedSet<JsonNode> values = new LinkedHashSet<>();
-  private final OriginLogs<JsonNode> logs = new OriginLogs<>(WireSize::of);
+  private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(WireSize::of);
   private final ValueJournal journal;
+  private final long maxMessageBytes;
+  private long version;
 
-  Replica(Context context) {
+  Replica(Context context, long maxMessageBytes) {
+    this.maxMessageBytes = maxMessageBytes;
     ownLog = context.incarnation();
-    journal = new ValueJournal(context, logs, this::accept);
+    journal = new ValueJournal(context, logs, this::merge);
   }
 
   /** Stores a client's value, and returns whether it is new. */
   boolean add(JsonNode value) {
     boolean isNew = values.add(value);
     if (isNew) {
+      version++;
       journal.append(ownLog, logs.append(ownLog, value), value);
     }
     return isNew;
   }
 
-  void merge(List<Segment<JsonNode>> segments) {
-    segments.forEach(this::accept);
-  }
-
-  private void accept(Segment<JsonNode> segment) {
-    logs.accept(segment).forEach(values::add);
+  void merge(Segment<JsonNode> segment) {
+    List<JsonNode> appended = logs.accept(segment);
+    values.addAll(appended);
+    version += appended.size();
   }
 
   SequencedSet<JsonNode> values() {
@@ -48,15 +50,21 @@ final class Replica {
     return logs.known();
   }
 
-  int version() {
-    return logs.version();
+  /** Returns a number that grows with every new log entry. */
+  long version() {
+    return version;
   }
 
   boolean hasUpdatesFor(VersionVector other) {
     return logs.hasUpdatesFor(other);
   }
 
-  List<Segment<JsonNode>> missingFrom(VersionVector other, long maxBytes) {
-    return logs.missingFrom(other, maxBytes);
+  /** Returns the values that a peer with this vector lacks, as far as they fit into one message. */
+  Update updateFor(VersionVector other) {
+    List<Segment<JsonNode>> segments = logs.missingFrom(other, maxMessageBytes);
+    long bytes =
+        segments.stream().flatMap(log -> log.entries().stream()).mapToLong(WireSize::of).sum();
+    boolean isChunk = bytes >= maxMessageBytes;
+    return new Update(segments, isChunk, WireSize.travelTime(bytes).toMillis(), version);
   }
 }

@@ -9,6 +9,13 @@ sealed interface Role permits Hub, Leaf {
   /** Reacts to a message whose values have already been merged. */
   void onGossip(Peer sender, Gossip gossip);
 
-  /** Sends a peer the values that it has not acknowledged. */
-  void send(Peer peer, boolean wantsReply);
+  /** Returns {@link Gossip#suspectsHub} for an outgoing message. Only a leaf sets it. */
+  default boolean suspectsHub() {
+    return false;
+  }
+
+  /** Returns {@link Gossip#reportDelayMillis} for an outgoing message. Only the hub sets it. */
+  default long reportDelayMillis() {
+    return 0;
+  }
 }

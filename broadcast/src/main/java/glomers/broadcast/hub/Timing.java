@@ -47,8 +47,8 @@ final class Timing {
   }
 
   /** Returns how long to wait for an acknowledgement before retransmitting. */
-  long retransmitMillis() {
-    return roundMillis() + 500;
+  long retransmitMillis(boolean isCongested) {
+    return (roundMillis() + 500) * (isCongested ? 3 : 1);
   }
 
   /** Returns how long a peer may stay silent before it is asked for an acknowledgement. */
