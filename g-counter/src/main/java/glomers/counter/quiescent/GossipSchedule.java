@@ -37,7 +37,7 @@ final class GossipSchedule {
     return peers.keySet().stream()
         .filter(name -> !upToDate.contains(name) || peers.get(name).awaitsReply)
         .filter(name -> isDue(peers.get(name)))
-        .min(Comparator.comparing(upToDate::contains));
+        .min(Comparator.comparing(upToDate::contains)); // the first that is not up to date
   }
 
   /**

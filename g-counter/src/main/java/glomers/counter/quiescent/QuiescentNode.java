@@ -18,13 +18,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * A G-Counter whose gossip is <em>quiescent</em>: it stops once all nodes have converged. Each
- * message also lists the nodes that have reached the sender's state, and a node gossips only with
- * nodes that are not on its list.
+ * message also lists the nodes that have reached the sender's state, and a node keeps sending to
+ * the nodes that are not on its list, which also repairs lost messages.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at the same node,
  * crashes of all nodes but one.
@@ -53,12 +52,10 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   private final ReplyCache replies;
   private final CounterJournal journal;
 
-  private GCounter counter = GCounter.ZERO;
+  private CounterState state = CounterState.of(GCounter.ZERO, List.of());
 
-  /** These are part of the state, so that a restart changes the state even before its first add. */
-  private final SortedSet<String> unusedSlots = new TreeSet<>();
-
-  private final SortedSet<String> knownBy = new TreeSet<>();
+  /** The nodes that are known to have reached exactly {@link #state}. */
+  private final Set<String> knownBy = new TreeSet<>();
 
   /** Creates a node, and restores its adds from the journal if it has one. */
   QuiescentNode(Context context, Duration roundLength) {
@@ -66,9 +63,10 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
     this.roundLength = roundLength;
     schedule = new GossipSchedule(context);
     replies = new ReplyCache(context);
-    journal = new CounterJournal(context, replies, stored -> merge(stored, List.of()));
-    // The new slot changes the state, which invalidates every list that names this node.
-    merge(GCounter.ZERO, List.of(context.incarnation()));
+    journal =
+        new CounterJournal(context, replies, slots -> merge(CounterState.of(slots, List.of())));
+    // The new incarnation changes the state, which invalidates every list that names this node.
+    merge(CounterState.of(GCounter.ZERO, List.of(context.incarnation())));
     context.after(roundLength, this::gossip);
   }
 
@@ -76,7 +74,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
       case Add(long delta) -> replies.once(request, () -> add(request, delta));
-      case Read() -> context.reply(request, new ReadOk(valuePlus(0)));
+      case Read() -> context.reply(request, new ReadOk(checkedSum(0)));
     }
   }
 
@@ -85,29 +83,25 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
       throw new RequestFailed(
           ErrorCode.MALFORMED_REQUEST, "a grow-only counter cannot add " + delta);
     }
-    valuePlus(delta); // refuses an overflow
-    merge(counter.plus(context.incarnation(), delta), List.of());
-    journal.appendAdd(context.incarnation(), counter.slot(context.incarnation()), request);
+    checkedSum(delta); // refuses an overflow
+    merge(state.plus(context.incarnation(), delta));
+    journal.appendAdd(context.incarnation(), state.counter().slot(context.incarnation()), request);
     replies.reply(request, new AddOk());
-    journal.compactIfNeeded(counter);
+    journal.compactIfNeeded(state.counter());
   }
 
-  private long valuePlus(long delta) {
+  private long checkedSum(long delta) {
     try {
-      return Math.addExact(counter.value(), delta);
+      return Math.addExact(state.counter().value(), delta);
     } catch (ArithmeticException e) { // concurrent adds can also overflow once they are merged
       throw new RequestFailed(ErrorCode.PRECONDITION_FAILED, "the sum would overflow 64 bits");
     }
   }
 
-  private void merge(GCounter other, List<String> otherUnusedSlots) {
-    boolean hasChanged = !other.isAtMost(counter);
-    counter = counter.merge(other);
-    unusedSlots.removeIf(slot -> counter.slot(slot) > 0);
-    for (String slot : otherUnusedSlots) {
-      hasChanged |= counter.slot(slot) == 0 && unusedSlots.add(slot);
-    }
-    if (hasChanged) {
+  private void merge(CounterState other) {
+    CounterState merged = state.merge(other);
+    if (!merged.equals(state)) {
+      state = merged;
       knownBy.clear();
       knownBy.add(context.self());
       schedule.onStateChanged();
@@ -120,25 +114,27 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   }
 
   private void sendState(String peer) {
-    context.send(peer, new Gossip(counter, List.copyOf(unusedSlots), List.copyOf(knownBy)));
-    schedule.onSent(peer, !isEverybody(knownBy));
+    context.send(peer, new Gossip(state.counter(), state.unusedSlots(), List.copyOf(knownBy)));
+    schedule.onSent(peer, !isComplete(knownBy));
   }
 
   @Override
   public void onPeerMessage(Message<Gossip> message) {
     Gossip gossip = message.body();
-    boolean hadConverged = isEverybody(knownBy);
-    merge(gossip.counter(), gossip.unusedSlots());
-    if (counter.equals(gossip.counter()) && unusedSlots.equals(Set.copyOf(gossip.unusedSlots()))) {
+    boolean hadConverged = isComplete(knownBy);
+    CounterState received = CounterState.of(gossip.counter(), gossip.unusedSlots());
+    merge(received);
+    if (state.equals(received)) { // the sender's list says nothing about any other state
       knownBy.addAll(gossip.knownBy());
     }
-    if (isEverybody(knownBy) && !hadConverged) {
+    if (isComplete(knownBy) && !hadConverged) {
       schedule.onConverged();
     }
-    schedule.onReceived(message.src(), !isEverybody(gossip.knownBy()));
+    schedule.onReceived(message.src(), !isComplete(gossip.knownBy()));
   }
 
-  private boolean isEverybody(Collection<String> nodes) {
+  /** Returns whether a list names all nodes. A message with an incomplete list expects a reply. */
+  private boolean isComplete(Collection<String> nodes) {
     return nodes.size() == context.members().size();
   }
 }
