@@ -16,6 +16,7 @@ import glomers.core.node.Node;
 import glomers.core.node.RetryPolicy;
 import glomers.txn.registers.RegisterMap;
 import glomers.txn.registers.ReplyLimit;
+import glomers.txn.registers.RunningTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,8 +95,8 @@ final class OptimisticNode implements Node<Request, OptimisticNode.Committed> {
 
   final RegisterMap<Version> registers = new RegisterMap<>(Version::value);
 
-  /** The unfinished transactions. Only the memory limit reads this list. */
-  final List<Request> running = new ArrayList<>();
+  /** The unfinished transactions. Only the memory limit reads this field. */
+  final RunningTransactions running = new RunningTransactions();
 
   private final Context context;
   private final OnConflict onConflict;

@@ -254,6 +254,22 @@ final class LimitsTest {
     assertThat(second.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"optimistic", "deltas"})
+  void a_running_overwrite_keeps_its_room_when_the_register_shrinks(String step) {
+    ScriptedCluster cluster =
+        ScriptedCluster.of(step(step), 1, 1, "--max-memory-mib", "1", "--step-millis", "20");
+    run(cluster, "n0", w("a", LARGE));
+    var overwrite = start(cluster, "n0", r("x"), w("a", LARGE));
+    run(cluster, "n0", w("a", "1"));
+    var refused = start(cluster, "n0", w("b", LARGE));
+    cluster.run(Duration.ofMillis(100));
+
+    assertThat(overwrite.isOk()).isTrue();
+    assertThat(refused.error().is(ErrorCode.TEMPORARILY_UNAVAILABLE)).isTrue();
+    run(cluster, "n0", w("b", "1"));
+  }
+
   @Test
   void either_resend_option_can_be_set_on_its_own_but_they_must_not_conflict() {
     run(ScriptedCluster.of(step("deltas"), 2, 1, "--resend-millis", "500"), "n0", w("a", "1"));

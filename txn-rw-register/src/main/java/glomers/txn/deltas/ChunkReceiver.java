@@ -1,7 +1,6 @@
 package glomers.txn.deltas;
 
 import glomers.core.gossip.VersionVector;
-import glomers.core.node.Context;
 import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.DeltaMessage.Position;
 import glomers.txn.deltas.DeltaMessage.Resume;
@@ -10,35 +9,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
  * Buffers the chunks from each peer until they form a whole delta. They may arrive in any order.
+ * Each pull requests a <em>window</em>: the first few chunks that are still missing.
  */
 final class ChunkReceiver {
 
-  private final Context context;
   private final Registers registers;
   private final Map<String, Transfer> transfers = new HashMap<>();
 
   /** Enough for a full set of registers and a delta that overwrites all of them. */
   private final long maxBytes;
 
-  ChunkReceiver(Context context, Registers registers, long memoryLimitBytes) {
+  ChunkReceiver(Registers registers, long memoryLimitBytes) {
     maxBytes = 2 * memoryLimitBytes;
-    this.context = context;
     this.registers = registers;
   }
 
   /** Stores a chunk, and returns the delta if the chunk completes it. */
   Optional<Delta> assemble(String peer, Chunk chunk) {
-    boolean isObsolete =
-        !chunk.puller().equals(context.incarnation()) || registers.known().covers(chunk.known());
-    if (isObsolete) {
-      return Optional.empty();
-    }
     makeRoomFor(peer, chunk);
     if (chunk.position().isEmpty()) {
       return Optional.of(new Delta(chunk.versions(), chunk.known()));
@@ -71,24 +65,24 @@ final class ChunkReceiver {
         .sum();
   }
 
-  boolean isReceivingFrom(String peer) {
-    return transferFrom(peer).isPresent();
+  /** Returns the peers whose transfers are incomplete. */
+  Set<String> senders() {
+    return transfers.keySet();
   }
 
   /** Returns whether all requested chunks of an incomplete transfer have arrived. */
   boolean hasWholeWindow(String peer) {
-    return transferFrom(peer).filter(Transfer::hasWholeWindow).isPresent();
+    return transfers.containsKey(peer) && transfers.get(peer).hasWholeWindow();
   }
 
-  /** Returns the chunks to request from a peer, if a transfer from it is incomplete. */
-  Optional<Resume> resume(String peer) {
-    return transferFrom(peer).map(Transfer::nextWindow);
+  /** Starts waiting for the next window of an incomplete transfer, and returns its chunks. */
+  Optional<Resume> openNextWindow(String peer) {
+    return Optional.ofNullable(transfers.get(peer)).map(Transfer::openNextWindow);
   }
 
-  private Optional<Transfer> transferFrom(String peer) {
-    // Other deltas may have brought everything that a transfer contains.
+  /** Drops the transfers whose versions have all arrived in other deltas. */
+  void dropObsoleteTransfers() {
     transfers.values().removeIf(transfer -> registers.known().covers(transfer.known));
-    return Optional.ofNullable(transfers.get(peer));
   }
 
   private static final class Transfer {
@@ -103,7 +97,7 @@ final class ChunkReceiver {
       this.id = position.transfer();
       this.count = position.count();
       this.known = known;
-      nextWindow(); // the sender starts with the first window unasked
+      openNextWindow(); // the sender starts with the first window unasked
     }
 
     void add(int index, Chunk chunk) {
@@ -112,7 +106,7 @@ final class ChunkReceiver {
       }
     }
 
-    Resume nextWindow() {
+    Resume openNextWindow() {
       window =
           IntStream.range(0, count)
               .filter(index -> !chunks.containsKey(index))

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -30,24 +29,24 @@ final class ChunkSender {
   private static final Duration EXPIRY = Duration.ofSeconds(10);
 
   private final Context context;
-  private final Convergence convergence;
+  private final Registers registers;
   private final long maxMessageBytes;
   private final Map<String, Transfer> transfers = new HashMap<>();
 
-  ChunkSender(Context context, Convergence convergence, long maxMessageBytes) {
+  ChunkSender(Context context, Registers registers, long maxMessageBytes) {
     this.context = context;
-    this.convergence = convergence;
+    this.registers = registers;
     this.maxMessageBytes = maxMessageBytes;
   }
 
-  /** Continues the peer's transfer, or starts a new one with the supplied delta. */
-  void respond(String peer, Pull pull, Supplier<Delta> delta) {
+  /** Continues the peer's transfer, or starts a new one with the versions that the peer lacks. */
+  void respond(String peer, Pull pull, List<String> knownBy) {
     Transfer transfer = transfers.remove(peer);
     if (transfer != null) {
       transfer.expiry.cancel();
     }
     if (transfer == null || !transfer.isContinuedBy(pull)) {
-      transfer = new Transfer(pull.puller(), delta.get());
+      transfer = new Transfer(pull.puller(), registers.deltaSince(pull.known()), knownBy);
     }
     transfer.send(peer, pull.resume());
     if (transfer.isWorthKeeping()) {
@@ -56,11 +55,12 @@ final class ChunkSender {
     }
   }
 
+  /** One delta on its way to one incarnation of a peer. */
   private final class Transfer {
     private final long id;
     private final String puller;
     private final VersionVector known;
-    private final List<String> knownBy = convergence.knownBy();
+    private final List<String> knownBy;
     private final List<List<Version>> chunks;
 
     /** Until when each chunk may still be in transit. Resending it sooner would only add load. */
@@ -68,7 +68,8 @@ final class ChunkSender {
 
     private Context.Timer expiry = () -> {};
 
-    Transfer(String puller, Delta delta) {
+    Transfer(String puller, Delta delta, List<String> knownBy) {
+      this.knownBy = knownBy;
       this.puller = puller;
       known = delta.known();
       chunks = delta.split(maxMessageBytes);
@@ -86,6 +87,7 @@ final class ChunkSender {
       return chunks.size() > 1 || context.nanoTime() < inTransitUntilNanos[0];
     }
 
+    /** Sends the requested chunks, or the first window if the peer has none of this transfer. */
     void send(String peer, Optional<Resume> resume) {
       List<Integer> indexes =
           resume

@@ -6,16 +6,13 @@ import glomers.core.message.TxnVerbs.Operation;
 import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
-import glomers.core.message.WireSize;
 import glomers.core.node.Context;
-import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
 import glomers.core.node.ReplyCache;
-import glomers.txn.deltas.DeltaMessage.Chunk;
-import glomers.txn.deltas.DeltaMessage.Pull;
 import glomers.txn.registers.RegisterMeter;
 import glomers.txn.registers.ReplyLimit;
+import glomers.txn.registers.RunningTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,30 +41,23 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
   private final ReplyCache replies;
 
   /** The transactions that {@code --step-millis} has delayed. */
-  private final List<Request> delayed = new ArrayList<>();
+  private final RunningTransactions delayed = new RunningTransactions();
 
   private final Context context;
   private final Duration operationDelay;
-  private final Convergence convergence;
-  private final PullSchedule schedule;
-  private final ChunkSender sender;
-  private final ChunkReceiver receiver;
+  private final DeltaTransport transport;
   private final RegisterJournal journal;
 
   /** Creates a node, and restores its registers from the journal if it has one. */
   public DeltaTxnNode(Context context, Options options) {
     this.context = context;
     operationDelay = options.millis("--step-millis", 0, 0);
-    long maxMessageBytes = options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
-    convergence = new Convergence(context, registers);
-    sender = new ChunkSender(context, convergence, maxMessageBytes);
-    receiver = new ChunkReceiver(context, registers, MemoryLimit.maxBytes(options));
-    schedule = new PullSchedule(context, options, convergence, receiver, this::pull);
+    transport = new DeltaTransport(context, options, registers, this::merge);
     replies = new ReplyCache(context);
     journal = new RegisterJournal(context, registers, replies);
     // An empty commit puts this incarnation into the vector. Peers then notice the restart.
     registers.commit(context.incarnation(), context.wallClockMillis(), Map.of());
-    schedule.update();
+    transport.onVectorAdvanced();
   }
 
   /** Returns a meter for this node's memory limit. */
@@ -118,45 +108,28 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       List<Version> versions =
           registers.commit(context.incarnation(), context.wallClockMillis(), writes);
       journal.appendCommit(versions, request);
-      schedule.update();
+      transport.onVectorAdvanced();
     }
     replies.reply(request, new TxnOk(executed));
     journal.compactIfNeeded();
   }
 
-  private void pull(String peer) {
-    Pull pull =
-        new Pull(
-            registers.known(), convergence.knownBy(), context.incarnation(), receiver.resume(peer));
-    context.send(peer, pull);
-  }
-
   @Override
   public void onPeerMessage(Message<DeltaMessage> message) {
-    String peer = message.src();
-    switch (message.body()) {
-      case Pull pull -> {
-        convergence.observe(peer, pull);
-        sender.respond(peer, pull, () -> registers.deltaSince(pull.known()));
-        schedule.onPull(peer);
-      }
-      case Chunk chunk -> {
-        receiver.assemble(peer, chunk).ifPresent(this::merge);
-        convergence.observe(peer, chunk);
-        schedule.onChunk(peer);
-      }
-    }
+    transport.onMessage(message.src(), message.body());
   }
 
+  /** Merges a whole delta between two transactions, so that none of them sees only a part. */
   private void merge(Delta delta) {
     // Remote writes are persisted too: a local write that depends on them must not outlive them.
     journal.appendDelta(registers.merge(delta));
+    transport.onVectorAdvanced();
     journal.compactIfNeeded();
   }
 
   @Override
   public Optional<String> waitsFor() {
-    return convergence.isComplete()
+    return transport.hasConverged()
         ? Optional.empty()
         : Optional.of("its peers to reach the same version vector");
   }

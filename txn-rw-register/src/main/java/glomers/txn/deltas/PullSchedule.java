@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides when to pull, and from which peer. Until the cluster has converged, a node pulls from one
@@ -25,29 +26,17 @@ final class PullSchedule {
   }
 
   private final Context context;
-  private final Convergence convergence;
-  private final ChunkReceiver receiver;
-  private final Consumer<String> pull;
   private final long intervalNanos;
   private final RetryPolicy retries;
   private final Map<String, Backoff> backoffs = new HashMap<>();
 
-  private Context.Timer timer = () -> {};
   private long nextPullNanos;
 
-  PullSchedule(
-      Context context,
-      Options options,
-      Convergence convergence,
-      ChunkReceiver receiver,
-      Consumer<String> pull) {
+  PullSchedule(Context context, Options options) {
     this.context = context;
-    this.convergence = convergence;
-    this.receiver = receiver;
-    this.pull = pull;
     intervalNanos = options.millis("--batch-millis", 100, 1).toNanos();
     retries = retryPolicy(options);
-    context.peers().forEach(peer -> backoffs.put(peer, new Backoff()));
+    context.peers().forEach(this::resetBackoff);
     nextPullNanos = context.nanoTime();
   }
 
@@ -64,49 +53,35 @@ final class PullSchedule {
     return RetryPolicy.forever(first, max);
   }
 
-  /** Starts the timer, or stops it if the cluster has converged. */
-  void update() {
-    timer.cancel();
-    if (!convergence.isComplete()) {
-      long waitNanos = Math.max(0, nextPullNanos - context.nanoTime());
-      timer = context.after(Duration.ofNanos(waitNanos), this::pullFromAnyPeer);
-    }
+  Duration timeUntilPull() {
+    return Duration.ofNanos(Math.max(0, nextPullNanos - context.nanoTime()));
   }
 
-  void onPull(String peer) {
-    backoffs.put(peer, new Backoff());
-    update();
-  }
-
-  void onChunk(String peer) {
-    backoffs.put(peer, new Backoff());
+  void restartInterval() {
     nextPullNanos = context.nanoTime() + intervalNanos;
-    if (receiver.hasWholeWindow(peer)) {
-      pullFrom(peer);
-    }
-    update();
   }
 
-  private void pullFromAnyPeer() {
-    long now = context.nanoTime();
-    nextPullNanos = now + intervalNanos;
+  void resetBackoff(String peer) {
+    backoffs.put(peer, new Backoff());
+  }
+
+  /**
+   * Prefers a peer in mid-transfer, because another peer would have to start from the beginning.
+   */
+  Optional<String> choosePeer(Set<String> upToDate, Set<String> inMidTransfer) {
     List<String> candidates = new ArrayList<>(context.peers());
-    candidates.removeAll(convergence.knownBy());
-    candidates.removeIf(peer -> now < backoffs.get(peer).retryAtNanos);
-    if (!candidates.isEmpty()) {
-      String random = candidates.get(context.random().nextInt(candidates.size()));
-      pullFrom(candidates.stream().filter(this::hasPriority).findFirst().orElse(random));
+    candidates.removeAll(upToDate);
+    candidates.removeIf(peer -> context.nanoTime() < backoffs.get(peer).retryAtNanos);
+    if (candidates.isEmpty()) {
+      return Optional.empty();
     }
-    update();
+    String random = candidates.get(context.random().nextInt(candidates.size()));
+    candidates.retainAll(inMidTransfer);
+    candidates.removeIf(peer -> backoffs.get(peer).unansweredPulls >= MAX_PRIORITY_PULLS);
+    return Optional.of(candidates.isEmpty() ? random : candidates.getFirst());
   }
 
-  /** Finishing a transfer is cheaper than starting another one with the same data. */
-  private boolean hasPriority(String peer) {
-    return receiver.isReceivingFrom(peer)
-        && backoffs.get(peer).unansweredPulls < MAX_PRIORITY_PULLS;
-  }
-
-  private void pullFrom(String peer) {
+  void onPullSent(String peer) {
     Backoff backoff = backoffs.get(peer);
     backoff.retryAtNanos =
         context.nanoTime() + retries.waitNanos(backoff.unansweredPulls, context.random());
@@ -114,6 +89,5 @@ final class PullSchedule {
     if (backoff.unansweredPulls++ == 0) {
       nextPullNanos = Math.max(nextPullNanos, backoff.retryAtNanos);
     }
-    pull.accept(peer);
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -22,24 +23,36 @@ import tools.jackson.databind.JsonNode;
 public final class RegisterMeter implements MemoryLimit.Meter<Request> {
 
   private final RegisterMap<?> registers;
-  private final Collection<Request> running;
+  private final LongSupplier runningBytes;
   private final Optional<ReplyCache> replies;
 
   /** Creates a meter. The writes of the {@code running} transactions count before they commit. */
   public RegisterMeter(
+      RegisterMap<?> registers, RunningTransactions running, Optional<ReplyCache> replies) {
+    this(registers, running::heapBytes, replies);
+  }
+
+  /**
+   * Creates a meter that visits all {@code running} transactions each time, so they must be few.
+   */
+  public RegisterMeter(
       RegisterMap<?> registers, Collection<Request> running, Optional<ReplyCache> replies) {
+    this(
+        registers,
+        () -> running.stream().mapToLong(RunningTransactions::heapBytesOf).sum(),
+        replies);
+  }
+
+  private RegisterMeter(
+      RegisterMap<?> registers, LongSupplier runningBytes, Optional<ReplyCache> replies) {
     this.registers = registers;
-    this.running = running;
+    this.runningBytes = runningBytes;
     this.replies = replies;
   }
 
   @Override
   public long heapBytes() {
-    long bytes = registers.heapBytes();
-    for (Request request : running) {
-      bytes += Math.max(0, growthBytes(request).orElse(0));
-    }
-    return bytes;
+    return registers.heapBytes() + runningBytes.getAsLong();
   }
 
   @Override
@@ -79,7 +92,7 @@ public final class RegisterMeter implements MemoryLimit.Meter<Request> {
     }
   }
 
-  private static List<Operation> operationsOf(Request request) {
+  static List<Operation> operationsOf(Request request) {
     return switch (request) {
       case Txn(List<Operation> operations) -> operations;
     };
