@@ -24,7 +24,8 @@ import javax.tools.ToolProvider;
 enum BrokenRule {
 
   /** The leader commits an entry as soon as it has stored the entry itself. */
-  COMMITS_EARLY("quorum.highestStoredIndex(stored)", "log.lastIndex()"),
+  COMMITS_EARLY(
+      "highestFirst.size() < majority ? 0 : highestFirst.get(majority - 1)", "log.lastIndex()"),
 
   /** The leader commits an entry of an earlier term by counting its copies (Figure 8). */
   COMMITS_EARLIER_TERMS("log.termAt(n) == currentTerm", "true"),
@@ -36,7 +37,7 @@ enum BrokenRule {
   STORES_RETRIES("each -> !requests.contains(each)", "each -> true"),
 
   /** One vote less than a majority elects a leader. */
-  LEADS_BY_A_MINORITY("majority.elects(counted)", "2 * counted.size() + 2 > clusterSize"),
+  LEADS_BY_A_MINORITY("2 * counted > clusterSize", "2 * counted + 2 > clusterSize"),
 
   /** A voter ignores how up-to-date the candidate's log is. */
   VOTES_FOR_ANY_LOG("new Position(lastLogTerm, lastLogIndex).compareTo(log.end()) >= 0", "true"),
@@ -47,7 +48,7 @@ enum BrokenRule {
   /** A leader that sees a higher term adopts it, and keeps leading. */
   KEEPS_LEADING(
       "Optional.empty());\n      becomeFollower();",
-      "Optional.empty());\n      if (role != Role.LEADER) becomeFollower();"),
+      "Optional.empty());\n      if (!isLeader()) becomeFollower();"),
 
   /** A follower accepts entries from the leader of an earlier term. */
   OBEYS_FORMER_LEADERS(
@@ -74,7 +75,7 @@ enum BrokenRule {
   FOUNDS_WITH_A_MAJORITY("voters.size() == clusterSize", "2 * voters.size() > clusterSize"),
 
   /** A unanimous vote elects a leader although most voters have lost the log. */
-  ELECTS_THOUGH_MOST_FORGOT("2 * counted.size() == clusterSize", "!counted.isEmpty()"),
+  ELECTS_THOUGH_MOST_FORGOT("2 * counted == clusterSize", "counted > 0"),
 
   /** A node with a disk does not restore its vote after a crash. */
   FORGETS_ITS_VOTE("votedFor = storage.votedFor();", "votedFor = Optional.empty();");
@@ -112,7 +113,8 @@ enum BrokenRule {
 
   private NodeProgram<?, ?> compile() throws IOException, ReflectiveOperationException {
     List<Path> matches = new ArrayList<>();
-    for (String name : List.of("Raft.java", "VoterAdmission.java", "Forwarding.java")) {
+    for (String name :
+        List.of("paper/Raft.java", "diskless/VoterAdmission.java", "Forwarding.java")) {
       Path file = SOURCES.resolve(name);
       Pattern.compile(right, Pattern.LITERAL)
           .matcher(Files.readString(file))

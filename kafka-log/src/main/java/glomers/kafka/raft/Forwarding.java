@@ -6,6 +6,7 @@ import glomers.core.node.Context;
 import glomers.core.node.RequestId;
 import glomers.kafka.raft.RaftMessage.Forward;
 import glomers.kafka.raft.RaftMessage.Proposals;
+import glomers.kafka.raft.paper.Raft;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Command.FromClient;
 import glomers.kafka.topics.Entry;
@@ -39,7 +40,7 @@ final class Forwarding {
   private final RecentRequests requests;
   private final Clients clients;
   private final RaftOptions options;
-  private final Batching batching;
+  private final Runnable sendBatches;
 
   private final Map<RequestId, FromClient> queued = new LinkedHashMap<>();
   private final Map<RequestId, Sent> sent = new LinkedHashMap<>();
@@ -51,14 +52,14 @@ final class Forwarding {
       Topics topics,
       Clients clients,
       RaftOptions options,
-      Batching batching) {
+      Runnable sendBatches) {
     this.context = context;
     this.raft = raft;
     this.log = topics.log();
     this.requests = topics.recentRequests();
     this.clients = clients;
     this.options = options;
-    this.batching = batching;
+    this.sendBatches = sendBatches;
   }
 
   /** Queues a command from one of this node's clients. */
@@ -72,7 +73,7 @@ final class Forwarding {
   private void flush() {
     if (raft.isLeader()) {
       proposeQueued();
-      batching.sendBatches();
+      sendBatches.run();
     } else if (raft.leaderId().isPresent()) {
       takeProposals().ifPresent(batch -> context.send(raft.leaderId().get(), new Forward(batch)));
     }
@@ -93,10 +94,10 @@ final class Forwarding {
     List<FromClient> commands =
         WireSize.fitting(queued.values(), options.maxMessageBytes(), FromClient::wireBytes);
     for (FromClient command : commands) {
-      Duration thereAndBack = WireSize.travelTime(2 * command.wireBytes());
-      Duration patience = options.heartbeat().multipliedBy(HEARTBEATS_PER_RETRY).plus(thereAndBack);
+      Duration roundTrip = WireSize.travelTime(2 * command.wireBytes());
+      Duration timeout = options.heartbeat().multipliedBy(HEARTBEATS_PER_RETRY).plus(roundTrip);
       queued.remove(command.id());
-      sent.put(command.id(), new Sent(command, context.nanoTime() + patience.toNanos()));
+      sent.put(command.id(), new Sent(command, context.nanoTime() + timeout.toNanos()));
     }
     return commands.isEmpty()
         ? Optional.empty()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The records in a Raft node's journal. */
+/** The records in a Raft node's journal. Only the package {@code storage} uses them. */
 public sealed interface JournalRecord extends PeerMessage
     permits JournalRecord.TermAndVote,
         JournalRecord.Entries,
@@ -26,7 +26,7 @@ public sealed interface JournalRecord extends PeerMessage
   record Entries(long firstIndex, List<Entry> entries) implements JournalRecord {}
 
   /**
-   * The first record of a compacted journal: see {@link Checkpoints}.
+   * The first record of a compacted journal, which replaces the applied entries.
    *
    * @param lastSegment where the archive's chain of segment indexes starts
    */

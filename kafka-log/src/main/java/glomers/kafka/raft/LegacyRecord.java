@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** The journal records of earlier releases, which only {@link Migration} reads. */
+/** The journal records of earlier releases, which only {@code storage.Migration} reads. */
 public sealed interface LegacyRecord extends JournalRecord {
 
   /** The only record of journal format 1: a term, a vote, and the entries from an offset on. */

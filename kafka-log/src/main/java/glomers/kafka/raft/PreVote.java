@@ -5,6 +5,8 @@ import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
 import glomers.kafka.raft.RaftMessage.PreVoteRequest;
 import glomers.kafka.raft.RaftMessage.PreVoteResult;
+import glomers.kafka.raft.paper.Raft;
+import glomers.kafka.raft.paper.Voters;
 import glomers.kafka.topics.Entry;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,38 +14,38 @@ import java.util.Optional;
 
 /**
  * The pre-vote phase (dissertation, §9.6). Before a node starts an election, it asks whether a
- * quorum would vote for it. The question changes nobody's term, so a node that is partitioned from
+ * quorum would vote for it. The request changes nobody's term, so a node that is partitioned from
  * the others cannot depose a healthy leader when it returns.
  *
  * <p>Pre-vote also makes elections work on a slow network. A candidate that times out keeps
  * collecting votes for its term until its next pre-vote succeeds, which takes a full round trip.
  */
-final class PreVote {
+public final class PreVote {
 
   private final Context context;
   private final Raft raft;
   private final ReplicatedLog<Entry> log;
-  private final Quorum quorum;
+  private final Voters voters;
 
   private Optional<PreVoteRequest> lastRequest = Optional.empty();
 
   /** The voter ID of each node that has granted its pre-vote. */
   private final Map<String, String> granted = new HashMap<>();
 
-  PreVote(Context context, Raft raft, ReplicatedLog<Entry> log, Quorum quorum) {
+  PreVote(Context context, Raft raft, ReplicatedLog<Entry> log, Voters voters) {
     this.context = context;
     this.raft = raft;
     this.log = log;
-    this.quorum = quorum;
+    this.voters = voters;
   }
 
   /** Starts a round of pre-votes for the next term. */
-  void start() {
+  public void start() {
     long term = raft.currentTerm() + 1;
     lastRequest =
-        Optional.of(new PreVoteRequest(term, raft.serverId(), log.lastIndex(), log.lastTerm()));
+        Optional.of(new PreVoteRequest(term, voters.self(), log.lastIndex(), log.lastTerm()));
     granted.clear();
-    count(context.self(), raft.serverId());
+    count(context.self(), voters.self());
     requestMissingVotes();
   }
 
@@ -53,7 +55,7 @@ final class PreVote {
         request -> request.term() == raft.currentTerm() + 1 && raft.leaderId().isEmpty());
   }
 
-  boolean isInProgress() {
+  public boolean isInProgress() {
     return openRequest().isPresent();
   }
 
@@ -71,15 +73,15 @@ final class PreVote {
             && request.term() > raft.currentTerm()
             && raft.isUpToDate(request.lastLogIndex(), request.lastLogTerm())
             && !takesPrecedenceOver(request);
-    return new PreVoteResult(raft.currentTerm(), wouldVote, request.campaign(), raft.serverId());
+    return new PreVoteResult(raft.currentTerm(), wouldVote, request.campaign(), voters.self());
   }
 
   /** Breaks the tie between two campaigning nodes with equal logs: the lower ID goes ahead. */
   private boolean takesPrecedenceOver(PreVoteRequest rival) {
-    boolean isCampaigning = isInProgress() || raft.role() == Role.CANDIDATE;
+    boolean isCampaigning = isInProgress() || raft.isCandidate();
     return isCampaigning
         && log.end().equals(new Position(rival.lastLogTerm(), rival.lastLogIndex()))
-        && raft.serverId().compareTo(rival.candidateId()) < 0;
+        && voters.self().compareTo(rival.candidateId()) < 0;
   }
 
   void onResult(String peer, PreVoteResult result) {
@@ -92,7 +94,7 @@ final class PreVote {
 
   private void count(String node, String voter) {
     granted.put(node, voter);
-    if (quorum.elects(granted.values())) {
+    if (voters.canElect(granted.values())) {
       raft.startElection();
     }
   }

@@ -10,8 +10,7 @@ import java.util.Optional;
 /**
  * The messages between Raft nodes. Each RPC of the paper is a pair of one-way messages, so a result
  * carries enough information to be handled without its request. A {@code voter} or {@code
- * candidateId} identifies a server: it is the node's name, except {@link VoterAdmission#self
- * without a disk}.
+ * candidateId} is a {@link glomers.kafka.raft.paper.Voters voter ID}.
  */
 public sealed interface RaftMessage extends PeerMessage {
 
@@ -30,7 +29,7 @@ public sealed interface RaftMessage extends PeerMessage {
       implements RaftMessage {
 
     /** Returns the index up to which a follower that accepts this request matches the leader. */
-    long lastIndex() {
+    public long lastIndex() {
       return prevLogIndex + entries.size();
     }
 
@@ -42,7 +41,8 @@ public sealed interface RaftMessage extends PeerMessage {
 
   /**
    * Tells a follower that its own copy completes a quorum: as soon as {@code voter} has stored the
-   * entries of this request, the log is committed up to {@code index}. See {@link EarlyCommitting}.
+   * entries of this request, the log is committed up to {@code index}. The follower's clients then
+   * get their replies one round trip earlier than in the paper.
    */
   record EarlyCommit(String voter, long index) {}
 
@@ -102,9 +102,7 @@ public sealed interface RaftMessage extends PeerMessage {
    */
   record Proposals(List<FromClient> commands, long lastApplied) {}
 
-  /**
-   * Warns followers that a large message may delay the next heartbeats: see {@link LargeBatches}.
-   */
+  /** Warns followers that a large message may delay the next heartbeats. */
   @JsonTypeName("expect_delay")
   record ExpectDelay(long term, long delayMillis) implements RaftMessage {}
 }

@@ -10,6 +10,7 @@ import glomers.core.node.Context;
 import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
+import glomers.kafka.limits.RaftMeter;
 import glomers.kafka.raft.RaftMessage.AppendEntries;
 import glomers.kafka.raft.RaftMessage.AppendEntriesResult;
 import glomers.kafka.raft.RaftMessage.ExpectDelay;
@@ -18,27 +19,32 @@ import glomers.kafka.raft.RaftMessage.PreVoteRequest;
 import glomers.kafka.raft.RaftMessage.PreVoteResult;
 import glomers.kafka.raft.RaftMessage.RequestVote;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
+import glomers.kafka.raft.diskless.Founding;
+import glomers.kafka.raft.diskless.VoterAdmission;
+import glomers.kafka.raft.paper.ElectionTimer;
+import glomers.kafka.raft.paper.Leader;
+import glomers.kafka.raft.paper.Raft;
+import glomers.kafka.raft.storage.Storage;
 import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Entry;
+import glomers.kafka.topics.PollQueue;
 import glomers.kafka.topics.Topics;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Challenge 5 beyond the course: a log replicated with Raft. This class routes messages and timers
  * to the parts:
  *
  * <ul>
- *   <li>{@link Raft}, {@link Majority}: the algorithm, Figure 2 of the paper
- *   <li>{@link ElectionTimer}, {@link PreVote}, {@link CheckQuorum}: when elections happen
- *   <li>{@link Batching}, {@link LargeBatches}, {@link EarlyCommitting}: when and what the leader
- *       sends
- *   <li>{@link Forwarding}, {@link PollQueue}: how clients' writes and polls are served
- *   <li>{@link Storage}, {@link Checkpoints}: what survives a crash with a disk
- *   <li>{@link VoterAdmission}, {@link DisklessRecovery}, {@link Founding}: only for nodes without
- *       a disk
+ *   <li>the package {@code paper}: the algorithm, Figure 2 of the paper. Start with {@link Raft}
+ *   <li>{@link PreVote}, {@link Leadership}: when to campaign, and when to send entries
+ *   <li>{@link Forwarding}: how clients' writes reach the leader
+ *   <li>the packages {@code storage} and {@code diskless}: restarts with and without a disk
  * </ul>
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
@@ -63,13 +69,10 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
   private final ElectionTimer electionTimer;
   private final Raft raft;
   private final PreVote preVote;
-  private final CheckQuorum checkQuorum;
-  private final EarlyCommitting earlyCommitting;
-  private final LargeBatches largeBatches;
-  private final Batching batching;
   private final Forwarding forwarding;
-  private final DisklessRecovery recovery;
   private final Founding founding;
+
+  private Optional<Leadership> latestLeadership = Optional.empty();
 
   /** Creates a node, and recovers its state from the journal if it has one. */
   public RaftNode(Context context, Options commandLine) {
@@ -84,18 +87,12 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
     ReplicatedLog<Entry> log = topics.log();
     boolean hasDisk = commandLine.hasDisk();
     admission = new VoterAdmission(context, hasDisk, log);
-    Checkpoints checkpoints = new Checkpoints(topics, segments, admission);
-    storage = new Storage(context, hasDisk, log, checkpoints, new Migration(context, segments));
+    storage = new Storage(context, hasDisk, topics, segments, admission);
 
     electionTimer = new ElectionTimer(context, options.electionTimeout());
-    raft = new Raft(context, admission.self(), log, storage, admission, electionTimer);
+    raft = new Raft(context, log, storage, admission, electionTimer, this::onElected);
     preVote = new PreVote(context, raft, log, admission);
-    checkQuorum = new CheckQuorum(admission, electionTimer);
-    earlyCommitting = new EarlyCommitting(raft, admission);
-    largeBatches = new LargeBatches(context, raft, electionTimer, options.electionTimeout());
-    batching = new Batching(context, raft, earlyCommitting, largeBatches, options);
-    forwarding = new Forwarding(context, raft, topics, clients, options, batching);
-    recovery = new DisklessRecovery(raft, admission);
+    forwarding = new Forwarding(context, raft, topics, clients, options, this::sendBatches);
     founding = new Founding(context, raft, preVote, electionTimer);
     tick();
   }
@@ -120,27 +117,25 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
       case PreVoteRequest request -> context.send(peer, preVote.onRequest(request));
       case PreVoteResult result -> preVote.onResult(peer, result);
       case Forward forward -> forwarding.onProposals(forward.proposals());
-      case ExpectDelay notice -> largeBatches.onExpectDelay(notice);
+      case ExpectDelay notice -> onExpectDelay(notice);
     }
     afterEvent();
   }
 
   private void onAppendEntries(String leader, AppendEntries request) {
     AppendEntriesResult result = raft.onAppendEntries(leader, request);
-    if (result.success()) {
-      earlyCommitting.onAccepted(request);
-    }
+    request
+        .earlyCommit()
+        .filter(early -> result.success() && early.voter().equals(admission.self()))
+        .ifPresent(early -> raft.commitUpTo(Math.min(early.index(), request.lastIndex())));
     boolean isCurrentLeader = request.term() == raft.currentTerm();
     context.send(leader, isCurrentLeader ? result.carrying(forwarding.takeProposals()) : result);
   }
 
   private void onAppendEntriesResult(String follower, AppendEntriesResult result) {
-    recovery.checkForRestart(follower, result);
     raft.onAppendEntriesResult(follower, result);
-    if (raft.isLeaderIn(result.term())) {
-      checkQuorum.onReply(result.voter());
-      batching.onResult(follower, result);
-      recovery.admit(result.voter());
+    if (result.term() == raft.currentTerm()) {
+      ifLeading(leadership -> leadership.onResult(follower, result));
       result.forward().ifPresent(forwarding::onProposals);
     }
   }
@@ -152,18 +147,35 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
     }
   }
 
-  /** Runs once per heartbeat interval. */
+  private void onExpectDelay(ExpectDelay notice) {
+    if (notice.term() == raft.currentTerm()) {
+      electionTimer.allowDelay(Duration.ofMillis(notice.delayMillis()));
+    }
+  }
+
+  private void onElected(Leader leader) {
+    latestLeadership =
+        Optional.of(new Leadership(context, options, raft, leader, admission, electionTimer));
+  }
+
+  private void ifLeading(Consumer<Leadership> action) {
+    latestLeadership.filter(Leadership::isCurrent).ifPresent(action);
+  }
+
+  private void sendBatches() {
+    ifLeading(Leadership::sendBatches);
+  }
+
+  /** Checks the timeouts, and resends whatever may have been lost, once per heartbeat interval. */
   private void tick() {
     context.after(options.heartbeat(), this::tick);
-    if (raft.isLeader()) {
-      checkQuorum.check();
-    }
+    ifLeading(Leadership::checkQuorum);
     boolean isNewCampaign = admission.isBlank() ? founding.campaignIfIdle() : campaignIfTimedOut();
     if (!isNewCampaign) {
       raft.requestMissingVotes();
       preVote.requestMissingVotes();
     }
-    batching.sendHeartbeats();
+    ifLeading(Leadership::sendHeartbeats);
     forwarding.retryOverdue();
     afterEvent();
   }
@@ -180,9 +192,8 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
 
   /** Acts on whatever the last message or timer has changed. */
   private void afterEvent() {
-    recovery.admitElectors();
     forwarding.proposeQueued();
-    batching.sendBatches();
+    sendBatches();
     storage.compactIfNeeded();
   }
 

@@ -1,5 +1,5 @@
 /**
- * The step {@code raft}. Start with {@link glomers.kafka.raft.Raft}, which is Figure 2 of the
+ * The step {@code raft}. Start with {@link glomers.kafka.raft.paper.Raft}, which is Figure 2 of the
  * paper; {@link glomers.kafka.raft.RaftNode} lists the other parts.
  *
  * <p>A section sign (§) refers to Ongaro and Ousterhout, "In Search of an Understandable Consensus

@@ -1,7 +1,12 @@
-package glomers.kafka.raft;
+package glomers.kafka.raft.diskless;
 
 import glomers.core.node.Context;
+import glomers.kafka.raft.PreVote;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
+import glomers.kafka.raft.paper.ElectionTimer;
+import glomers.kafka.raft.paper.Raft;
+import glomers.kafka.raft.paper.Role;
+import glomers.kafka.raft.storage.Storage;
 
 /**
  * Starts elections on a {@link VoterAdmission#isBlank blank} node, in place of the election timer.
@@ -10,14 +15,14 @@ import glomers.kafka.raft.RaftMessage.RequestVoteResult;
  * because two candidates would block each other. Its campaign never times out, so it can collect
  * the votes one by one even if the nodes are never all reachable at once.
  */
-final class Founding {
+public final class Founding {
 
   private final Raft raft;
   private final PreVote preVote;
   private final ElectionTimer electionTimer;
   private final boolean isFirstNode;
 
-  Founding(Context context, Raft raft, PreVote preVote, ElectionTimer electionTimer) {
+  public Founding(Context context, Raft raft, PreVote preVote, ElectionTimer electionTimer) {
     this.raft = raft;
     this.preVote = preVote;
     this.electionTimer = electionTimer;
@@ -25,8 +30,8 @@ final class Founding {
   }
 
   /** Starts a campaign unless one is running or a leader is known, and returns whether it did. */
-  boolean campaignIfIdle() {
-    boolean isIdle = raft.role() == Role.FOLLOWER && !preVote.isInProgress();
+  public boolean campaignIfIdle() {
+    boolean isIdle = raft.role() instanceof Role.Follower && !preVote.isInProgress();
     boolean hasLeader = raft.leaderId().isPresent() && !electionTimer.hasExpired();
     if (!isFirstNode || !isIdle || hasLeader) {
       return false;
@@ -41,9 +46,9 @@ final class Founding {
   }
 
   /** Moves on to the next term after a refusal, because this election can no longer be won. */
-  void onRequestVoteResult(RequestVoteResult result) {
+  public void onRequestVoteResult(RequestVoteResult result) {
     boolean isRefused = result.term() == raft.currentTerm() && !result.voteGranted();
-    if (isRefused && raft.role() == Role.CANDIDATE && !preVote.isInProgress()) {
+    if (isRefused && raft.isCandidate() && !preVote.isInProgress()) {
       preVote.start();
     }
   }

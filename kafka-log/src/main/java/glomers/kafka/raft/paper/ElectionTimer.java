@@ -1,4 +1,4 @@
-package glomers.kafka.raft;
+package glomers.kafka.raft.paper;
 
 import glomers.core.node.Context;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.time.Duration;
  * unknown, the timeout backs off exponentially while elections fail to produce a leader. It returns
  * to its minimum as soon as there is one, so that the next failover is fast again.
  */
-final class ElectionTimer {
+public final class ElectionTimer {
 
   private static final int MAX_DOUBLINGS = 4;
 
@@ -27,7 +27,7 @@ final class ElectionTimer {
   private long excusedUntilNanos;
 
   /** Creates a timer that has already expired, so that a cluster elects its first leader early. */
-  ElectionTimer(Context context, Duration minTimeout) {
+  public ElectionTimer(Context context, Duration minTimeout) {
     this.context = context;
     minTimeoutNanos = minTimeout.toNanos();
     resetNanos = context.nanoTime();
@@ -35,15 +35,15 @@ final class ElectionTimer {
     excusedUntilNanos = deadlineNanos;
   }
 
-  boolean hasExpired() {
+  public boolean hasExpired() {
     return context.nanoTime() >= Math.max(deadlineNanos, excusedUntilNanos);
   }
 
-  Duration timeout() {
+  public Duration timeout() {
     return Duration.ofNanos(deadlineNanos - resetNanos);
   }
 
-  Duration remaining() {
+  public Duration remaining() {
     return Duration.ofNanos(Math.max(0, deadlineNanos - context.nanoTime()));
   }
 
@@ -56,7 +56,7 @@ final class ElectionTimer {
   }
 
   /** Restarts the timer when a follower hears from its leader, or a leader from a quorum. */
-  void onLeaderContact() {
+  public void onLeaderContact() {
     leaderContactNanos = context.nanoTime();
     electionsWithoutLeader = 0;
     reset();
@@ -84,7 +84,7 @@ final class ElectionTimer {
   }
 
   /** Keeps the timer from expiring while a large message delays the heartbeats. */
-  void allowDelay(Duration delay) {
+  public void allowDelay(Duration delay) {
     long untilNanos = context.nanoTime() + delay.toNanos() + minTimeoutNanos;
     excusedUntilNanos = Math.max(excusedUntilNanos, untilNanos);
   }

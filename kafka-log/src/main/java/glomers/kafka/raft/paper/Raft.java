@@ -1,4 +1,4 @@
-package glomers.kafka.raft;
+package glomers.kafka.raft.paper;
 
 import glomers.core.log.Position;
 import glomers.core.log.ReplicatedLog;
@@ -7,28 +7,32 @@ import glomers.kafka.raft.RaftMessage.AppendEntries;
 import glomers.kafka.raft.RaftMessage.AppendEntriesResult;
 import glomers.kafka.raft.RaftMessage.RequestVote;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
+import glomers.kafka.raft.paper.Role.Candidate;
+import glomers.kafka.raft.paper.Role.Follower;
+import glomers.kafka.raft.storage.Storage;
 import glomers.kafka.topics.Command;
 import glomers.kafka.topics.Entry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The Raft algorithm, in the order and with the names of Figure 2 of the paper: the state, the two
  * RPCs, and the rules for servers.
  *
- * <p>This class decides what a node may do, and depends on no optimization. Other classes decide
- * when: {@link ElectionTimer} and {@link PreVote} start elections, and {@link Batching} schedules
- * AppendEntries. Read {@link Quorum} as "a majority". Numbered comments are the figure's rules.
+ * <p>This class decides what a node may do. Its callers decide when to start an election and when
+ * to send AppendEntries, and safety does not depend on their timing. Numbered comments are the
+ * figure's rules.
  */
-final class Raft {
+public final class Raft {
 
   private final Context context;
-  private final String serverId;
   private final Storage storage;
-  private final Quorum quorum;
+  private final Voters voters;
   private final ElectionTimer electionTimer;
+  private final Consumer<Leader> onElected;
 
   // ------------------------------------------------------------------------------- State
 
@@ -41,29 +45,23 @@ final class Raft {
   // Volatile state on all servers. Both indexes start at the last checkpoint, or at 0.
   private long commitIndex;
   private long lastApplied;
-  private Role role = Role.FOLLOWER;
-  private Optional<String> leaderId = Optional.empty();
 
-  // Volatile state on candidates: the server ID of each node that has granted its vote.
-  private final Map<String, String> votesGranted = new HashMap<>();
+  // The role holds the volatile state on followers, candidates and leaders.
+  private Role role = new Follower(Optional.empty());
 
-  // Volatile state on leaders, reinitialized after an election.
-  private final Map<String, Long> nextIndex = new HashMap<>();
-  private final Map<String, Long> matchIndex = new HashMap<>();
-
-  Raft(
+  public Raft(
       Context context,
-      String serverId,
       ReplicatedLog<Entry> log,
       Storage storage,
-      Quorum quorum,
-      ElectionTimer electionTimer) {
+      Voters voters,
+      ElectionTimer electionTimer,
+      Consumer<Leader> onElected) {
     this.context = context;
-    this.serverId = serverId;
     this.log = log;
     this.storage = storage;
-    this.quorum = quorum;
+    this.voters = voters;
     this.electionTimer = electionTimer;
+    this.onElected = onElected;
     currentTerm = storage.currentTerm();
     votedFor = storage.votedFor();
     lastApplied = log.lastApplied();
@@ -73,7 +71,7 @@ final class Raft {
   // ------------------------------------------------------------------------------- AppendEntries
 
   /** Implements the receiver of the AppendEntries RPC. */
-  AppendEntriesResult onAppendEntries(String leader, AppendEntries request) {
+  public AppendEntriesResult onAppendEntries(String leader, AppendEntries request) {
     observeTerm(request.term());
 
     // 1. A lower term means that the sender has been deposed, and must not change this log. The
@@ -113,13 +111,13 @@ final class Raft {
 
   /** Even a rejection reports a match: every leader has all committed entries (§5.4). */
   private AppendEntriesResult appendEntriesResult(boolean success, long match) {
-    return new AppendEntriesResult(currentTerm, success, match, serverId, Optional.empty());
+    return new AppendEntriesResult(currentTerm, success, match, voters.self(), Optional.empty());
   }
 
   // ------------------------------------------------------------------------------- RequestVote
 
   /** Implements the receiver of the RequestVote RPC. */
-  RequestVoteResult onRequestVote(RequestVote request) {
+  public RequestVoteResult onRequestVote(RequestVote request) {
     // While the leader is alive, an election could only disrupt it, so even the candidate's higher
     // term is ignored (§6).
     if (hasLiveLeader()) {
@@ -144,19 +142,19 @@ final class Raft {
   }
 
   /** Returns whether a log that ends as given is at least as up-to-date as this one (§5.4.1). */
-  boolean isUpToDate(long lastLogIndex, long lastLogTerm) {
+  public boolean isUpToDate(long lastLogIndex, long lastLogTerm) {
     // The term counts first, because a deposed leader can make its log as long as it likes.
     return new Position(lastLogTerm, lastLogIndex).compareTo(log.end()) >= 0;
   }
 
   private RequestVoteResult requestVoteResult(RequestVote request, boolean voteGranted) {
-    return new RequestVoteResult(currentTerm, voteGranted, request.candidateId(), serverId);
+    return new RequestVoteResult(currentTerm, voteGranted, request.candidateId(), voters.self());
   }
 
   // ------------------------------------------------------------------------------- All servers
 
   /** Raises commitIndex, and applies entries in log order so that all nodes agree (§5.3). */
-  void commitUpTo(long index) {
+  public void commitUpTo(long index) {
     commitIndex = Math.max(commitIndex, index);
     while (commitIndex > lastApplied) {
       lastApplied++;
@@ -174,13 +172,13 @@ final class Raft {
    * and lone nodes apply entries before their disk has synced, and a crash may still undo that.
    */
   private void report(String key, Object value) {
-    if (role == Role.LEADER && !context.peers().isEmpty()) {
+    if (isLeader() && !context.peers().isEmpty()) {
       context.invariant(key, value);
     }
   }
 
   /** Moves to a newer term as a follower: a role or vote is valid only in its own term (§5.1). */
-  void observeTerm(long term) {
+  public void observeTerm(long term) {
     if (term > currentTerm) {
       setTermAndVote(term, Optional.empty());
       becomeFollower();
@@ -188,8 +186,7 @@ final class Raft {
   }
 
   private void becomeFollower() {
-    role = Role.FOLLOWER;
-    leaderId = Optional.empty();
+    role = new Follower(Optional.empty());
   }
 
   private void setTermAndVote(long term, Optional<String> vote) {
@@ -207,22 +204,21 @@ final class Raft {
 
   /** Accepts the current term's leader. A candidate in this term has lost, and gives up (§5.2). */
   private void follow(String leader) {
-    if (leaderId.isPresent() && !leaderId.get().equals(leader)) {
+    String known = leaderId().orElse(leader);
+    if (!known.equals(leader)) {
       throw new IllegalStateException(
-          "%s and %s both lead in term %d".formatted(leader, leaderId.get(), currentTerm));
+          "%s and %s both lead in term %d".formatted(leader, known, currentTerm));
     }
-    role = Role.FOLLOWER;
-    leaderId = Optional.of(leader);
+    role = new Follower(Optional.of(leader));
     electionTimer.onLeaderContact();
   }
 
   /**
-   * Forgets the leader after an election timeout, which allows this node to vote again. The paper
-   * starts an election at this point (§5.2); here {@link PreVote} does so once it can be won. A
-   * leader steps down here when {@link CheckQuorum} finds no quorum.
+   * Forgets the leader after an election timeout, which allows this node to vote again (§5.2). A
+   * leader whose own timer expires has lost its quorum, and steps down.
    */
-  void giveUpOnLeader() {
-    if (role != Role.CANDIDATE) {
+  public void giveUpOnLeader() {
+    if (!isCandidate()) {
       becomeFollower();
     }
     electionTimer.reset();
@@ -231,64 +227,63 @@ final class Raft {
   // ------------------------------------------------------------------------------- Candidates
 
   /** Campaigns in a new term, because the votes of the current one may be spent already (§5.2). */
-  void startElection() {
-    role = Role.CANDIDATE;
-    leaderId = Optional.empty();
-    setTermAndVote(currentTerm + 1, Optional.of(serverId));
+  public void startElection() {
+    Candidate candidate = new Candidate(new HashMap<>());
+    role = candidate;
+    setTermAndVote(currentTerm + 1, Optional.of(voters.self()));
     electionTimer.onElectionStarted();
-    votesGranted.clear();
-    countVote(context.self(), serverId);
+    countVote(candidate, context.self(), voters.self());
     requestMissingVotes();
   }
 
   /** Asks every server that has not granted its vote, since a message may have been lost (§5.1). */
-  void requestMissingVotes() {
-    if (role == Role.CANDIDATE) {
-      var request = new RequestVote(currentTerm, serverId, log.lastIndex(), log.lastTerm());
+  public void requestMissingVotes() {
+    if (role instanceof Candidate candidate) {
+      var request = new RequestVote(currentTerm, voters.self(), log.lastIndex(), log.lastTerm());
       context.peers().stream()
-          .filter(peer -> !votesGranted.containsKey(peer))
+          .filter(peer -> !candidate.votesGranted().containsKey(peer))
           .forEach(peer -> context.send(peer, request));
     }
   }
 
-  void onRequestVoteResult(String peer, RequestVoteResult result) {
+  public void onRequestVoteResult(String peer, RequestVoteResult result) {
     observeTerm(result.term());
     boolean isForThisElection =
-        result.term() == currentTerm && result.candidateId().equals(serverId);
-    if (role == Role.CANDIDATE && isForThisElection && result.voteGranted()) {
-      countVote(peer, result.voter());
+        result.term() == currentTerm && result.candidateId().equals(voters.self());
+    if (role instanceof Candidate candidate && isForThisElection && result.voteGranted()) {
+      countVote(candidate, peer, result.voter());
     }
   }
 
   /** Wins with a quorum of votes. Quorums overlap, so no rival can win the same term (§5.2). */
-  private void countVote(String node, String voter) {
-    votesGranted.put(node, voter);
-    if (quorum.elects(votesGranted.values())) {
-      becomeLeader();
+  private void countVote(Candidate candidate, String node, String voter) {
+    candidate.votesGranted().put(node, voter);
+    if (voters.canElect(candidate.votesGranted().values())) {
+      becomeLeader(candidate.votesGranted());
     }
   }
 
   // ------------------------------------------------------------------------------- Leaders
 
-  private void becomeLeader() {
-    role = Role.LEADER;
-    leaderId = Optional.of(context.self());
+  private void becomeLeader(Map<String, String> votesGranted) {
+    Leader leader = new Leader(votesGranted.values(), new HashMap<>());
+    for (String peer : context.peers()) {
+      Optional<String> voter = Optional.ofNullable(votesGranted.get(peer));
+      leader.progress().put(peer, new Progress(voter, log.lastIndex() + 1, 0));
+    }
+    role = leader;
     report("leader of term " + currentTerm, context.self()); // Election Safety (Figure 3)
     electionTimer.onElectionWon();
-    // nextIndex is a guess that rejections correct. matchIndex decides commits, so it starts at 0.
-    for (String peer : context.peers()) {
-      nextIndex.put(peer, log.lastIndex() + 1);
-      matchIndex.put(peer, 0L);
-    }
     // Entries of earlier terms are committed only together with one of this term (§5.4.2, §8).
     propose(List.of(new Command.NoOp()));
+    onElected.accept(leader);
   }
 
   /** Appends commands to the leader's log. Clients get their replies when these are applied. */
-  void propose(List<? extends Command> commands) {
-    if (!commands.isEmpty()) {
+  public void propose(List<? extends Command> commands) {
+    if (role instanceof Leader leader && !commands.isEmpty()) {
       append(commands.stream().map(command -> new Entry(currentTerm, command)).toList());
-      commitUpTo(committableIndex(matchIndex));
+      commitUpTo(committableIndex(leader, leader.matchIndexByVoter()));
     }
   }
 
@@ -297,8 +292,8 @@ final class Raft {
    *
    * @param maxBytes limits the size of the entries; 0 builds an empty heartbeat (§5.2)
    */
-  AppendEntries appendEntriesFor(String follower, long maxBytes) {
-    long prevLogIndex = nextIndex.get(follower) - 1;
+  public AppendEntries appendEntriesFor(Progress follower, long maxBytes) {
+    long prevLogIndex = follower.nextIndex() - 1;
     List<Entry> entries = log.entriesFrom(prevLogIndex + 1, maxBytes, Entry::wireBytes);
     return new AppendEntries(
         currentTerm,
@@ -309,20 +304,15 @@ final class Raft {
         Optional.empty());
   }
 
-  void onAppendEntriesResult(String follower, AppendEntriesResult result) {
+  public void onAppendEntriesResult(String follower, AppendEntriesResult result) {
     observeTerm(result.term());
-    if (!isForThisLeader(result)) {
-      return;
-    }
-    if (result.success()) {
-      // The new copy may complete a quorum (§5.3). A delayed result must not undo progress.
-      matchIndex.merge(follower, result.matchIndex(), Math::max);
-      nextIndex.merge(follower, result.matchIndex() + 1, Math::max);
-      commitUpTo(committableIndex(matchIndex));
-    } else {
-      // The logs diverge before nextIndex (§5.3). The paper backs up one entry per round trip;
-      // resuming after the reported match takes a single one.
-      nextIndex.put(follower, result.matchIndex() + 1);
+    boolean isForThisLeader =
+        result.term() == currentTerm && result.matchIndex() <= log.lastIndex();
+    if (role instanceof Leader leader && isForThisLeader) {
+      leader.progress().put(follower, leader.progress().get(follower).after(result));
+      if (result.success()) { // the new copy may complete a majority (§5.3)
+        commitUpTo(committableIndex(leader, leader.matchIndexByVoter()));
+      }
     }
   }
 
@@ -331,71 +321,53 @@ final class Raft {
    * commit only an entry of currentTerm: a rival with a newer last term could still win an election
    * and overwrite an older entry, however many nodes have it (§5.4.2, Figure 8).
    */
-  private long committableIndex(Map<String, Long> match) {
-    Map<String, Long> stored = new HashMap<>(match);
-    stored.put(context.self(), log.lastIndex());
-    long n = quorum.highestStoredIndex(stored);
+  public long committableIndex(Leader leader, Map<String, Long> matchIndexByVoter) {
+    Map<String, Long> stored = new HashMap<>(matchIndexByVoter);
+    stored.put(voters.self(), log.lastIndex());
+    stored.keySet().removeIf(voter -> !voters.countsForLeader(voter, leader.electors()));
+    List<Long> highestFirst = stored.values().stream().sorted().toList().reversed();
+    int majority = context.members().size() / 2 + 1;
+    long n = highestFirst.size() < majority ? 0 : highestFirst.get(majority - 1);
     return n > commitIndex && log.termAt(n) == currentTerm ? n : commitIndex;
   }
 
-  // ------------------------------------------------------------------------------- Extensions
+  // ------------------------------------------------------------------------------- Queries
 
-  /** Evaluates the commit rule as if a follower had already stored the log up to an index. */
-  long commitIndexIf(String follower, long storedIndex) {
-    Map<String, Long> assumed = new HashMap<>(matchIndex);
-    assumed.put(follower, storedIndex);
-    return committableIndex(assumed);
-  }
-
-  /** Stops counting the copies of a follower that has lost its log. */
-  void resetMatchIndex(String follower) {
-    matchIndex.put(follower, 0L);
-  }
-
-  /** Returns whether a result can be the reply to a request that this leader sent in its term. */
-  boolean isForThisLeader(AppendEntriesResult result) {
-    return isLeaderIn(result.term()) && result.matchIndex() <= log.lastIndex();
-  }
-
-  String serverId() {
-    return serverId;
-  }
-
-  Map<String, String> votesGranted() {
-    return votesGranted;
-  }
-
-  long currentTerm() {
+  public long currentTerm() {
     return currentTerm;
   }
 
-  long commitIndex() {
+  public long commitIndex() {
     return commitIndex;
   }
 
-  Role role() {
+  public Role role() {
     return role;
   }
 
-  Optional<String> leaderId() {
-    return leaderId;
+  public Optional<String> leaderId() {
+    return switch (role) {
+      case Follower follower -> follower.leaderId();
+      case Candidate _ -> Optional.empty();
+      case Leader _ -> Optional.of(context.self());
+    };
   }
 
-  boolean isLeader() {
-    return role == Role.LEADER;
+  public boolean isLeader() {
+    return role instanceof Leader;
   }
 
-  boolean isLeaderIn(long term) {
-    return isLeader() && term == currentTerm;
+  public boolean isCandidate() {
+    return role instanceof Candidate;
   }
 
   /** Returns whether a leader was heard from within the minimum election timeout. */
-  boolean hasLiveLeader() {
-    return leaderId.isPresent() && electionTimer.isLeaderContactRecent();
+  public boolean hasLiveLeader() {
+    return leaderId().isPresent() && electionTimer.isLeaderContactRecent();
   }
 
   /** Returns whether the log has entries that a follower is not known to have (§5.3). */
-  boolean hasEntriesFor(String follower) {
-    return log.lastIndex() >= nextIndex.get(follower);
+  public boolean hasEntriesFor(Progress follower) {
+    return log.lastIndex() >= follower.nextIndex();
   }
 }

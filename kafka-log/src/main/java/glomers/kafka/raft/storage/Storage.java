@@ -1,24 +1,29 @@
-package glomers.kafka.raft;
+package glomers.kafka.raft.storage;
 
 import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
 import glomers.core.node.Journal;
+import glomers.kafka.raft.JournalRecord;
 import glomers.kafka.raft.JournalRecord.Checkpoint;
 import glomers.kafka.raft.JournalRecord.ConsumerOffsets;
 import glomers.kafka.raft.JournalRecord.Entries;
 import glomers.kafka.raft.JournalRecord.TermAndVote;
+import glomers.kafka.raft.LegacyRecord;
+import glomers.kafka.raft.diskless.VoterAdmission;
+import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Entry;
+import glomers.kafka.topics.Topics;
 import java.util.List;
 import java.util.Optional;
 
 /** Raft's stable storage, kept in the node's journal. Without {@code --data} it keeps nothing. */
-final class Storage {
+public final class Storage {
 
   /**
    * The paper starts at term 0. Journals of the first release contain entries of term 1, whose
    * leader was not elected, so the first election must be for term 2.
    */
-  static final long INITIAL_TERM = 1;
+  public static final long INITIAL_TERM = 1;
 
   /**
    * A restart holds the entries after the checkpoint in memory, because the journal does not say
@@ -46,23 +51,23 @@ final class Storage {
   private boolean isOutdated;
 
   /** Opens the journal, and replays it into the empty log and state machine. */
-  Storage(
+  public Storage(
       Context context,
       boolean hasDisk,
-      ReplicatedLog<Entry> log,
-      Checkpoints checkpoints,
-      Migration migration) {
+      Topics topics,
+      SegmentedLog segments,
+      VoterAdmission admission) {
     this.context = context;
     this.hasDisk = hasDisk;
-    this.log = log;
-    this.checkpoints = checkpoints;
-    this.migration = migration;
+    log = topics.log();
+    checkpoints = new Checkpoints(topics, segments, admission);
+    migration = new Migration(context, segments);
     log.addListener((offset, entry) -> tailHeapBytes += entry.command().heapBytes());
     journal = context.journal(JournalRecord.class, this::replay);
     migration.finishSnapshot();
     isOutdated = migration.hasConverted();
     appliedAtLastCheck = log.lastApplied();
-    warnIfJournalIsOlderThanArchive();
+    warnIfJournalIsOlderThanArchive(segments.archivedAtStart());
   }
 
   /**
@@ -70,8 +75,7 @@ final class Storage {
    * archive may receive entries that the journal has not synced yet, and that were never
    * acknowledged.
    */
-  private void warnIfJournalIsOlderThanArchive() {
-    long archived = checkpoints.archivedAtStart();
+  private void warnIfJournalIsOlderThanArchive(long archived) {
     if (archived > log.lastIndex()) {
       context.log(
           ("warning: the journal is older than the archive. It has %d entries, and the archive at"
@@ -105,15 +109,15 @@ final class Storage {
     }
   }
 
-  long currentTerm() {
+  public long currentTerm() {
     return termAndVote.currentTerm();
   }
 
-  Optional<String> votedFor() {
+  public Optional<String> votedFor() {
     return termAndVote.votedFor();
   }
 
-  void saveTermAndVote(long currentTerm, Optional<String> votedFor) {
+  public void saveTermAndVote(long currentTerm, Optional<String> votedFor) {
     TermAndVote changed = new TermAndVote(currentTerm, votedFor);
     if (!changed.equals(termAndVote)) {
       termAndVote = changed;
@@ -122,7 +126,7 @@ final class Storage {
   }
 
   /** Stores entries from an index on, in place of any that were stored there before. */
-  void saveEntries(long firstIndex, List<Entry> entries) {
+  public void saveEntries(long firstIndex, List<Entry> entries) {
     journal.append(new Entries(firstIndex, entries));
   }
 
@@ -130,7 +134,7 @@ final class Storage {
    * Replaces the journal with a checkpoint if it has grown enough. A restarted node waits until it
    * has applied entries again; an earlier checkpoint would have to copy all of them.
    */
-  void compactIfNeeded() {
+  public void compactIfNeeded() {
     if (hasDisk && log.lastApplied() > appliedAtLastCheck) {
       appliedAtLastCheck = log.lastApplied();
       if (tailHeapBytes >= MAX_TAIL_HEAP_BYTES || isOutdated) {

@@ -1,4 +1,4 @@
-package glomers.kafka.raft;
+package glomers.kafka.topics;
 
 import glomers.core.message.ErrorCode;
 import glomers.core.message.KafkaVerbs.Request;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * election timeout, so after a slice of time the remaining polls wait until the node has handled
  * its timers and the messages that have arrived.
  */
-final class PollQueue {
+public final class PollQueue {
 
   private static final long SLICE_NANOS = Duration.ofMillis(10).toNanos();
   private static final long MAX_WAITING_BYTES = 8 << 20;
@@ -27,13 +27,13 @@ final class PollQueue {
   private long waitingBytes;
   private long usedNanos;
 
-  PollQueue(Context context, Consumer<Message<Request>> serve) {
+  public PollQueue(Context context, Consumer<Message<Request>> serve) {
     this.context = context;
     this.serve = serve;
   }
 
   /** Serves a poll, at once if the current slice has time left. */
-  void submit(Message<Request> poll) {
+  public void submit(Message<Request> poll) {
     if (usedNanos < SLICE_NANOS) {
       serveNow(poll);
     } else if (waitingBytes < MAX_WAITING_BYTES) {

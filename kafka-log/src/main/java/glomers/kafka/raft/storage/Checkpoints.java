@@ -1,12 +1,14 @@
-package glomers.kafka.raft;
+package glomers.kafka.raft.storage;
 
 import glomers.core.log.CommittedOffsets.Changes;
 import glomers.core.log.ReplicatedLog;
 import glomers.core.message.WireSize;
+import glomers.kafka.raft.JournalRecord;
 import glomers.kafka.raft.JournalRecord.Checkpoint;
 import glomers.kafka.raft.JournalRecord.ConsumerOffsets;
 import glomers.kafka.raft.JournalRecord.Entries;
 import glomers.kafka.raft.JournalRecord.TermAndVote;
+import glomers.kafka.raft.diskless.VoterAdmission;
 import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Entry;
 import glomers.kafka.topics.Topics;
@@ -64,11 +66,6 @@ final class Checkpoints {
     topics.recentRequests().restore(checkpoint.recentRequests(), checkpoint.recentRequestsFrom());
     admission.restore(checkpoint.voters());
     log.startAfter(checkpoint.lastIncludedIndex(), checkpoint.lastIncludedTerm());
-  }
-
-  /** Returns how many entries the archive held at the start, with or without a checkpoint. */
-  long archivedAtStart() {
-    return segments.archivedAtStart();
   }
 
   void restore(ConsumerOffsets chunk) {

@@ -1,12 +1,14 @@
-package glomers.kafka.raft;
+package glomers.kafka.raft.storage;
 
 import glomers.core.message.KafkaVerbs;
 import glomers.core.node.Context;
 import glomers.core.node.RequestId;
+import glomers.kafka.raft.JournalRecord;
 import glomers.kafka.raft.JournalRecord.Checkpoint;
 import glomers.kafka.raft.JournalRecord.ConsumerOffsets;
 import glomers.kafka.raft.JournalRecord.Entries;
 import glomers.kafka.raft.JournalRecord.TermAndVote;
+import glomers.kafka.raft.LegacyRecord;
 import glomers.kafka.raft.LegacyRecord.KeyState;
 import glomers.kafka.raft.LegacyRecord.Snapshot;
 import glomers.kafka.raft.LegacyRecord.SnapshotKey;

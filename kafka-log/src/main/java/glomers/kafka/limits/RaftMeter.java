@@ -1,4 +1,4 @@
-package glomers.kafka.raft;
+package glomers.kafka.limits;
 
 import glomers.core.log.ReplicatedLog;
 import glomers.core.message.ErrorCode;
@@ -6,7 +6,6 @@ import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.message.Message;
 import glomers.core.node.MemoryLimit;
 import glomers.core.node.RequestFailed;
-import glomers.kafka.limits.LogMeter;
 import glomers.kafka.segments.SegmentedLog;
 import glomers.kafka.topics.Clients;
 import glomers.kafka.topics.Entry;
@@ -14,17 +13,17 @@ import glomers.kafka.topics.Topics;
 import java.util.OptionalLong;
 
 /**
- * Measures a {@link RaftNode} for its {@link MemoryLimit}: the entries, the committed offsets, and
- * the writes that clients are waiting for.
+ * Measures {@code raft} for its {@link MemoryLimit}: the entries, the committed offsets, and the
+ * writes that clients are waiting for.
  */
-final class RaftMeter implements MemoryLimit.Meter<Request>, ReplicatedLog.Listener<Entry> {
+public final class RaftMeter implements MemoryLimit.Meter<Request>, ReplicatedLog.Listener<Entry> {
 
   private final Topics topics;
   private final Clients clients;
   private final SegmentedLog segments;
   private long unappliedBytes;
 
-  RaftMeter(Topics topics, Clients clients, SegmentedLog segments) {
+  public RaftMeter(Topics topics, Clients clients, SegmentedLog segments) {
     this.topics = topics;
     this.clients = clients;
     this.segments = segments;
