@@ -84,7 +84,10 @@ final class BrokenLogTest {
   @Test
   void a_leader_that_does_not_step_down_in_a_newer_term_is_detected() {
     CALM.areValid(BrokenRule.KEEPS_LEADING.program());
-    FIVE_PARTITIONED.show(Seeds.ENDED_ITSELF, BrokenRule.KEEPS_LEADING.program());
+    // The quorum check usually deposes the old leader first, so this takes many partitions.
+    FIVE_PARTITIONED
+        .with(new Load(5, 120, 10, 10))
+        .show(Seeds.ENDED_ITSELF, BrokenRule.KEEPS_LEADING.program());
   }
 
   @Test

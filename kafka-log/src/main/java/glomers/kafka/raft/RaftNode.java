@@ -124,6 +124,7 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
 
   private void onAppendEntries(String leader, AppendEntries request) {
     AppendEntriesResult result = raft.onAppendEntries(leader, request);
+    // The leader may have announced that this voter's copy completes a quorum.
     request
         .earlyCommit()
         .filter(early -> result.success() && early.voter().equals(admission.self()))
