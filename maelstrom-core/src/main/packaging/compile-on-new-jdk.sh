@@ -4,7 +4,6 @@
 #
 # The profile older-java passes the first Maven's request in variables whose names start with BUILD_. Lists have the
 # form [a, b].
-set -f
 
 case ${BUILD_GOALS:?} in
   *clean*)
@@ -16,6 +15,7 @@ esac
 # shellcheck source=/dev/null
 . "${0%/*}/find-jdk.sh"
 find_jdk javac || exit
+set -f # the lists below are split into words, which are not file patterns
 
 items() {
   echo "${1#*\[}" | tr '],' '  '
@@ -52,4 +52,5 @@ phase=test-compile
 
 echo "Maven runs on an older Java, so a second Maven compiles all modules with ${jdk:?}."
 JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
-  exec "${BUILD_MAVEN_HOME:?}/bin/mvn" "$@" "$phase"
+  "${BUILD_MAVEN_HOME:?}/bin/mvn" "$@" "$phase" ||
+  echo "The second Maven failed. The first continues, and compiles each remaining module separately."

@@ -2,7 +2,10 @@ package glomers.broadcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.Runs;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.Repetition;
+import glomers.bench.run.RunObserver;
+import glomers.bench.runner.SeedOutcome;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions.NemesisTiming;
@@ -36,7 +39,8 @@ class GossipRestartTest {
   }
 
   private static boolean fails(Configuration sampled, ProgramSource program) {
-    return !Runs.outcome(sampled.toTest(program)).findings().isEmpty();
+    SeedRun run = SeedRun.of(sampled.toTest(program), Repetition.NEVER, SeedRun.Detail.BRIEF, RunObserver.NONE);
+    return !SeedOutcome.of(run).findings().isEmpty();
   }
 
   @Test

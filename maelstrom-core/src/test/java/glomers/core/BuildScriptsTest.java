@@ -19,19 +19,19 @@ class BuildScriptsTest {
     return Files.writeString(root.resolve(name), text);
   }
 
-  private String run(String script, Map<String, String> environment, int status) throws Exception {
+  private String run(String script, Map<String, String> environment) throws Exception {
     var builder =
         new ProcessBuilder("sh", Path.of("src/main/packaging", script).toAbsolutePath().toString());
     builder.environment().putAll(environment);
     Process process = builder.directory(root.toFile()).redirectErrorStream(true).start();
     String output = process.inputReader().readAllAsString();
-    assertThat(process.waitFor()).as(output).isEqualTo(status);
+    assertThat(process.waitFor()).as(output).isZero();
     return output;
   }
 
   private boolean keepsOutput() throws Exception {
     Path copy = write("maelstrom-bench/target/classes/old.txt", "");
-    run("remove-stale-output.sh", Map.of(), 0);
+    run("remove-stale-output.sh", Map.of());
     return Files.exists(copy);
   }
 
@@ -55,7 +55,7 @@ class BuildScriptsTest {
   }
 
   @Test
-  void the_second_maven_gets_the_options_of_the_first_and_its_failure_counts() throws Exception {
+  void the_second_maven_gets_the_options_of_the_first_and_its_failure_is_reported() throws Exception {
     Path maven = write("bin/mvn", "#!/bin/sh\nprintf '<%s>' \"$@\"\nexit 7\n");
     assertThat(maven.toFile().setExecutable(true)).isTrue();
     Path settings = write("my settings.xml", "");
@@ -73,7 +73,8 @@ class BuildScriptsTest {
             Map.entry("BUILD_EXCLUDED_PROJECTS", "projects=[]"),
             Map.entry("MAVEN_CMD_LINE_ARGS", "-o test -Dhttps.proxyPort=8080"));
 
-    assertThat(run("compile-on-new-jdk.sh", environment, 7))
+    assertThat(run("compile-on-new-jdk.sh", environment))
+.contains("The second Maven failed")
         .contains(
             "<--offline>", "<--settings><" + settings + ">", "<-Dmaven.repo.local=my repository>")
         .contains("<mirror>", "<thorough>", "<!site>", "<-Dhttps.proxyPort=8080>")
