@@ -51,6 +51,7 @@ phase=test-compile
 [ "$BUILD_GOALS" != 'goals=[compile]' ] || phase=compile
 
 echo "Maven runs on an older Java, so a second Maven compiles all modules with ${jdk:?}."
-JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
+# A large young generation lets the syntax trees of a module die before they are copied.
+JAVA_HOME=$jdk MAVEN_OPTS="-Xmn512m --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
   "${BUILD_MAVEN_HOME:?}/bin/mvn" "$@" "$phase" ||
   echo "The second Maven failed. The first continues, and compiles each remaining module separately."
