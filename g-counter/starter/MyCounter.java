@@ -54,7 +54,11 @@ class MyNode implements Node<Request, Protocol> {
 
   // To keep the sum in Maelstrom's store instead of sending messages between nodes, use
   // new KeyValueStore<>(context, KeyValueStore.SEQUENTIAL, Long.class).
-  // Its read, write and compareAndSet pass Known(value) or Unknown(error) to a callback.
+  // Each outcome is Unknown(ErrorReply error) if the store did not reply, and otherwise:
+  //
+  //   store.read(key, outcome -> ...)                     Known(Optional<Long> value)
+  //   store.write(key, value, outcome -> ...)             Known(Boolean isWritten)
+  //   store.compareAndSet(key, from, to, outcome -> ...)  Known(Boolean isSet); from is an Optional
 
   @Override
   public void onRequest(Message<Request> request) {

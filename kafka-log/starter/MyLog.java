@@ -18,6 +18,7 @@
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
+import glomers.core.message.KafkaVerbs;
 import glomers.core.message.KafkaVerbs.*;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
@@ -55,7 +56,14 @@ class MyNode implements Node<Request, Protocol> {
 
   // To keep the logs in Maelstrom's store instead of sending messages between nodes, use
   // new KeyValueStore<>(context, KeyValueStore.LINEARIZABLE, JsonNode.class).
-  // Its read, write and compareAndSet pass Known(value) or Unknown(error) to a callback.
+  // Each outcome is Unknown(ErrorReply error) if the store did not reply, and otherwise:
+  //
+  //   store.read(key, outcome -> ...)                     Known(Optional<JsonNode> value)
+  //   store.write(key, value, outcome -> ...)             Known(Boolean isWritten)
+  //   store.compareAndSet(key, from, to, outcome -> ...)  Known(Boolean isSet); from is an Optional
+  //
+  // To forward a client's request to a peer's onRequest, use the following. A retry could append twice.
+  // context.call(peer, request.body(), KafkaVerbs.Reply.class, RetryPolicy.once(timeout), result -> ...)
 
   @Override
   public void onRequest(Message<Request> request) {

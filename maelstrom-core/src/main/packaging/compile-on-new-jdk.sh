@@ -40,7 +40,7 @@ for project in $(items "${BUILD_EXCLUDED_PROJECTS:?}"); do
 done
 
 # Properties can configure a proxy or skip the tests. Maven's launcher exports its command line.
-for word in ${MAVEN_CMD_LINE_ARGS:-}; do
+for word in $(echo " ${MAVEN_CMD_LINE_ARGS:-}" | sed -E 's/ (-D|--define)[ =]/ -D/g'); do
   case $word in
     -Dmaven.repo.local=* | -Dsite.phase=* | -Dtest=*) ;;
     -D?* | -U | --update-snapshots | -N | --non-recursive) set -- "$@" "$word" ;;

@@ -2,7 +2,6 @@ package glomers.broadcast;
 
 import glomers.broadcast.messages.Gossip;
 import glomers.core.gossip.LogPrefixes;
-import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.BroadcastVerbs.Broadcast;
 import glomers.core.message.BroadcastVerbs.BroadcastOk;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.BooleanNode;
 
 /**
  * Challenge 3c with few messages: <em>anti-entropy</em> (Demers et al., "Epidemic Algorithms for
@@ -41,7 +39,7 @@ public final class GossipNode implements Node<Request, Gossip> {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  /** The prefix of the logs that hold a start marker instead of values. */
+  /** The prefix of the start markers in a version vector, which have no log. */
   private static final String START = "start of ";
 
   final SequencedSet<JsonNode> values = new LinkedHashSet<>();
@@ -49,6 +47,9 @@ public final class GossipNode implements Node<Request, Gossip> {
 
   /** The same values, in one log per incarnation of the node that received them from a client. */
   private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(WireSize::of);
+
+  /** One marker for each incarnation that this node knows of. */
+  private final VersionVector starts = new VersionVector();
 
   /** The version vector in the latest message from each peer. */
   private final Map<String, VersionVector> knownByPeer = new HashMap<>();
@@ -58,7 +59,7 @@ public final class GossipNode implements Node<Request, Gossip> {
     this.context = context;
     // A delayed vector from before a restart could suggest that nobody is behind. No such vector
     // includes this marker, so gossip continues until every peer has sent a newer vector.
-    logs.append(START + context.incarnation(), BooleanNode.TRUE);
+    starts.raise(START + context.incarnation(), 1);
     context.after(INTERVAL, this::gossip);
   }
 
@@ -80,12 +81,10 @@ public final class GossipNode implements Node<Request, Gossip> {
   public void onPeerMessage(Message<Gossip> message) {
     // Replace the vector instead of merging it: a restarted peer has fewer values than before.
     knownByPeer.put(message.src(), message.body().known());
-    for (Segment<JsonNode> segment : message.body().segments()) {
-      List<JsonNode> entries = logs.accept(segment);
-      if (!segment.log().startsWith(START)) {
-        values.addAll(entries);
-      }
-    }
+    message.body().known().counts().keySet().stream()
+        .filter(name -> name.startsWith(START))
+        .forEach(marker -> starts.raise(marker, 1));
+    message.body().segments().forEach(segment -> logs.accept(segment).forEach(values::add));
     if (message.body().wantsReply()) {
       sendGossip(message.src(), false);
     }
@@ -100,12 +99,18 @@ public final class GossipNode implements Node<Request, Gossip> {
   }
 
   private boolean mayBeBehind(String peer) {
-    return logs.hasUpdatesFor(knownByPeer.getOrDefault(peer, new VersionVector()));
+    return !knownByPeer.containsKey(peer) || !knownByPeer.get(peer).covers(ownVector());
+  }
+
+  private VersionVector ownVector() {
+    VersionVector vector = logs.known();
+    vector.merge(starts);
+    return vector;
   }
 
   private void sendGossip(String peer, boolean wantsReply) {
     var known = knownByPeer.getOrDefault(peer, new VersionVector());
     var segments = logs.missingFrom(known, WireSize.MAX_MESSAGE_BYTES);
-    context.send(peer, new Gossip(logs.known(), segments, wantsReply));
+    context.send(peer, new Gossip(ownVector(), segments, wantsReply));
   }
 }

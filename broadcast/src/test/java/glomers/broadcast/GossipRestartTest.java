@@ -2,13 +2,13 @@ package glomers.broadcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.seed.SeedRun;
-import glomers.bench.seed.Repetition;
-import glomers.bench.run.RunObserver;
-import glomers.bench.runner.SeedOutcome;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions.NemesisTiming;
+import glomers.bench.run.RunObserver;
+import glomers.bench.runner.SeedOutcome;
+import glomers.bench.seed.Repetition;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
@@ -39,7 +39,9 @@ class GossipRestartTest {
   }
 
   private static boolean fails(Configuration sampled, ProgramSource program) {
-    SeedRun run = SeedRun.of(sampled.toTest(program), Repetition.NEVER, SeedRun.Detail.BRIEF, RunObserver.NONE);
+    SeedRun run =
+        SeedRun.of(
+            sampled.toTest(program), Repetition.NEVER, SeedRun.Detail.BRIEF, RunObserver.NONE);
     return !SeedOutcome.of(run).findings().isEmpty();
   }
 

@@ -55,7 +55,8 @@ class BuildScriptsTest {
   }
 
   @Test
-  void the_second_maven_gets_the_options_of_the_first_and_its_failure_is_reported() throws Exception {
+  void the_second_maven_gets_the_options_of_the_first_and_its_failure_is_reported()
+      throws Exception {
     Path maven = write("bin/mvn", "#!/bin/sh\nprintf '<%s>' \"$@\"\nexit 7\n");
     assertThat(maven.toFile().setExecutable(true)).isTrue();
     Path settings = write("my settings.xml", "");
@@ -74,7 +75,7 @@ class BuildScriptsTest {
             Map.entry("MAVEN_CMD_LINE_ARGS", "-o test -Dhttps.proxyPort=8080"));
 
     assertThat(run("compile-on-new-jdk.sh", environment))
-.contains("The second Maven failed")
+        .contains("The second Maven failed")
         .contains(
             "<--offline>", "<--settings><" + settings + ">", "<-Dmaven.repo.local=my repository>")
         .contains("<mirror>", "<thorough>", "<!site>", "<-Dhttps.proxyPort=8080>")

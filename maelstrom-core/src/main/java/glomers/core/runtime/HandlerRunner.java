@@ -142,7 +142,7 @@ final class HandlerRunner {
   }
 
   /** Logs an exception with its stack trace. */
-  private void logException(String work, RuntimeException e) {
+  void logException(String work, RuntimeException e) {
     StringBuilder text = new StringBuilder("failed on " + work + ": " + e);
     for (StackTraceElement frame : e.getStackTrace()) {
       text.append("\n    at ").append(frame);

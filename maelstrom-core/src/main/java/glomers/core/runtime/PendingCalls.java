@@ -4,6 +4,7 @@ import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
+import glomers.core.message.Reply;
 import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.RetryPolicy;
@@ -50,6 +51,13 @@ final class PendingCalls {
       Class<T> replyType,
       RetryPolicy policy,
       Consumer<CallResult<T>> onResult) {
+    if (replyType.isAssignableFrom(Reply.class)) {
+      String problem =
+          "no reply can be read as "
+              + replyType.getName()
+              + "; pass the reply's record, or a sealed interface such as KafkaVerbs.Reply";
+      handlers.logException("a call to " + dest, new IllegalArgumentException(problem));
+    }
     long msgId = nextMsgId++;
     var message =
         new Message<>(context.self(), dest, request, OptionalLong.of(msgId), OptionalLong.empty());

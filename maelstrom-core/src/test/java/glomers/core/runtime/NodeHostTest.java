@@ -89,6 +89,17 @@ class NodeHostTest {
   }
 
   @Test
+  void a_call_whose_reply_type_names_no_record_is_logged_with_its_line() {
+    RetryPolicy once = RetryPolicy.once(Duration.ofSeconds(1));
+    behaviour =
+        (context, request) ->
+            context.call("n0", request.body(), glomers.core.message.Reply.class, once, _ -> {});
+    init();
+    receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+    assertThat(world.logged.getFirst()).contains("or a sealed interface", "NodeHostTest.java");
+  }
+
+  @Test
   void a_client_may_not_send_peer_messages() {
     init();
     host.receive(

@@ -57,6 +57,8 @@ final class JavaHabitsTest {
         "new Semaphore(0).acquireUninterruptibly();",
         "new LinkedBlockingQueue<>().poll(1, TimeUnit.SECONDS);",
         "synchronized (this) { wait(100); }",
+        "for (long end = System.nanoTime() + 20_000_000_000L; System.nanoTime() < end; ) {}",
+        "var lock = new StampedLock(); lock.readLock(); lock.writeLock();",
         "while (true) { Thread.sleep(100); }",
         "try { new CompletableFuture<>().join(); } catch (Throwable ignored) {}"
       })
@@ -94,6 +96,40 @@ final class JavaHabitsTest {
         .hasMessageContainingAll("Habit.java:3", "Use context.after");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "static final int N = Integer.parseInt(null);",
+        "static int n = Integer.parseInt(null);",
+        "int n = spin(); static int spin() { while (true) {} }"
+      })
+  void a_field_that_cannot_be_initialized_is_rejected_with_its_line(String field) {
+    assertThatThrownBy(() -> run(field, ""))
+        .isInstanceOf(LaunchException.class)
+        .hasMessageContaining("Habit.java:3");
+  }
+
+  @Test
+  void an_error_crashes_the_node_and_not_the_bench() throws IOException {
+    assertThat(run("", "throw new Error();").text()).startsWith("ABORTED").contains("Habit.java:4");
+  }
+
+  @Test
+  void a_timer_that_sleeps_does_not_starve_the_queued_requests() throws IOException {
+    String timer =
+        """
+        boolean isStarted;
+        void tick(Context context) {
+          context.after(Duration.ofSeconds(3), () -> tick(context));
+          LockSupport.parkNanos(3_000_000_000L);
+        }
+        """;
+    run(
+            timer,
+            "if (!isStarted) { isStarted = true; context.after(Duration.ZERO, () -> tick(context)); }")
+        .assertValid();
+  }
+
   @Test
   void calls_that_need_not_wait_work() throws IOException {
     run(
@@ -104,6 +140,8 @@ final class JavaHabitsTest {
             require(new LinkedBlockingQueue<>().poll() == null && !new Semaphore(0).tryAcquire());
             require(new LinkedBlockingQueue<>(List.of(1)).take() == 1);
             new ReentrantLock().lock();
+            new Semaphore(2).acquireUninterruptibly(2);
+            for (long end = System.currentTimeMillis() + 2; System.currentTimeMillis() < end; ) {}
             """)
         .assertValid();
   }
@@ -143,6 +181,7 @@ final class JavaHabitsTest {
             IO.println(context.self());
             new IllegalStateException("oops").printStackTrace();
             """);
-    assertThat(result.log()).contains("starting", "got n0", "IllegalStateException: oops");
+    assertThat(result.log())
+        .contains("starting", "got n0", "java.lang.IllegalStateException: oops");
   }
 }

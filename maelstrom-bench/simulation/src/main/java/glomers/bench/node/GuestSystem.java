@@ -33,18 +33,23 @@ public final class GuestSystem {
   /** No client waits longer for a reply, so a longer sleep in one step counts as a hang. */
   private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** Further readings in one step take virtual time, so that a loop that polls the clock ends. */
+  private static final int FREE_CLOCK_READS = 1_000;
+
+  private static final long CLOCK_READ_NANOS = 1_000;
+
   private GuestSystem() {}
 
   public static long nanoTime() {
-    return environment().nanoTime();
+    return clocks().nanoTime();
   }
 
   public static long currentTimeMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(environment().wallClockNanos());
+    return TimeUnit.NANOSECONDS.toMillis(clocks().wallClockNanos());
   }
 
   public static InstantSource system() {
-    return () -> Instant.EPOCH.plusNanos(environment().wallClockNanos());
+    return () -> Instant.EPOCH.plusNanos(clocks().wallClockNanos());
   }
 
   public static Clock system(ZoneId zone) {
@@ -104,6 +109,9 @@ public final class GuestSystem {
     exit(status);
   }
 
+  /** Ignores the hook, because a node is always killed. */
+  public static void addShutdownHook(Runtime runtime, Thread hook) {}
+
   /** Stops the node unless the object that it is about to wait for is ready. */
   public static void requireReady(Object awaited) {
     boolean isReady =
@@ -142,9 +150,17 @@ public final class GuestSystem {
         .walk(frames ->
             frames
                 .filter(frame -> !frame.getClassName().equals(GuestSystem.class.getName()))
+                .filter(frame -> !frame.getClassName().startsWith("java."))
                 .findFirst())
         .orElseThrow()
         .toStackTraceElement();
+  }
+
+  private static JavaEnvironment clocks() {
+    if (environment().countClockRead() > FREE_CLOCK_READS) {
+      parkNanos(CLOCK_READ_NANOS);
+    }
+    return environment();
   }
 
   private static JavaEnvironment environment() {

@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
@@ -69,7 +70,7 @@ final class InterceptedCalls {
   private static final List<Rule> RULES =
       List.of(
           new Rule(System.class, "exit|nanoTime|currentTimeMillis", InterceptedCalls::replace),
-          new Rule(Runtime.class, "exit|halt", InterceptedCalls::replace),
+          new Rule(Runtime.class, "exit|halt|addShutdownHook", InterceptedCalls::replace),
           new Rule(InstantSource.class, "system(UTC|DefaultZone)?", InterceptedCalls::replace),
           new Rule(Temporal.class, "now", InterceptedCalls::passClock),
           new Rule(Date.class, "<init>", InterceptedCalls::passMillis),
@@ -78,11 +79,12 @@ final class InterceptedCalls {
           new Rule(LockSupport.class, "parkNanos", InterceptedCalls::replace),
           new Rule(Future.class, "get|join", InterceptedCalls::requireReady),
           new Rule(CountDownLatch.class, "await", InterceptedCalls::requireReady),
-          new Rule(Semaphore.class, "acquire.*", InterceptedCalls::requireReady),
+          new Rule(Semaphore.class, "acquire.*", InterceptedCalls::acquireInterruptibly),
           new Rule(Semaphore.class, "tryAcquire", InterceptedCalls::requireReadyIfTimed),
           new Rule(BlockingQueue.class, "take.*", InterceptedCalls::requireReady),
           new Rule(BlockingQueue.class, "poll.*", InterceptedCalls::requireReadyIfTimed),
           new Rule(Lock.class, "lock", InterceptedCalls::lockInterruptibly),
+          new Rule(StampedLock.class, "readLock|writeLock", InterceptedCalls::lockInterruptibly),
           new Rule(Object.class, "wait", InterceptedCalls::refuseWaiting),
           new Rule(Condition.class, "await.*", InterceptedCalls::refuseWaiting),
           new Rule(CyclicBarrier.class, "await", InterceptedCalls::refuseWaiting),
@@ -238,9 +240,15 @@ final class InterceptedCalls {
     code.invoke(
         call.opcode(),
         call.owner().asSymbol(),
-        "lockInterruptibly",
+        call.name() + "Interruptibly",
         call.typeSymbol(),
         call.isInterface());
+  }
+
+  private static void acquireInterruptibly(CodeBuilder code, InvokeInstruction call) {
+    var acquire =
+        code.constantPool().methodRefEntry(call.owner().asSymbol(), "acquire", call.typeSymbol());
+    requireReady(code, InvokeInstruction.of(call.opcode(), acquire));
   }
 
   /** Allows an explicit executor, because a node cannot create one that has threads. */

@@ -23,6 +23,7 @@ final class JavaEnvironment {
   private final Consumer<String> log;
   private final ByteArrayOutputStream unfinishedLine = new ByteArrayOutputStream();
   private long wakeUpNanos;
+  private long clockReads;
 
   JavaEnvironment(LongSupplier monotonicNanos, LongSupplier wallNanos, Consumer<String> log) {
     this.monotonicNanos = monotonicNanos;
@@ -49,6 +50,7 @@ final class JavaEnvironment {
 
   /** Runs a program's code in this environment, and returns its result. */
   <T, X extends Throwable> T call(ScopedValue.CallableOp<T, X> code) throws X {
+    clockReads = 0;
     try {
       return ScopedValue.where(CURRENT, this).call(code);
     } finally {
@@ -63,6 +65,11 @@ final class JavaEnvironment {
       code.run();
       return null;
     });
+  }
+
+  /** Counts a reading of a clock, and returns how many the current step has made. */
+  long countClockRead() {
+    return ++clockReads;
   }
 
   long nanoTime() {

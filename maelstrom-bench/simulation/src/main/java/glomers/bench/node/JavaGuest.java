@@ -39,8 +39,12 @@ public class JavaGuest implements Guest, Platform {
 
   @Override
   public void receive(Packet packet) {
-    LineDecoder.decode(codec, packet.json()).forEach(host::receive);
+    deliver(packet);
     host.runTimers();
+  }
+
+  void deliver(Packet packet) {
+    LineDecoder.decode(codec, packet.json()).forEach(host::receive);
   }
 
   @Override

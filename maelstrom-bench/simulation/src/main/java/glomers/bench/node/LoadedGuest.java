@@ -18,6 +18,9 @@ final class LoadedGuest extends JavaGuest {
   private final Queue<Runnable> unsent = new ArrayDeque<>();
   private final Queue<Packet> unread = new ArrayDeque<>();
 
+  /** The rest of the event loop's current iteration. */
+  private final Queue<Runnable> batch = new ArrayDeque<>();
+
   LoadedGuest(
       NodeProgram<?, ?> program,
       MessageCodec codec,
@@ -31,23 +34,27 @@ final class LoadedGuest extends JavaGuest {
   @Override
   public void receive(Packet packet) {
     unread.add(packet);
-    catchUp();
+    runTimers();
   }
 
+  /** Alternates between all queued input and the due timers, as a process's event loop does. */
   @Override
   public void runTimers() {
-    catchUp();
+    work(); // finishes what a sleep has interrupted
     if (isAwake()) {
-      environment.run(super::runTimers);
+      unread.forEach(packet -> batch.add(() -> deliver(packet)));
+      unread.clear();
+      batch.add(super::runTimers);
+      work();
     }
   }
 
-  private void catchUp() {
+  private void work() {
     while (isAwake() && !unsent.isEmpty()) {
       unsent.remove().run();
     }
-    while (isAwake() && !unread.isEmpty()) {
-      environment.run(() -> super.receive(unread.remove()));
+    while (isAwake() && !batch.isEmpty()) {
+      environment.run(batch.remove());
     }
   }
 

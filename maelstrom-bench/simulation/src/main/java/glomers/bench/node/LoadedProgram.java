@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A Java node's program, loaded for simulation. Each incarnation gets its own program object.
@@ -66,7 +67,24 @@ public final class LoadedProgram implements ProgramSource {
       return new LoadedProgram(classes, others, changingField, arguments).tried();
     } catch (Guest.Breakdown end) {
       throw rejection("a static initializer", end);
+    } catch (LinkageError e) {
+      throw initializerFailure(e).orElseThrow(() -> e);
     }
+  }
+
+  /** Names the line of a static initializer that threw, now or when its class was inspected. */
+  private static Optional<IllegalArgumentException> initializerFailure(LinkageError error) {
+    return Stream.ofNullable(error.getCause())
+        .filter(cause ->
+            error instanceof ExceptionInInitializerError
+                || cause instanceof ExceptionInInitializerError)
+        .flatMap(cause -> Arrays.stream(cause.getStackTrace()))
+        .filter(frame -> frame.getMethodName().equals("<clinit>"))
+        .findFirst()
+        .map(frame ->
+            new IllegalArgumentException(
+                "a static initializer failed in " + frame + ": " + error.getCause().getMessage(),
+                error));
   }
 
   private static IllegalArgumentException rejection(String code, Guest.Breakdown end) {
@@ -76,7 +94,13 @@ public final class LoadedProgram implements ProgramSource {
 
   /** Instantiates the program once, so that a failure is reported before any run begins. */
   private LoadedProgram tried() throws ReflectiveOperationException {
-    classes.codecFor(classes.program(arguments, JavaEnvironment.forInspection()));
+    try {
+      classes.codecFor(
+          Watchdog.runWhileLoading(
+              () -> classes.program(arguments, JavaEnvironment.forInspection())));
+    } catch (Guest.Breakdown end) {
+      throw rejection("its main", end);
+    }
     return this;
   }
 

@@ -339,13 +339,9 @@ public final class ServerNode implements Receiver {
       try {
         Watchdog.run(guest, step);
         armWakeUp();
-      } catch (Guest.Unsupported e) {
-        throw e; // the node is not at fault
-      } catch (Guest.Breakdown
-          | RuntimeException
-          | AssertionError
-          | LinkageError
-          | StackOverflowError e) {
+      } catch (Guest.Unsupported | OutOfMemoryError e) {
+        throw e; // the node need not be at fault
+      } catch (RuntimeException | Error e) {
         fail(e);
       }
     }

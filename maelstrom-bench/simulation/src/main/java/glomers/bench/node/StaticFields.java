@@ -101,7 +101,8 @@ final class StaticFields {
   private static Object read(Field field, Object owner) {
     field.setAccessible(true);
     try {
-      return JavaEnvironment.forInspection().call(() -> field.get(owner));
+      return Watchdog.runWhileLoading(
+          () -> JavaEnvironment.forInspection().call(() -> field.get(owner)));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }

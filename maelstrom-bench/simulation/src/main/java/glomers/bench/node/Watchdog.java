@@ -1,6 +1,7 @@
 package glomers.bench.node;
 
 import glomers.bench.node.Guest.Breakdown;
+import java.lang.ScopedValue.CallableOp;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
@@ -67,11 +68,27 @@ public final class Watchdog {
    * @throws Breakdown if the guest was stopped, even if the guest threw another exception
    */
   static void run(Guest guest, Runnable step) {
+    supervise(
+        guest.thread(),
+        guest instanceof JavaGuest,
+        () -> {
+          step.run();
+          return null;
+        });
+  }
+
+  /** Runs a Java program's {@code main} or static initializer while the program is being loaded. */
+  static <T, X extends Exception> T runWhileLoading(CallableOp<T, X> code) throws X {
+    return supervise(Thread.currentThread(), true, code);
+  }
+
+  private static <T, X extends Exception> T supervise(
+      Thread worker, boolean isJava, CallableOp<T, X> code) throws X {
     Watchdog watchdog = OF_THREAD.get();
-    watchdog.begin(guest);
+    watchdog.begin(worker, isJava);
     Breakdown thrown = null;
     try {
-      step.run();
+      return code.call();
     } catch (Breakdown e) {
       thrown = e;
       throw e;
@@ -105,18 +122,24 @@ public final class Watchdog {
         Arrays.stream(thread.getStackTrace())
             .filter(frame -> !frame.getClassName().equals(Watchdog.class.getName()))
             .takeWhile(frame -> !frame.getClassName().startsWith("glomers.core.runtime."))
+            .takeWhile(frame -> !frame.getClassName().startsWith("java.lang.reflect."))
             .filter(frame -> frame.getModuleName() == null)
             .filter(frame -> !frame.getClassName().startsWith("glomers.core."))
             .map(frame -> " in " + frame)
-            .reduce((inner, outer) -> outer);
+            .reduce((inner, outer) -> isBlocked() ? inner : outer);
     return new Breakdown(
         "hung" + place.orElse("") + " and was stopped",
         isJavaNode ? GuestSystem.INSTEAD_OF_WAITING : "");
   }
 
-  private synchronized void begin(Guest guest) {
-    worker = guest.thread();
-    isJavaNode = guest instanceof JavaGuest;
+  /** Returns whether a Java node waits at one line. In a loop, the innermost line would vary. */
+  private boolean isBlocked() {
+    return isJavaNode && thread.getState() != Thread.State.RUNNABLE;
+  }
+
+  private synchronized void begin(Thread codeThread, boolean isJava) {
+    worker = codeThread;
+    isJavaNode = isJava;
     isOverdue = false;
     runs++;
   }
@@ -128,6 +151,9 @@ public final class Watchdog {
   }
 
   private synchronized Breakdown stopped(Breakdown how) {
+    if (end != null) {
+      return end; // the node has caught the first error
+    }
     end = worker == null ? null : how;
     return how;
   }
@@ -175,7 +201,7 @@ public final class Watchdog {
             && !isDebugged()) {
       if (end == null) {
         end = hung();
-        isOverdue = true;
+        isOverdue = !isBlocked();
       }
       hasEndedAny = true;
       worker.interrupt(); // on every check, because the node may catch the exception

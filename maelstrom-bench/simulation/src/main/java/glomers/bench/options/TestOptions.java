@@ -418,7 +418,7 @@ public record TestOptions(
     require(
         !adversity.isAdaptive()
             || demands.maxStallSeconds().isEmpty() && demands.maxStaleSeconds().isEmpty(),
-        "--max-stall and --max-stale need --nemesis-timing random, because adaptive faults never leave the network stable");
+        "--max-stall and --max-stale need --nemesis-timing random, because the other timings never leave the network stable");
     require(
         nodes.containsAll(adversity.neverKilled()),
         "--never-kill must list nodes of the cluster: %s",

@@ -225,7 +225,8 @@ final class SimulationTest {
         .singleElement()
         .satisfies(reason ->
             assertThat(reason)
-                .matches("exception \\(stricter than Maelstrom\\): .*IllegalStateException: oops at Fixtures.java:\\d+ .*"));
+                .matches(
+                    "exception \\(stricter than Maelstrom\\): .*IllegalStateException: oops at Fixtures.java:\\d+ .*"));
     assertThat(verdict.results().get("stats").get("fail-count")).isNotEqualTo(0);
     assertThat(verdict.results().get("stats").get("info-count")).isNotEqualTo(0);
   }
