@@ -15,11 +15,6 @@ import java.util.TreeSet;
  */
 record Acknowledgement(VersionVector known, Set<String> incarnations, boolean isCurrent) {
 
-  /** Returns a guess about a peer that has sent no message yet. */
-  static Acknowledgement assumed(VersionVector known, String ownIncarnation) {
-    return new Acknowledgement(known, Set.of(ownIncarnation), false);
-  }
-
   Acknowledgement after(Gossip gossip) {
     Set<String> seen = new TreeSet<>(incarnations);
     seen.addAll(gossip.incarnations());

@@ -3,9 +3,9 @@ package glomers.broadcast.hub;
 /**
  * Decides whether a leaf suspects that the hub has crashed or is unreachable.
  *
- * <p>The timeout measures lack of progress, not latency: it restarts whenever the hub acknowledges
- * another of this leaf's values. A message with a long round trip shows that the hub is slow rather
- * than gone, and suspends the suspicion.
+ * <p>The timeout runs only while an acknowledgement is outstanding. It restarts whenever the hub
+ * acknowledges another of this leaf's values. A message with a long round trip shows that the hub
+ * is slow rather than gone, and suspends the suspicion.
  */
 final class FailureDetector {
 
@@ -41,12 +41,12 @@ final class FailureDetector {
   /** Reevaluates the suspicion. The leaf calls this on every tick. */
   void update() {
     long previouslyAcknowledged = acknowledged;
-    acknowledged = hub.known().get(incarnation);
+    acknowledged = hub.acknowledged().known().get(incarnation);
     if (!isWaiting || acknowledged > previouslyAcknowledged) {
       waitingSince = timing.now();
     }
-    isWaiting = !hub.hasAcknowledgedAll();
-    long timeoutMillis = timing.suspicionMillis() + hub.transmissionMillis();
+    isWaiting = hub.isMissingValues() || !hub.acknowledged().isCurrent();
+    long timeoutMillis = timing.suspicionMillis() + hub.lastUpdate().transmissionMillis();
     suspectsHub = isWaiting && timing.hasElapsed(timeoutMillis, waitingSince) && !isHubSlow();
   }
 

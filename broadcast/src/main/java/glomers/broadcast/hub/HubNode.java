@@ -19,22 +19,22 @@ import tools.jackson.databind.JsonNode;
  * Challenge 3 beyond the course: the star topology of {@link glomers.broadcast.StarNode}, with
  * batching in both directions and a failure detector.
  *
- * <p>The algorithm is in {@link Hub} and {@link Leaf}. They decide when to send, {@link Peer}
- * decides what a message carries, and {@link Replica} stores the values.
+ * <p>{@link Hub} and {@link Leaf} start the exchanges, and their base class {@link Role} sends the
+ * messages and replies. A {@link Peer} tracks each link, and {@link Replica} stores the values.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of all nodes but one.
  *
  * <p>Despite these faults, a value reaches every node once the network has healed, unless its node
- * had no disk and crashed before replicating it. During a partition, a value reaches every node on
- * its side.
+ * had no disk and crashed before replicating it. A value that is broadcast during a partition
+ * reaches every node on its side.
  */
 public final class HubNode implements Node<Request, Gossip> {
 
   private final Context context;
   private final Replica replica;
   private final Map<String, Peer> peers = new LinkedHashMap<>();
-  private final String hub;
+  private final Timing timing;
   private final Role role;
 
   /**
@@ -46,16 +46,16 @@ public final class HubNode implements Node<Request, Gossip> {
    */
   public HubNode(Context context, long roundMillis, long maxMessageBytes) {
     this.context = context;
-    Timing timing = new Timing(context, roundMillis);
+    timing = new Timing(context, roundMillis);
     replica = new Replica(context, maxMessageBytes);
     for (String name : context.peers()) {
-      peers.put(name, new Peer(context, timing, name, replica));
+      peers.put(name, new Peer(name, context.incarnation(), timing, replica));
     }
-    hub = context.members().getFirst();
+    String hub = context.members().getFirst();
     role =
         hub.equals(context.self())
-            ? new Hub(context, timing, peers.values())
-            : new Leaf(context, timing, peers.get(hub), peers.values());
+            ? new Hub(context, timing, replica, peers.values())
+            : new Leaf(context, timing, replica, peers.get(hub), peers.values());
   }
 
   @Override
@@ -63,8 +63,11 @@ public final class HubNode implements Node<Request, Gossip> {
     switch (request.body()) {
       case Topology topology -> context.reply(request, new TopologyOk()); // the star ignores it
       case Broadcast(JsonNode value) -> {
-        if (replica.add(value)) {
-          role.onClientValue();
+        boolean isNew = replica.add(value);
+        if (isNew && timing.isDirect()) {
+          peers.values().forEach(role::pushTo);
+        } else if (isNew) {
+          role.scheduleReport();
         }
         context.reply(request, new BroadcastOk());
       }
@@ -79,10 +82,6 @@ public final class HubNode implements Node<Request, Gossip> {
 
   @Override
   public void onPeerMessage(Message<Gossip> message) {
-    Gossip gossip = message.body();
-    Peer peer = peers.get(message.src());
-    gossip.segments().forEach(replica::merge);
-    role.onGossip(peer, gossip);
-    peer.onGossip(gossip, role);
+    role.receive(peers.get(message.src()), message.body());
   }
 }

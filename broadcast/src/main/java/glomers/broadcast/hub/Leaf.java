@@ -11,10 +11,8 @@ import java.util.List;
  * <p>While a leaf suspects the hub, it also sends its values directly to the other leaves. No new
  * hub is elected, because merging sets is safe with any number of senders.
  */
-final class Leaf implements Role {
+final class Leaf extends Role {
 
-  private final Context context;
-  private final Timing timing;
   private final Peer hub;
   private final List<Peer> otherLeaves;
   private final FailureDetector detector;
@@ -23,26 +21,19 @@ final class Leaf implements Role {
   private boolean isReportScheduled;
   private long lastFallbackAt = Timing.NEVER;
 
-  Leaf(Context context, Timing timing, Peer hub, Collection<Peer> peers) {
-    this.context = context;
-    this.timing = timing;
+  Leaf(Context context, Timing timing, Replica replica, Peer hub, Collection<Peer> peers) {
+    super(context, timing, replica);
     this.hub = hub;
     this.otherLeaves = peers.stream().filter(peer -> peer != hub).toList();
     this.detector = new FailureDetector(timing, hub, context.incarnation());
     schedule = new ReportSchedule(timing, 0); // arbitrary until the hub replies
-    hub.pushPull(this); // a restarted leaf needs the hub's values
+    pushPullWith(hub); // a restarted leaf needs the hub's values
     tick();
   }
 
   @Override
-  public void onClientValue() {
-    if (timing.isDirect()) {
-      hub.push(this);
-      for (Peer leaf : otherLeaves) {
-        leaf.assumeUntilFirstContact(hub.known());
-        leaf.push(this);
-      }
-    } else if (!isReportScheduled) {
+  void scheduleReport() {
+    if (!isReportScheduled) {
       isReportScheduled = true;
       context.after(schedule.timeUntilReport(), this::report);
     }
@@ -50,11 +41,11 @@ final class Leaf implements Role {
 
   private void report() {
     isReportScheduled = false;
-    hub.push(this);
+    pushTo(hub);
   }
 
   @Override
-  public void onGossip(Peer sender, Gossip gossip) {
+  void adjustTiming(Peer sender, Gossip gossip) {
     if (sender == hub) {
       schedule = ReportSchedule.announcedIn(gossip, timing);
       detector.observe(gossip);
@@ -64,7 +55,7 @@ final class Leaf implements Role {
   private void tick() {
     detector.update();
     if (!isReportScheduled && hub.needsRepair(timing.retransmitMillis(detector.isHubSlow()))) {
-      hub.pushPull(this);
+      pushPullWith(hub);
     }
     // The fallback is rate-limited, because a slow hub looks like a crashed one. If every report
     // went to all leaves, a false suspicion would multiply the load that caused it.
@@ -82,17 +73,23 @@ final class Leaf implements Role {
     }
     for (Peer leaf : targets) {
       lastFallbackAt = timing.now();
-      leaf.assumeUntilFirstContact(hub.known());
       if (leaf.isFallingBack()) {
-        leaf.push(this); // its own fallback will serve as the reply
+        pushTo(leaf); // its own fallback will serve as the reply
       } else {
-        leaf.pushPull(this);
+        pushPullWith(leaf);
       }
     }
   }
 
+  /** Guesses that an unknown leaf has the hub's values, so that a first message stays small. */
   @Override
-  public boolean suspectsHub() {
+  Update prepareUpdate(Peer peer) {
+    peer.assumeUntilFirstContact(hub.acknowledged().known());
+    return super.prepareUpdate(peer);
+  }
+
+  @Override
+  boolean suspectsHub() {
     return detector.suspectsHub();
   }
 }

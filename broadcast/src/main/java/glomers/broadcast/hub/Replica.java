@@ -18,7 +18,6 @@ final class Replica {
   private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(WireSize::of);
   private final ValueJournal journal;
   private final long maxMessageBytes;
-  private long version;
 
   Replica(Context context, long maxMessageBytes) {
     this.maxMessageBytes = maxMessageBytes;
@@ -30,16 +29,13 @@ final class Replica {
   boolean add(JsonNode value) {
     boolean isNew = values.add(value);
     if (isNew) {
-      version++;
       journal.append(ownLog, logs.append(ownLog, value), value);
     }
     return isNew;
   }
 
   void merge(Segment<JsonNode> segment) {
-    List<JsonNode> appended = logs.accept(segment);
-    values.addAll(appended);
-    version += appended.size();
+    values.addAll(logs.accept(segment));
   }
 
   SequencedSet<JsonNode> values() {
@@ -50,21 +46,12 @@ final class Replica {
     return logs.known();
   }
 
-  /** Returns a number that grows with every new log entry. */
-  long version() {
-    return version;
-  }
-
-  boolean hasUpdatesFor(VersionVector other) {
-    return logs.hasUpdatesFor(other);
-  }
-
   /** Returns the values that a peer with this vector lacks, as far as they fit into one message. */
   Update updateFor(VersionVector other) {
     List<Segment<JsonNode>> segments = logs.missingFrom(other, maxMessageBytes);
     long bytes =
         segments.stream().flatMap(log -> log.entries().stream()).mapToLong(WireSize::of).sum();
     boolean isChunk = bytes >= maxMessageBytes;
-    return new Update(segments, isChunk, WireSize.travelTime(bytes).toMillis(), version);
+    return new Update(segments, isChunk, WireSize.travelTime(bytes).toMillis(), known());
   }
 }

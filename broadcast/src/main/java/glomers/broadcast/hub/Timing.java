@@ -4,21 +4,13 @@ import glomers.core.node.Context;
 import java.time.Duration;
 
 /** The node's clock in milliseconds, and the timeouts that depend on the length of a round. */
-final class Timing {
+record Timing(Context context, long configuredRoundMillis) {
 
   /** How often a node checks its timeouts. */
   static final Duration TICK = Duration.ofMillis(100);
 
   /** A time before all others, for events that have not happened yet. */
   static final long NEVER = Long.MIN_VALUE;
-
-  private final Context context;
-  private final long configuredRoundMillis;
-
-  Timing(Context context, long configuredRoundMillis) {
-    this.context = context;
-    this.configuredRoundMillis = configuredRoundMillis;
-  }
 
   long now() {
     return context.nanoTime() / 1_000_000;
@@ -29,7 +21,7 @@ final class Timing {
     return since < now() - millis;
   }
 
-  /** Returns whether values bypass the hub. Rounds of one second then only repair losses. */
+  /** Returns whether values go directly to all nodes. The hub still relays them once a second. */
   boolean isDirect() {
     return configuredRoundMillis == 0;
   }

@@ -10,14 +10,18 @@ import tools.jackson.databind.JsonNode;
  *
  * @param isChunk whether the values reached the size limit, so that more may have to follow
  * @param transmissionMillis how much longer than a small message this one may take to arrive
- * @param version the sender's {@link Replica#version} when it selected the values
+ * @param known the sender's version vector when it selected the values
  */
 record Update(
-    List<Segment<JsonNode>> segments, boolean isChunk, long transmissionMillis, long version) {
+    List<Segment<JsonNode>> segments,
+    boolean isChunk,
+    long transmissionMillis,
+    VersionVector known) {
 
-  static final Update NONE = new Update(List.of(), false, 0, 0);
+  static final Update NONE = new Update(List.of(), false, 0, new VersionVector());
 
-  boolean isCoveredBy(VersionVector known) {
-    return segments.stream().allMatch(segment -> known.get(segment.log()) >= segment.end());
+  boolean isChunkAcknowledgedBy(Gossip reply) {
+    return isChunk
+        && segments.stream().allMatch(segment -> reply.known().get(segment.log()) >= segment.end());
   }
 }
