@@ -1,17 +1,17 @@
 package glomers.counter.quiescent;
 
 import glomers.core.node.Context;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Chooses at most one peer per round to gossip with, in round-robin order. */
 final class GossipSchedule {
 
   private static final class Peer {
-    long sentInRound;
+    long dueInRound;
     int unansweredMessages;
     boolean awaitsReply;
   }
@@ -20,7 +20,6 @@ final class GossipSchedule {
   private final LinkedHashMap<String, Peer> peers = new LinkedHashMap<>();
 
   private long round;
-  private long changedInRound;
 
   GossipSchedule(Context context) {
     // Each node starts with its successor, so that the nodes do not all pick the same peer.
@@ -34,31 +33,22 @@ final class GossipSchedule {
   /** Starts a round, and returns a peer that may be behind, or else one that awaits a reply. */
   Optional<String> nextRound(Set<String> upToDate) {
     round++;
+    return firstDue(name -> !upToDate.contains(name))
+        .or(() -> firstDue(name -> peers.get(name).awaitsReply));
+  }
+
+  private Optional<String> firstDue(Predicate<String> condition) {
     return peers.keySet().stream()
-        .filter(name -> !upToDate.contains(name) || peers.get(name).awaitsReply)
-        .filter(name -> isDue(peers.get(name)))
-        .min(Comparator.comparing(upToDate::contains)); // the first that is not up to date
+        .filter(name -> round >= peers.get(name).dueInRound)
+        .filter(condition)
+        .findFirst();
   }
 
-  /**
-   * Backs off from a peer that does not reply. The peer gets one more message if the state has
-   * changed, and after that only one message per rotation through all peers.
-   */
-  private boolean isDue(Peer peer) {
-    boolean hasChanged = changedInRound >= peer.sentInRound;
-    return peer.unansweredMessages == 0
-        || (peer.unansweredMessages == 1 && hasChanged)
-        || round - peer.sentInRound > peers.size();
-  }
-
-  void onStateChanged() {
-    changedInRound = round;
-  }
-
+  /** Backs off from a peer that owes a reply, for one rotation through all peers. */
   void onSent(String name, boolean expectsReply) {
     Peer peer = peers.get(name);
-    peer.sentInRound = round;
     peer.unansweredMessages += expectsReply ? 1 : 0;
+    peer.dueInRound = round + 1 + (peer.unansweredMessages > 0 ? peers.size() : 0);
     peer.awaitsReply = false;
     peers.putLast(name, peer);
   }
@@ -66,7 +56,15 @@ final class GossipSchedule {
   void onReceived(String name, boolean expectsReply) {
     Peer peer = peers.get(name);
     peer.unansweredMessages = 0;
+    peer.dueInRound = round;
     peer.awaitsReply = expectsReply;
+  }
+
+  /** Ends the backoff of peers that owe only one reply, because they are probably reachable. */
+  void onStateChanged() {
+    peers.values().stream()
+        .filter(peer -> peer.unansweredMessages == 1)
+        .forEach(peer -> peer.dueInRound = round);
   }
 
   /** Cancels pending replies. A peer that has not learned of the convergence will ask again. */

@@ -39,7 +39,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
    * The sender's whole state. The message remains true however late it arrives.
    *
    * @param counter the sum of each incarnation's adds
-   * @param unusedSlots the incarnations that have added nothing, which a {@link GCounter} omits
+   * @param unusedSlots the remaining incarnations: {@code counter} omits those whose sum is 0
    * @param knownBy the nodes that have reached exactly this state, including the sender
    */
   @JsonTypeName("gossip")
@@ -74,7 +74,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
       case Add(long delta) -> replies.once(request, () -> add(request, delta));
-      case Read() -> context.reply(request, new ReadOk(checkedSum(0)));
+      case Read() -> context.reply(request, new ReadOk(sum()));
     }
   }
 
@@ -83,16 +83,18 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
       throw new RequestFailed(
           ErrorCode.MALFORMED_REQUEST, "a grow-only counter cannot add " + delta);
     }
-    checkedSum(delta); // refuses an overflow
+    if (delta > Long.MAX_VALUE - sum()) {
+      throw new RequestFailed(ErrorCode.PRECONDITION_FAILED, "the sum would overflow 64 bits");
+    }
     merge(state.plus(context.incarnation(), delta));
     journal.appendAdd(context.incarnation(), state.counter().slot(context.incarnation()), request);
     replies.reply(request, new AddOk());
     journal.compactIfNeeded(state.counter());
   }
 
-  private long checkedSum(long delta) {
+  private long sum() {
     try {
-      return Math.addExact(state.counter().value(), delta);
+      return state.counter().value();
     } catch (ArithmeticException e) { // concurrent adds can also overflow once they are merged
       throw new RequestFailed(ErrorCode.PRECONDITION_FAILED, "the sum would overflow 64 bits");
     }
@@ -115,7 +117,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
 
   private void sendState(String peer) {
     context.send(peer, new Gossip(state.counter(), state.unusedSlots(), List.copyOf(knownBy)));
-    schedule.onSent(peer, !isComplete(knownBy));
+    schedule.onSent(peer, /* expectsReply= */ !isComplete(knownBy));
   }
 
   @Override
@@ -130,7 +132,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
     if (isComplete(knownBy) && !hadConverged) {
       schedule.onConverged();
     }
-    schedule.onReceived(message.src(), !isComplete(gossip.knownBy()));
+    schedule.onReceived(message.src(), /* expectsReply= */ !isComplete(gossip.knownBy()));
   }
 
   /** Returns whether a list names all nodes. A message with an incomplete list expects a reply. */
