@@ -15,8 +15,8 @@ import java.util.Optional;
 public sealed interface RaftMessage extends PeerMessage {
 
   /**
-   * Replicates entries (§5.3), or serves as a heartbeat if there are none (§5.2). The paper's
-   * {@code leaderId} is the sender of the message.
+   * Replicates entries (§5.3), and serves as the heartbeat, with or without entries (§5.2). The
+   * paper's {@code leaderId} is the sender of the message.
    */
   @JsonTypeName("append_entries")
   record AppendEntries(
@@ -39,11 +39,7 @@ public sealed interface RaftMessage extends PeerMessage {
     }
   }
 
-  /**
-   * Tells a follower that its own copy completes a quorum: as soon as {@code voter} has stored the
-   * entries of this request, the log is committed up to {@code index}. The follower's clients then
-   * get their replies one round trip earlier than in the paper.
-   */
+  /** Says that the log is committed up to {@code index} once {@code voter} stores this request. */
   record EarlyCommit(String voter, long index) {}
 
   /**

@@ -42,7 +42,7 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>the package {@code paper}: the algorithm, Figure 2 of the paper. Start with {@link Raft}
- *   <li>{@link PreVote}, {@link Leadership}: when to campaign, and when to send entries
+ *   <li>{@link PreVote}, {@link Replicator}: when to campaign, and when to send entries
  *   <li>{@link Forwarding}: how clients' writes reach the leader
  *   <li>the packages {@code storage} and {@code diskless}: restarts with and without a disk
  * </ul>
@@ -71,8 +71,9 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
   private final PreVote preVote;
   private final Forwarding forwarding;
   private final Founding founding;
+  private final RaftObserver observer;
 
-  private Optional<Leadership> latestLeadership = Optional.empty();
+  private Optional<Replicator> latestReplicator = Optional.empty();
 
   /** Creates a node, and recovers its state from the journal if it has one. */
   public RaftNode(Context context, Options commandLine) {
@@ -94,6 +95,7 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
     preVote = new PreVote(context, raft, log, admission);
     forwarding = new Forwarding(context, raft, topics, clients, options, this::sendBatches);
     founding = new Founding(context, raft, preVote, electionTimer);
+    observer = new RaftObserver(context, raft, log);
     tick();
   }
 
@@ -124,11 +126,7 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
 
   private void onAppendEntries(String leader, AppendEntries request) {
     AppendEntriesResult result = raft.onAppendEntries(leader, request);
-    // The leader may have announced that this voter's copy completes a quorum.
-    request
-        .earlyCommit()
-        .filter(early -> result.success() && early.voter().equals(admission.self()))
-        .ifPresent(early -> raft.commitUpTo(Math.min(early.index(), request.lastIndex())));
+    EarlyCommitting.accept(raft, request, result);
     boolean isCurrentLeader = request.term() == raft.currentTerm();
     context.send(leader, isCurrentLeader ? result.carrying(forwarding.takeProposals()) : result);
   }
@@ -136,7 +134,7 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
   private void onAppendEntriesResult(String follower, AppendEntriesResult result) {
     raft.onAppendEntriesResult(follower, result);
     if (result.term() == raft.currentTerm()) {
-      ifLeading(leadership -> leadership.onResult(follower, result));
+      ifLeading(replicator -> replicator.onResult(follower, result));
       result.forward().ifPresent(forwarding::onProposals);
     }
   }
@@ -155,28 +153,29 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
   }
 
   private void onElected(Leader leader) {
-    latestLeadership =
-        Optional.of(new Leadership(context, options, raft, leader, admission, electionTimer));
+    observer.onElected();
+    latestReplicator =
+        Optional.of(new Replicator(context, options, raft, leader, admission, electionTimer));
   }
 
-  private void ifLeading(Consumer<Leadership> action) {
-    latestLeadership.filter(Leadership::isCurrent).ifPresent(action);
+  private void ifLeading(Consumer<Replicator> action) {
+    latestReplicator.filter(Replicator::isCurrent).ifPresent(action);
   }
 
   private void sendBatches() {
-    ifLeading(Leadership::sendBatches);
+    ifLeading(Replicator::sendBatches);
   }
 
   /** Checks the timeouts, and resends whatever may have been lost, once per heartbeat interval. */
   private void tick() {
     context.after(options.heartbeat(), this::tick);
-    ifLeading(Leadership::checkQuorum);
+    ifLeading(Replicator::checkQuorum);
     boolean isNewCampaign = admission.isBlank() ? founding.campaignIfIdle() : campaignIfTimedOut();
     if (!isNewCampaign) {
       raft.requestMissingVotes();
       preVote.requestMissingVotes();
     }
-    ifLeading(Leadership::sendHeartbeats);
+    ifLeading(Replicator::sendHeartbeats);
     forwarding.retryOverdue();
     afterEvent();
   }
@@ -222,6 +221,6 @@ public final class RaftNode implements Node<Request, RaftMessage>, LogView, Raft
 
   @Override
   public State raftState() {
-    return RaftDisplay.of(raft, topics.log(), electionTimer);
+    return observer.state(electionTimer);
   }
 }

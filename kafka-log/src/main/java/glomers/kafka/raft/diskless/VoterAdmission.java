@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Keeps quorums safe when nodes restart without a disk. With disks, every voter counts.
@@ -82,8 +83,8 @@ public final class VoterAdmission implements Voters {
 
   /** After a unanimous vote every node is in the leader's term, so all electors count at once. */
   @Override
-  public boolean countsForLeader(String voter, Collection<String> electors) {
-    return counts(voter) || electors.size() == clusterSize && electors.contains(voter);
+  public Predicate<String> countingFor(Collection<String> electors) {
+    return voter -> counts(voter) || electors.size() == clusterSize && electors.contains(voter);
   }
 
   @Override

@@ -42,9 +42,8 @@ public final class Raft {
   private Optional<String> votedFor;
   private final ReplicatedLog<Entry> log;
 
-  // Volatile state on all servers. Both indexes start at the last checkpoint, or at 0.
+  // Volatile state on all servers. It starts at the last checkpoint. The log holds lastApplied.
   private long commitIndex;
-  private long lastApplied;
 
   // The role holds the volatile state on followers, candidates and leaders.
   private Role role = new Follower(Optional.empty());
@@ -64,8 +63,7 @@ public final class Raft {
     this.onElected = onElected;
     currentTerm = storage.currentTerm();
     votedFor = storage.votedFor();
-    lastApplied = log.lastApplied();
-    commitIndex = lastApplied;
+    commitIndex = log.lastApplied();
   }
 
   // ------------------------------------------------------------------------------- AppendEntries
@@ -156,24 +154,8 @@ public final class Raft {
   /** Raises commitIndex, and applies entries in log order so that all nodes agree (§5.3). */
   public void commitUpTo(long index) {
     commitIndex = Math.max(commitIndex, index);
-    while (commitIndex > lastApplied) {
-      lastApplied++;
-      long term = log.termAt(lastApplied);
-      if (term != log.termAt(log.lastApplied())) {
-        // State Machine Safety (Figure 3). By Log Matching, the first entries of terms suffice.
-        report("term of applied entry " + lastApplied, term);
-      }
+    while (commitIndex > log.lastApplied()) {
       log.applyNext();
-    }
-  }
-
-  /**
-   * Lets the bench compare a fact across nodes. Only a leader with peers reports, because followers
-   * and lone nodes apply entries before their disk has synced, and a crash may still undo that.
-   */
-  private void report(String key, Object value) {
-    if (isLeader() && !context.peers().isEmpty()) {
-      context.invariant(key, value);
     }
   }
 
@@ -266,13 +248,11 @@ public final class Raft {
   // ------------------------------------------------------------------------------- Leaders
 
   private void becomeLeader(Map<String, String> votesGranted) {
-    Leader leader = new Leader(votesGranted.values(), new HashMap<>());
-    for (String peer : context.peers()) {
-      Optional<String> voter = Optional.ofNullable(votesGranted.get(peer));
-      leader.progress().put(peer, new Progress(voter, log.lastIndex() + 1, 0));
-    }
+    Map<String, Progress> progress = new HashMap<>();
+    context.peers().forEach(peer -> progress.put(peer, new Progress(log.lastIndex() + 1, 0)));
+    List<String> electors = List.copyOf(votesGranted.values());
+    Leader leader = new Leader(progress, votesGranted, voters.countingFor(electors));
     role = leader;
-    report("leader of term " + currentTerm, context.self()); // Election Safety (Figure 3)
     electionTimer.onElectionWon();
     // Entries of earlier terms are committed only together with one of this term (§5.4.2, §8).
     propose(List.of(new Command.NoOp()));
@@ -283,7 +263,7 @@ public final class Raft {
   public void propose(List<? extends Command> commands) {
     if (role instanceof Leader leader && !commands.isEmpty()) {
       append(commands.stream().map(command -> new Entry(currentTerm, command)).toList());
-      commitUpTo(committableIndex(leader, leader.matchIndexByVoter()));
+      commitUpTo(committableIndex(matchIndexes(leader)));
     }
   }
 
@@ -309,26 +289,31 @@ public final class Raft {
     boolean isForThisLeader =
         result.term() == currentTerm && result.matchIndex() <= log.lastIndex();
     if (role instanceof Leader leader && isForThisLeader) {
-      leader.progress().put(follower, leader.progress().get(follower).after(result));
+      leader.onResult(follower, result);
       if (result.success()) { // the new copy may complete a majority (§5.3)
-        commitUpTo(committableIndex(leader, leader.matchIndexByVoter()));
+        commitUpTo(committableIndex(matchIndexes(leader)));
       }
     }
   }
 
   /**
-   * Returns how far the log is committed, given how far each follower has stored it (§5.3). Copies
+   * Returns how far the log is committed, given how far each server has stored it (§5.3). Copies
    * commit only an entry of currentTerm: a rival with a newer last term could still win an election
    * and overwrite an older entry, however many nodes have it (§5.4.2, Figure 8).
    */
-  public long committableIndex(Leader leader, Map<String, Long> matchIndexByVoter) {
-    Map<String, Long> stored = new HashMap<>(matchIndexByVoter);
-    stored.put(voters.self(), log.lastIndex());
-    stored.keySet().removeIf(voter -> !voters.countsForLeader(voter, leader.electors()));
-    List<Long> highestFirst = stored.values().stream().sorted().toList().reversed();
+  public long committableIndex(Map<String, Long> matchIndexes) {
+    List<Long> highestFirst = matchIndexes.values().stream().sorted().toList().reversed();
     int majority = context.members().size() / 2 + 1;
     long n = highestFirst.size() < majority ? 0 : highestFirst.get(majority - 1);
     return n > commitIndex && log.termAt(n) == currentTerm ? n : commitIndex;
+  }
+
+  /** Returns how far each server whose copies count has stored the log, including the leader. */
+  public Map<String, Long> matchIndexes(Leader leader) {
+    Map<String, Long> stored = new HashMap<>(Map.of(context.self(), log.lastIndex()));
+    leader.progress().forEach((follower, progress) -> stored.put(follower, progress.matchIndex()));
+    stored.keySet().removeIf(node -> !leader.countsCopiesOf(node));
+    return stored;
   }
 
   // ------------------------------------------------------------------------------- Queries

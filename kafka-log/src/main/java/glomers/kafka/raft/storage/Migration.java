@@ -1,5 +1,6 @@
 package glomers.kafka.raft.storage;
 
+import glomers.core.log.ReplicatedLog;
 import glomers.core.message.KafkaVerbs;
 import glomers.core.node.Context;
 import glomers.core.node.RequestId;
@@ -27,6 +28,9 @@ import java.util.Optional;
 /** Converts the journal records of earlier releases to current ones during replay. */
 final class Migration {
 
+  /** Earlier releases did not limit the tail, which may not fit into memory. */
+  private static final int MAX_REPLAYED_TAIL_ENTRIES = 100_000;
+
   private final Context context;
   private final SegmentedLog segments;
   private final UnindexedSegments unindexed = new UnindexedSegments();
@@ -53,6 +57,15 @@ final class Migration {
   /** Completes the conversion of a snapshot, if there was one. Call this after its last key. */
   void finishSnapshot() {
     unindexed.moveTo(segments);
+  }
+
+  /** A lone node is its own quorum, so every entry in its journal is certain to be committed. */
+  void shortenTailIfAlone(ReplicatedLog<Entry> log) {
+    while (context.peers().isEmpty()
+        && log.lastIndex() - log.lastApplied() > MAX_REPLAYED_TAIL_ENTRIES) {
+      finishSnapshot();
+      log.applyNext();
+    }
   }
 
   private Checkpoint convert(Snapshot snapshot) {

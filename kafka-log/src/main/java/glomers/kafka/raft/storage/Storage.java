@@ -32,9 +32,6 @@ public final class Storage {
    */
   private static final long MAX_TAIL_HEAP_BYTES = 32 << 20;
 
-  /** Earlier releases did not limit the tail, which may not fit into memory. */
-  private static final int MAX_REPLAYED_TAIL_ENTRIES = 100_000;
-
   private final Context context;
   private final boolean hasDisk;
   private final ReplicatedLog<Entry> log;
@@ -92,20 +89,11 @@ public final class Storage {
       case Entries(long firstIndex, List<Entry> entries) -> {
         log.truncateFrom(firstIndex);
         entries.forEach(log::append);
-        shortenTailIfAlone();
+        migration.shortenTailIfAlone(log);
       }
       case Checkpoint checkpoint -> checkpoints.restore(checkpoint);
       case ConsumerOffsets offsets -> checkpoints.restore(offsets);
       case LegacyRecord old -> migration.convert(old).forEach(this::replay);
-    }
-  }
-
-  /** A lone node is its own quorum, so every entry in its journal is certain to be committed. */
-  private void shortenTailIfAlone() {
-    while (context.peers().isEmpty()
-        && log.lastIndex() - log.lastApplied() > MAX_REPLAYED_TAIL_ENTRIES) {
-      migration.finishSnapshot();
-      log.applyNext();
     }
   }
 
