@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -21,7 +20,7 @@ import java.util.stream.IntStream;
 final class ChunkReceiver {
 
   private final Registers registers;
-  private final Map<String, Transfer> transfers = new HashMap<>();
+  private final Map<String, PartialDelta> transfers = new HashMap<>();
 
   /** Enough for a full set of registers and a delta that overwrites all of them. */
   private final long maxBytes;
@@ -38,9 +37,9 @@ final class ChunkReceiver {
       return Optional.of(new Delta(chunk.versions(), chunk.known()));
     }
     Position position = chunk.position().get();
-    Transfer transfer = transfers.get(peer);
+    PartialDelta transfer = transfers.get(peer);
     if (transfer == null || transfer.id != position.transfer()) {
-      transfer = new Transfer(position, chunk.known());
+      transfer = new PartialDelta(position, chunk.known());
       transfers.put(peer, transfer);
     }
     transfer.add(position.index(), chunk);
@@ -50,13 +49,10 @@ final class ChunkReceiver {
   /** Drops other peers' chunks if memory is short. One delta at a time is enough to catch up. */
   private void makeRoomFor(String peer, Chunk chunk) {
     long freeBytes = maxBytes - registers.current().heapBytes() - heapBytesOf(chunk);
-    if (bufferedBytes() > freeBytes) {
+    long bufferedBytes = transfers.values().stream().mapToLong(each -> each.heapBytes).sum();
+    if (bufferedBytes > freeBytes) {
       transfers.keySet().removeIf(other -> !other.equals(peer));
     }
-  }
-
-  private long bufferedBytes() {
-    return transfers.values().stream().mapToLong(transfer -> transfer.heapBytes).sum();
   }
 
   private static long heapBytesOf(Chunk chunk) {
@@ -65,19 +61,18 @@ final class ChunkReceiver {
         .sum();
   }
 
-  /** Returns the peers whose transfers are incomplete. */
-  Set<String> senders() {
-    return transfers.keySet();
+  boolean isReceiving(String peer) {
+    return transfers.containsKey(peer);
   }
 
   /** Returns whether all requested chunks of an incomplete transfer have arrived. */
   boolean hasWholeWindow(String peer) {
-    return transfers.containsKey(peer) && transfers.get(peer).hasWholeWindow();
+    return isReceiving(peer) && transfers.get(peer).hasWholeWindow();
   }
 
   /** Starts waiting for the next window of an incomplete transfer, and returns its chunks. */
   Optional<Resume> openNextWindow(String peer) {
-    return Optional.ofNullable(transfers.get(peer)).map(Transfer::openNextWindow);
+    return Optional.ofNullable(transfers.get(peer)).map(PartialDelta::openNextWindow);
   }
 
   /** Drops the transfers whose versions have all arrived in other deltas. */
@@ -85,7 +80,7 @@ final class ChunkReceiver {
     transfers.values().removeIf(transfer -> registers.known().covers(transfer.known));
   }
 
-  private static final class Transfer {
+  private static final class PartialDelta {
     private final long id;
     private final int count;
     private final VersionVector known;
@@ -93,7 +88,7 @@ final class ChunkReceiver {
     private List<Integer> window;
     private long heapBytes;
 
-    Transfer(Position position, VersionVector known) {
+    PartialDelta(Position position, VersionVector known) {
       this.id = position.transfer();
       this.count = position.count();
       this.known = known;

@@ -13,12 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * Sends deltas in chunks of bounded size, up to {@link #WINDOW} chunks per pull.
  *
- * <p>All chunks of a transfer come from one snapshot, which is kept until the receiver has it all.
+ * <p>All chunks of a transfer come from one snapshot, which is kept while the receiver pulls it.
  * Chunks taken from the live registers could fall behind a steady stream of writes forever.
  */
 final class ChunkSender {
@@ -29,27 +30,25 @@ final class ChunkSender {
   private static final Duration EXPIRY = Duration.ofSeconds(10);
 
   private final Context context;
-  private final Registers registers;
   private final long maxMessageBytes;
   private final Map<String, Transfer> transfers = new HashMap<>();
 
-  ChunkSender(Context context, Registers registers, long maxMessageBytes) {
+  ChunkSender(Context context, long maxMessageBytes) {
     this.context = context;
-    this.registers = registers;
     this.maxMessageBytes = maxMessageBytes;
   }
 
-  /** Continues the peer's transfer, or starts a new one with the versions that the peer lacks. */
-  void respond(String peer, Pull pull, List<String> knownBy) {
+  /** Continues the peer's transfer if it has one, and otherwise computes and sends a new delta. */
+  void respond(String peer, Pull pull, List<String> knownBy, Supplier<Delta> newDelta) {
     Transfer transfer = transfers.remove(peer);
     if (transfer != null) {
       transfer.expiry.cancel();
     }
     if (transfer == null || !transfer.isContinuedBy(pull)) {
-      transfer = new Transfer(pull.puller(), registers.deltaSince(pull.known()), knownBy);
+      transfer = new Transfer(pull.puller(), newDelta.get(), knownBy);
     }
     transfer.send(peer, pull.resume());
-    if (transfer.isWorthKeeping()) {
+    if (transfer.isResumable()) {
       transfers.put(peer, transfer);
       transfer.expiry = context.after(EXPIRY, () -> transfers.remove(peer));
     }
@@ -79,12 +78,16 @@ final class ChunkSender {
     }
 
     boolean isContinuedBy(Pull pull) {
-      return puller.equals(pull.puller()) && !pull.known().covers(known) && isWorthKeeping();
+      return puller.equals(pull.puller()) && !pull.known().covers(known) && isResumable();
     }
 
-    /** A lost single message is better replaced by a newer delta than resent. */
-    boolean isWorthKeeping() {
-      return chunks.size() > 1 || context.nanoTime() < inTransitUntilNanos[0];
+    /** Returns false once a one-message delta should have arrived: a retry gets a newer delta. */
+    boolean isResumable() {
+      return chunks.size() > 1 || isInTransit(0);
+    }
+
+    private boolean isInTransit(int index) {
+      return context.nanoTime() < inTransitUntilNanos[index];
     }
 
     /** Sends the requested chunks, or the first window if the peer has none of this transfer. */
@@ -98,7 +101,7 @@ final class ChunkSender {
       long now = context.nanoTime();
       long bytes = 0;
       for (int index : indexes) {
-        if (now >= inTransitUntilNanos[index]) {
+        if (!isInTransit(index)) {
           bytes += chunks.get(index).stream().mapToLong(Version::wireBytes).sum();
           inTransitUntilNanos[index] = now + WireSize.travelTime(bytes).toNanos();
           context.send(peer, new Chunk(known, knownBy, chunks.get(index), puller, position(index)));

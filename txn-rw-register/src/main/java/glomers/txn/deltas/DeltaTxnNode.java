@@ -7,9 +7,12 @@ import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.node.Context;
+import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
 import glomers.core.node.ReplyCache;
+import glomers.txn.deltas.DeltaMessage.Chunk;
+import glomers.txn.deltas.DeltaMessage.Pull;
 import glomers.txn.registers.RegisterMeter;
 import glomers.txn.registers.ReplyLimit;
 import glomers.txn.registers.RunningTransactions;
@@ -39,60 +42,46 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
   private final Registers registers = new Registers();
   private final ReplyCache replies;
-
-  /** The transactions that {@code --step-millis} has delayed. */
-  private final RunningTransactions delayed = new RunningTransactions();
-
   private final Context context;
-  private final Duration operationDelay;
-  private final DeltaTransport transport;
+  private final TransactionDelay delay;
+  private final ChunkSender sender;
+  private final ChunkReceiver receiver;
+  private final Puller puller;
   private final RegisterJournal journal;
 
   /** Creates a node, and restores its registers from the journal if it has one. */
   public DeltaTxnNode(Context context, Options options) {
     this.context = context;
-    operationDelay = options.millis("--step-millis", 0, 0);
-    transport = new DeltaTransport(context, options, registers, this::merge);
+    Duration perOperation = options.millis("--step-millis", 0, 0);
+    delay = new TransactionDelay(context, perOperation, new RunningTransactions());
+    DeltaOptions replication = DeltaOptions.parse(options);
+    sender = new ChunkSender(context, replication.maxMessageBytes());
+    receiver = new ChunkReceiver(registers, MemoryLimit.maxBytes(options));
+    puller = new Puller(context, replication, registers, receiver);
     replies = new ReplyCache(context);
     journal = new RegisterJournal(context, registers, replies);
     // An empty commit puts this incarnation into the vector. Peers then notice the restart.
     registers.commit(context.incarnation(), context.wallClockMillis(), Map.of());
-    transport.onVectorAdvanced();
+    puller.onVectorAdvanced();
   }
 
   /** Returns a meter for this node's memory limit. */
   public RegisterMeter meter() {
-    return new RegisterMeter(registers.current(), delayed, Optional.of(replies));
+    return new RegisterMeter(registers.current(), delay.waiting(), Optional.of(replies));
   }
 
   @Override
   public void onRequest(Message<Request> request) {
     switch (request.body()) {
-      case Txn(List<Operation> operations) ->
-          replies.once(request, () -> begin(request, operations));
-    }
-  }
-
-  private void begin(Message<Request> request, List<Operation> operations) {
-    if (operationDelay.isZero()) {
-      execute(request, operations);
-    } else {
-      Duration delay = operationDelay.multipliedBy(Math.max(0, operations.size() - 1));
-      delayed.add(request.body());
-      context.after(
-          delay,
-          () -> {
-            delayed.remove(request.body());
-            execute(request, operations);
-          });
+      case Txn txn -> replies.once(request, () -> delay.run(txn, () -> execute(request, txn)));
     }
   }
 
   /** Runs a transaction to completion, so the transactions of one node are serial. */
-  private void execute(Message<Request> request, List<Operation> operations) {
+  private void execute(Message<Request> request, Txn txn) {
     Map<JsonNode, JsonNode> writes = new LinkedHashMap<>();
     List<Operation> executed = new ArrayList<>();
-    for (Operation operation : operations) {
+    for (Operation operation : txn.txn()) {
       JsonNode key = operation.key();
       if (operation.f() == Function.WRITE) {
         writes.put(key, operation.value());
@@ -100,7 +89,7 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       JsonNode value = writes.getOrDefault(key, registers.read(key));
       executed.add(new Operation(operation.f(), key, value));
     }
-    if (!operationDelay.isZero() && ReplyLimit.isExceededBy(executed)) {
+    if (ReplyLimit.isExceededBy(executed)) {
       replies.reply(request, ReplyLimit.refusal().toReply());
       return;
     }
@@ -108,7 +97,7 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       List<Version> versions =
           registers.commit(context.incarnation(), context.wallClockMillis(), writes);
       journal.appendCommit(versions, request);
-      transport.onVectorAdvanced();
+      puller.onVectorAdvanced();
     }
     replies.reply(request, new TxnOk(executed));
     journal.compactIfNeeded();
@@ -116,20 +105,34 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
 
   @Override
   public void onPeerMessage(Message<DeltaMessage> message) {
-    transport.onMessage(message.src(), message.body());
+    String peer = message.src();
+    switch (message.body()) {
+      case Pull pull -> {
+        puller.observe(peer, pull);
+        sender.respond(peer, pull, puller.knownBy(), () -> registers.deltaSince(pull.known()));
+      }
+      case Chunk chunk -> {
+        // A delta for an earlier incarnation omits versions that this node may have lost since.
+        boolean isForThisIncarnation = chunk.puller().equals(context.incarnation());
+        if (isForThisIncarnation && !registers.known().covers(chunk.known())) {
+          receiver.assemble(peer, chunk).ifPresent(this::merge);
+        }
+        puller.observe(peer, chunk);
+      }
+    }
   }
 
   /** Merges a whole delta between two transactions, so that none of them sees only a part. */
   private void merge(Delta delta) {
     // Remote writes are persisted too: a local write that depends on them must not outlive them.
     journal.appendDelta(registers.merge(delta));
-    transport.onVectorAdvanced();
+    puller.onVectorAdvanced();
     journal.compactIfNeeded();
   }
 
   @Override
   public Optional<String> waitsFor() {
-    return transport.hasConverged()
+    return puller.hasConverged()
         ? Optional.empty()
         : Optional.of("its peers to reach the same version vector");
   }
