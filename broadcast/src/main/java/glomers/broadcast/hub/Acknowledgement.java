@@ -5,7 +5,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which values a peer has, according to its latest message.
+ * Which values a peer has, according to its latest message. Before any has arrived, a leaf uses an
+ * estimate.
  *
  * @param known the peer's version vector. Each message replaces it instead of being merged into it,
  *     because a restarted peer has fewer values than before

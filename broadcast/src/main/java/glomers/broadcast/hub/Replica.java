@@ -46,7 +46,9 @@ final class Replica {
     return logs.known();
   }
 
-  /** Returns the values that a peer with this vector lacks, as far as they fit into one message. */
+  /**
+   * Returns the values that a peer with this vector lacks, up to the value that fills a message.
+   */
   Update updateFor(VersionVector other) {
     List<Segment<JsonNode>> segments = logs.missingFrom(other, maxMessageBytes);
     long bytes =

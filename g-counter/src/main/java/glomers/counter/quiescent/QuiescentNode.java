@@ -65,7 +65,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
     replies = new ReplyCache(context);
     journal =
         new CounterJournal(context, replies, slots -> merge(CounterState.of(slots, List.of())));
-    // The new incarnation changes the state, which invalidates every list that names this node.
+    // The new incarnation changes the state, so each peer that merges it resets its list.
     merge(CounterState.of(GCounter.ZERO, List.of(context.incarnation())));
     context.after(roundLength, this::gossip);
   }

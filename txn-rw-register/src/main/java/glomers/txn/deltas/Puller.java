@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Pulls from one peer per interval until all nodes have reached this node's version vector. Nothing
- * is acknowledged: the next pull repairs the loss of a pull or of a chunk.
+ * Pulls from one peer per interval until all nodes have reached this node's version vector, and at
+ * once to continue a transfer. Nothing is acknowledged: the next pull repairs the loss of a pull or
+ * of a chunk.
  */
 final class Puller {
 
