@@ -24,6 +24,10 @@ public record NodeOptions(
     return new NodeOptions(memoryMegabytes, true, traces, preemption);
   }
 
+  public NodeOptions tracing() {
+    return new NodeOptions(memoryMegabytes, keepsFiles, true, preemption);
+  }
+
   public NodeOptions withPreemption(PreemptionPolicy policy) {
     return new NodeOptions(memoryMegabytes, keepsFiles, traces, policy);
   }

@@ -135,10 +135,15 @@ record CargoProgram(
         .toList();
   }
 
+  @Override
+  public List<Target> simulations() {
+    return List.of(Target.TRACING, Target.WEBASSEMBLY);
+  }
+
   /** Builds with the debug profile, whose symbols let the simulator find races. */
   @Override
   public BuiltProgram build(Builder builder, Target target) {
-    if (target == Target.SIMULATION_WITHOUT_TRACING) {
+    if (target == Target.WEBASSEMBLY) {
       Path module = buildWebAssembly(builder);
       return BuiltProgram.simulatedOnly(module, new WebAssembly(module));
     }

@@ -3,7 +3,6 @@ package glomers.bench.project;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.launch.BuiltProgram;
-import glomers.bench.node.Guest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +28,9 @@ record GoProgram(
   private static final Pattern CONSTRAINT = Pattern.compile("(?m)^//(?:go:build| \\+build) (.*)");
   private static final Pattern PLATFORM =
       Pattern.compile("\\b(linux|darwin|windows|unix|\\w+bsd|js|wasm|wasip1|amd64|arm64)\\b");
+
+  static final List<Target> SIMULATIONS =
+      List.of(Target.SIMULATION, Target.TRACING, Target.WEBASSEMBLY);
 
   static final String INSTALLATION = "https://go.dev/dl";
 
@@ -129,8 +131,8 @@ record GoProgram(
   }
 
   @Override
-  public boolean hasLockstepBuild() {
-    return true;
+  public List<Target> simulations() {
+    return SIMULATIONS;
   }
 
   @Override
@@ -143,15 +145,9 @@ record GoProgram(
     if (target.isOrdinaryProcess()) {
       return Staleness.recordBuild(this, BuiltProgram.executable(compile(builder)), builder);
     }
-    try {
-      return new GoLockstepBuild(this, name, builder).build();
-    } catch (Guest.Unsupported refusal) {
-      if (target != Target.SIMULATION_WITHOUT_TRACING) {
-        throw refusal;
-      }
-      System.err.println(refusal.reason() + ", so the bench compiles it to WebAssembly.");
-      return WasmSource.GO.build(name);
-    }
+    return target == Target.WEBASSEMBLY
+        ? WasmSource.GO.build(name)
+        : new GoLockstepBuild(this, name, builder).build();
   }
 
   Path compile(Builder builder) {

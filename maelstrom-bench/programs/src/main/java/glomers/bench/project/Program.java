@@ -23,9 +23,9 @@ public sealed interface Program
    */
   BuiltProgram build(Builder builder, Target target);
 
-  /** Returns whether simulation needs a build of its own, for lockstep, which cannot be traced. */
-  default boolean hasLockstepBuild() {
-    return false;
+  /** Returns the builds that can be simulated, best first. {@link Runtimes} chooses among them. */
+  default List<Target> simulations() {
+    return List.of(Target.SIMULATION);
   }
 
   /** Returns whether the program is expected to work as WebAssembly, which has no threads. */

@@ -11,8 +11,8 @@ public enum Target {
   /** The fastest simulation. Building fails for a Go program that cannot run in lockstep. */
   SIMULATION,
 
-  /** Like {@link #SIMULATION}, but with WebAssembly for Go and Rust in place of tracing. */
-  SIMULATION_WITHOUT_TRACING;
+  /** Simulation as WebAssembly, for the programs that list it in {@link Program#simulations}. */
+  WEBASSEMBLY;
 
   /** Returns whether the node runs as the process that Maelstrom would start. */
   boolean isOrdinaryProcess() {

@@ -73,7 +73,7 @@ public enum WasmSource {
     } catch (ProjectException e) {
       requireToolchain(source, builder);
       throw new ProjectException(
-          "%s does not compile. %s%s",
+          "%s does not compile to WebAssembly. %s%s",
           source, e.getMessage(), Files.isDirectory(source) ? NATIVE_ADVICE : "");
     }
     require(

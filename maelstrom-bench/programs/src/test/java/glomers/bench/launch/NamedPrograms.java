@@ -5,6 +5,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.project.Builder;
 import glomers.bench.project.NamedFile;
+import glomers.bench.project.Runtimes;
 import glomers.bench.project.Target;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -24,8 +25,9 @@ public final class NamedPrograms {
   }
 
   public static ProgramSource simulated(Path file, NodeOptions options, String... arguments) {
-    Target target = options.traces() ? Target.TRACING : Target.SIMULATION_WITHOUT_TRACING;
-    return launcher(file, target, options, arguments).simulate();
+    return Runtimes.of(
+            file, List.of(arguments), options, Runtimes.Mode.SIMULATION, System.err::println)
+        .start();
   }
 
   private static NodeLauncher launcher(

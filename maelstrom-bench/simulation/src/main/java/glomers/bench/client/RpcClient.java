@@ -123,6 +123,13 @@ public final class RpcClient implements Receiver {
     ask(List.of(request.node()), request.body(), 0, timeoutNanos);
   }
 
+  /** Ends the outstanding request with a timeout, if there is one. */
+  public void timeOut() {
+    if (waiting != null) {
+      finish(new Result.TimedOut(stray));
+    }
+  }
+
   public String name() {
     return name;
   }
@@ -130,7 +137,7 @@ public final class RpcClient implements Receiver {
   private void ask(List<String> nodes, ObjectNode body, long patienceNanos, long timeoutNanos) {
     patience.cancel();
     timeout.cancel();
-    timeout = loop.after(timeoutNanos, () -> finish(new Result.TimedOut(stray)));
+    timeout = loop.after(timeoutNanos, this::timeOut);
     unanswered.add(nodes.getFirst());
     asked.add(nodes.getFirst());
     network.send(name, nodes.getFirst(), body);

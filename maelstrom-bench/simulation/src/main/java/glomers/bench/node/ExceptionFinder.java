@@ -1,15 +1,16 @@
 package glomers.bench.node;
 
+import glomers.bench.json.JsonSummary;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the first exception in a program's STDERR, and its source line. It understands the stack
- * traces of Java, JavaScript, Python, Ruby, Go and Rust. Source lines in libraries and runtimes are
- * not reported. Only the first exception is kept, because it often causes the later ones.
- * Thread-safe.
+ * Counts the exceptions in a program's STDERR, and finds the first one and its source line. It
+ * understands the stack traces of Java, JavaScript, Python, Ruby, Go and Rust. Source lines in
+ * libraries and runtimes are not reported. Only the first exception is kept, because it often
+ * causes the later ones. Thread-safe.
  */
 final class ExceptionFinder {
 
@@ -76,6 +77,8 @@ final class ExceptionFinder {
   private static final List<String> KEYWORDS =
       List.of("Error", "Exception", "panic", "fatal error", "Traceback", ".rb:");
 
+  private static final int MAX_MESSAGE_CHARS = 500;
+
   private String what = "";
   private String place = "";
 
@@ -86,12 +89,22 @@ final class ExceptionFinder {
   private boolean hasStack;
 
   private String previous = "";
-  private boolean isFound;
+  private Optional<String> first = Optional.empty();
+  private long count;
+
+  /**
+   * Whether the current traceback continues the previous one, as Python's chained exceptions do.
+   */
+  private boolean isChained;
 
   synchronized void look(String written) {
     String function = previous;
     previous = written;
-    if (isFound || !isWhatNext && !mayMatch(written)) {
+    isChained |=
+        count > 0
+            && (written.startsWith("During handling of the above")
+                || written.startsWith("The above exception was the direct"));
+    if (!isWhatNext && !mayMatch(written)) {
       return;
     }
     String line = PYTHON_GROUP.matcher(written).replaceFirst("");
@@ -105,12 +118,13 @@ final class ExceptionFinder {
     } else if (!what.isEmpty() && (match = AT.matcher(line)).matches()) {
       found(what, match.group(1));
     } else if (!what.isEmpty() && LogLine.isStackFrame(line)) {
-      hasStack = true;
+      hasStack |= !line.isBlank();
       if ((match = GO_AT.matcher(line)).matches() && isOwnGoFunction(function)) {
         found(what, match.group(1));
       }
-    } else if (hasStack && WHAT.matcher(line).matches()) {
+    } else if (hasStack && (match = WHAT.matcher(line)).matches()) {
       found(what, ""); // the previous exception had only library frames
+      what = match.group(1);
     } else if ((match = WHAT.matcher(line)).matches()) {
       what = match.group(1);
       if (!place.isEmpty()) {
@@ -159,15 +173,26 @@ final class ExceptionFinder {
   }
 
   private void found(String exception, String at) {
-    isFound = true;
-    what = exception;
-    place = at;
+    first = first.or(() -> Optional.of(describe(exception, at)));
+    count += isChained ? 0 : 1;
+    what = "";
+    place = "";
+    isWhatNext = false;
+    hasStack = false;
+    isChained = false;
+  }
+
+  private static String describe(String exception, String at) {
+    String message = JsonSummary.cut(exception, MAX_MESSAGE_CHARS);
+    return at.isEmpty() ? message : message + " at " + at;
+  }
+
+  synchronized long count() {
+    return count + (hasStack ? 1 : 0);
   }
 
   /** Returns the first exception with its location, if there was one. */
   synchronized Optional<String> first() {
-    return isFound || hasStack
-        ? Optional.of(place.isEmpty() ? what : what + " at " + place)
-        : Optional.empty();
+    return first.or(() -> hasStack ? Optional.of(describe(what, place)) : Optional.empty());
   }
 }

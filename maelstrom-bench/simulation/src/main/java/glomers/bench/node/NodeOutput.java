@@ -29,6 +29,7 @@ public final class NodeOutput {
   private final FailureListener listener;
   private Invariants invariants = new Invariants();
   private long originNanos;
+  private volatile long firstExceptionNanos = Long.MAX_VALUE;
 
   /** Receives a node's fatal failure. */
   @FunctionalInterface
@@ -89,6 +90,9 @@ public final class NodeOutput {
    */
   void log(String line, String logged) {
     exceptions.look(line);
+    if (firstExceptionNanos == Long.MAX_VALUE && exceptions.count() > 0) {
+      firstExceptionNanos = loop.nowNanos();
+    }
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);
     log.line(logged);
@@ -97,6 +101,11 @@ public final class NodeOutput {
   /** Returns the first exception in the node's STDERR, with its location. */
   Optional<String> exception() {
     return exceptions.first();
+  }
+
+  public Optional<LoggedExceptions> loggedExceptions() {
+    return exception()
+        .map(first -> new LoggedExceptions(exceptions.count(), name, first, firstExceptionNanos));
   }
 
   void close() {

@@ -61,6 +61,7 @@ public final class ServerNode implements Receiver {
   private long timerBeforeReceiveNanos;
 
   private int starts;
+  private long steps;
   private Incarnation incarnation;
 
   /** The most recently started guest, whether or not it is still running. */
@@ -194,6 +195,11 @@ public final class ServerNode implements Receiver {
   public boolean isReacting(long maxNanos) {
     long nowNanos = loop.nowNanos();
     return nowNanos - lastReceiveNanos <= maxNanos && nowNanos < timerBeforeReceiveNanos;
+  }
+
+  /** Returns how often the program has started, or handled a message or its timers. */
+  public long steps() {
+    return steps;
   }
 
   private long idleNanos(long timeNanos) {
@@ -335,6 +341,7 @@ public final class ServerNode implements Receiver {
 
     /** Runs one step of the guest, and schedules its next timer. */
     void run(Runnable step) {
+      steps++;
       try {
         Watchdog.run(guest, step);
         armWakeUp();

@@ -1,10 +1,14 @@
 package glomers.bench.recording;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import glomers.bench.node.Invariants;
 import glomers.bench.node.LogLine;
 import glomers.bench.node.LogRecorder;
+import glomers.bench.node.LoggedExceptions;
+import glomers.bench.node.NodeOutput;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The STDERR of all nodes.
@@ -12,11 +16,16 @@ import java.util.List;
  * @param lines the lines that were kept, in chronological order
  * @param count how many lines were written, including those that were not kept
  * @param conflicts the invariant reports among them that contradict each other
+ * @param exceptions empty if none was logged, or if an earlier release stored the run
  */
-public record NodeLogs(List<LogLine> lines, long count, List<Invariants.Conflict> conflicts) {
+public record NodeLogs(
+    List<LogLine> lines,
+    long count,
+    List<Invariants.Conflict> conflicts,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions) {
 
   public NodeLogs(List<LogLine> lines, long count) {
-    this(lines, count, List.of());
+    this(lines, count, List.of(), Optional.empty());
   }
 
   public static final NodeLogs NONE = new NodeLogs(List.of(), 0);
@@ -24,14 +33,18 @@ public record NodeLogs(List<LogLine> lines, long count, List<Invariants.Conflict
   /** The memory that the logs of all nodes may take together. */
   public static final long BUDGET_BYTES = 64_000_000;
 
-  public static NodeLogs merge(
-      List<LogRecorder> recorders, Invariants invariants, long originNanos) {
+  public static NodeLogs merge(List<NodeOutput> outputs, Invariants invariants, long originNanos) {
+    List<LogRecorder> recorders = outputs.stream().map(NodeOutput::logRecorder).toList();
     return new NodeLogs(
         recorders.stream()
             .flatMap(recorder -> recorder.lines(originNanos).stream())
             .sorted(Comparator.comparingLong(LogLine::timeNanos))
             .toList(),
         recorders.stream().mapToLong(LogRecorder::count).sum(),
-        invariants.conflicts(originNanos));
+        invariants.conflicts(originNanos),
+        outputs.stream()
+            .flatMap(output -> output.loggedExceptions().stream())
+            .sorted(Comparator.comparingLong(LoggedExceptions::firstNanos))
+            .reduce(LoggedExceptions::followedBy));
   }
 }

@@ -149,7 +149,7 @@ public record RunRecord(
         exceptions,
         busyPart,
         otherPlan,
-        new NodeLogs(otherLines, logs.count(), logs.conflicts()),
+        new NodeLogs(otherLines, logs.count(), logs.conflicts(), logs.exceptions()),
         violations,
         blockedThreads,
         unresolved);

@@ -42,6 +42,7 @@ final class Cluster {
   final List<MemoryLoss> memoryLosses = new ArrayList<>();
 
   private final TestRun run;
+  private final SetupTimeouts timeouts;
   private final List<ObjectNode> setupCalls;
   private final Map<String, ServerNode> nodes = new LinkedHashMap<>();
   private final Map<String, Integer> incarnationsByNode = new HashMap<>();
@@ -52,6 +53,7 @@ final class Cluster {
 
   Cluster(TestRun run) {
     this.run = run;
+    this.timeouts = new SetupTimeouts(run);
     this.setupCalls = run.workload.setupCalls();
     List<String> names = run.options.nodes();
     ServerNode.Factory factory = run.test.program().nodes(names.size(), run.test.arguments());
@@ -79,6 +81,7 @@ final class Cluster {
         atLast(
             nodes.size(),
             () -> {
+              timeouts.endSetup();
               outputs.forEach(NodeOutput::clientsStart);
               onReady.run();
             });
@@ -175,8 +178,7 @@ final class Cluster {
 
   /** Returns the nodes' STDERR, with times counted from the given time on the loop's clock. */
   NodeLogs logs(long originNanos) {
-    return NodeLogs.merge(
-        outputs.stream().map(NodeOutput::logRecorder).toList(), invariants, originNanos);
+    return NodeLogs.merge(outputs, invariants, originNanos);
   }
 
   void stop() {
@@ -206,11 +208,14 @@ final class Cluster {
     run.network.expectSetupClient(
         "c" + nextClient, "c-" + name + "-" + clientsByNode.merge(name, 1, Integer::sum));
     RpcClient client = new RpcClient(run.loop, run.network, "c" + nextClient);
+    if (timeouts.isActive()) {
+      timeouts.after(timeoutNanos, client::timeOut);
+    }
     client.call(
         List.of(name),
         calls.getFirst(),
         0,
-        timeoutNanos,
+        timeoutNanos + (timeouts.isActive() ? SetupTimeouts.MAX_EXTENSION_NANOS : 0),
         result -> {
           client.close();
           if (incarnationsByNode.get(name) != incarnation) {

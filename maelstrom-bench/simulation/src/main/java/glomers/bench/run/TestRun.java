@@ -201,6 +201,16 @@ public final class TestRun {
     loop.stop();
   }
 
+  /** Aborts the run for a reason of the caller's. Call it on the loop's thread. */
+  public void abort(String sentence) {
+    failed(new RunRecord.Failure(false, sentence));
+  }
+
+  /** Returns the sum of the nodes' {@link ServerNode#steps}. Call it on the loop's thread. */
+  public long steps() {
+    return nodes().values().stream().mapToLong(ServerNode::steps).sum();
+  }
+
   private void begin() {
     phase = "";
     startNanos = loop.nowNanos();

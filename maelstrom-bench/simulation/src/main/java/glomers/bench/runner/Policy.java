@@ -3,6 +3,7 @@ package glomers.bench.runner;
 import glomers.bench.engine.Clock;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.run.SeedTest;
 import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedRun.Detail;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.function.IntFunction;
  * @param shrinkSeconds the time limit for shrinking all failures, by their clock; empty to shrink
  *     none
  * @param shard the part of the runs to perform
- * @param fallback starts the program as processes if it cannot be simulated
+ * @param fallback the program's further runtimes. Without them, a simulator's refusal is thrown
  */
 public record Policy(
     Stop stop,
@@ -59,29 +60,32 @@ public record Policy(
     boolean isDue(Finished last, Tally tally);
   }
 
-  /** Replaces a simulation that cannot reach a verdict. */
-  @FunctionalInterface
+  /** The runtimes that can replace a simulation. */
   public interface Fallback {
+    /** Returns the program on its next runtime after a simulator has refused it, or throws. */
+    ProgramSource afterRefusal(Guest.Unsupported refusal);
+
+    /** Returns whether processes may replace a simulation. Only then is a simulation limited. */
+    boolean allowsProcesses();
+
     /**
-     * Returns the program as processes.
+     * Returns the program as processes. Other simulators are skipped, because they would have to do
+     * the same work.
      *
-     * @param reason why it cannot be simulated, as a sentence without its full stop
+     * @param reason why it is not simulated, as a sentence without its full stop
      */
     ProgramSource processes(String reason);
 
-    /** Returns the processor time beyond which running the longest scenario would be faster. */
-    default int maxSimulationSeconds() {
-      return 40;
+    /** Returns the {@link SimulationBudget} of a test. */
+    default long maxWork(SeedTest test) {
+      return SimulationBudget.defaultWork(test);
     }
 
-    /** Returns the time after which a simulation that cannot meet its limits is ended. */
-    default int maxSecondsOverLimit() {
-      return 10;
-    }
-
-    /** Returns the program as processes after the simulator has refused it, or throws. */
-    default ProgramSource afterRefusal(Guest.Unsupported refusal) {
-      return processes(refusal.reason());
+    /**
+     * Returns the limit of the {@link TimeGuard}, which is far more than a budget usually takes.
+     */
+    default int guardSeconds() {
+      return 600;
     }
   }
 
@@ -115,7 +119,7 @@ public record Policy(
     return new Policy(stop, detail, repetition, shrinkSeconds, part, fallback);
   }
 
-  public Policy fallingBackTo(Fallback processes) {
-    return new Policy(stop, detail, repetition, shrinkSeconds, shard, Optional.of(processes));
+  public Policy fallingBackTo(Fallback runtimes) {
+    return new Policy(stop, detail, repetition, shrinkSeconds, shard, Optional.of(runtimes));
   }
 }

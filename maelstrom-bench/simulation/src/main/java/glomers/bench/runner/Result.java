@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 public final class Result {
 
   private final Tally tally;
+  private final List<RunAttempt> repeatedAttempts;
   private final List<Failure> failures;
   private final Optional<Finished> stricterFailure;
   private final Policy policy;
@@ -23,8 +24,14 @@ public final class Result {
   /** When the first failure began to be shrunk. All failures share one time limit. */
   private OptionalLong shrinkStartNanos = OptionalLong.empty();
 
-  Result(Tally tally, List<Finished> failures, Optional<Finished> stricterFailure, Policy policy) {
+  Result(
+      Tally tally,
+      List<RunAttempt> repeatedAttempts,
+      List<Finished> failures,
+      Optional<Finished> stricterFailure,
+      Policy policy) {
     this.tally = tally;
+    this.repeatedAttempts = repeatedAttempts;
     this.failures = failures.stream().map(Failure::new).toList();
     this.stricterFailure = stricterFailure;
     this.policy = policy;
@@ -32,6 +39,11 @@ public final class Result {
 
   public Tally tally() {
     return tally;
+  }
+
+  /** Returns the attempts that the tally does not count, because their run was repeated. */
+  public List<RunAttempt> repeatedAttempts() {
+    return repeatedAttempts;
   }
 
   public Validity validity() {
@@ -80,11 +92,27 @@ public final class Result {
 
     /**
      * Returns the run with its messages, its plan and its explanation; empty if the bench could not
-     * finish the run. The test is simulated again if its messages were not kept.
+     * finish the run. A simulation is replayed first, unless it has its messages and was either
+     * repeated already or is costly.
      */
     public Optional<SeedRun> run() {
       explained = explained.or(() -> finished.run().map(this::explain));
       return explained;
+    }
+
+    /**
+     * Returns the line that counts the exceptions in the nodes' logs. A single exception that ended
+     * its node is left out, because the failure quotes it.
+     *
+     * @param isShrunk whether the line appears below a shrunk version of this run
+     */
+    public Optional<String> exceptionsLine(boolean isShrunk) {
+      Optional<RunRecord> record = finished.run().map(SeedRun::record);
+      String ended = record.flatMap(RunRecord::failure).map(RunRecord.Failure::ended).orElse("");
+      return record
+          .flatMap(run -> run.logs().exceptions())
+          .filter(logged -> logged.count() > 1 || !logged.node().equals(ended))
+          .map(logged -> logged.line(isShrunk ? "the run before shrinking" : "this run"));
     }
 
     private OptionalInt shrinkSeconds() {
@@ -94,8 +122,10 @@ public final class Result {
     private SeedRun explain(SeedRun run) {
       SeedTest test = trial().test();
       RunRecord record = run.record();
-      if (record.messages().isEmpty() && test.isSimulated()) {
-        return SeedRun.recorded(test);
+      boolean isTrusted = policy.detail() == Detail.FULL || test.program().isCostlyToSimulate();
+      if (test.isSimulated()
+          && (record.messages().isEmpty() || !isTrusted && !record.isRunaway())) {
+        return SeedRun.replayed(test, record);
       }
       RunRecord planned = record.withPlan(record.plan().orElseGet(test::toPlan));
       return policy.detail() == Detail.FULL
@@ -114,7 +144,8 @@ public final class Result {
               .filter(run -> run.verdict().hasSymptom())
               .map(SeedRun::record)
               .filter(run -> run.isRepeatable() && run.haveClientsBegun())
-              .isPresent();
+              .isPresent()
+          && run().orElseThrow().record().isRepeatable();
     }
 
     /** Returns the smallest run that fails in the same way, if the failure can be shrunk. */

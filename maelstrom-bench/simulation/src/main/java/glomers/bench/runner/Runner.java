@@ -1,26 +1,23 @@
 package glomers.bench.runner;
 
-import glomers.bench.network.Services;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
-import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.runner.RunAttempt.Ending;
 import glomers.bench.seed.ClusterPool;
 import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedPool;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.seed.SeedRun.Detail;
-import glomers.bench.verdict.Validity;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
@@ -30,14 +27,12 @@ import java.util.stream.Stream;
 
 /**
  * Performs runs in parallel, and combines their verdicts in the order of the runs, so the result
- * does not depend on timing. An instance serves one call.
+ * does not depend on timing. {@link Ruling} decides what follows each attempt at a run. An instance
+ * serves one call.
  */
 public final class Runner {
 
   private static final int MIN_SAMPLE = 3;
-
-  /** A request that has been open for longer than this is stuck in the node's loop. */
-  private static final long MAX_PENDING_NANOS = 50_000_000;
 
   /** The most runs of processes that are queued at once. */
   private static final int MAX_QUEUED_CLUSTERS = 1_000;
@@ -58,8 +53,8 @@ public final class Runner {
       return RunObserver.NONE;
     }
 
-    /** Receives a sentence about a change in how the runs are performed. */
-    default void note(String sentence) {}
+    /** Receives an attempt whose run is about to be repeated, on the caller's thread. */
+    default void repeats(Finished attempt, Ruling ruling) {}
   }
 
   private final Policy policy;
@@ -70,13 +65,24 @@ public final class Runner {
   /** The outcomes of runs that several series share; see {@link #performShared}. */
   private final Map<SeedTest, SeedOutcome> shared = new ConcurrentHashMap<>();
 
+  /** The attempts that were followed by another attempt at their run. */
+  private final List<RunAttempt> repeated = new ArrayList<>();
+
+  /**
+   * The attempts with processes that have ended, and are waiting for earlier runs to be decided.
+   */
+  private final Map<Trial, Finished> waiting = new ConcurrentHashMap<>();
+
   private Optional<Finished> firstStricterFailure = Optional.empty();
   private List<Series> all = List.of();
-  private Optional<ProgramSource> processes = Optional.empty();
-  private boolean isTooSlowToSimulate;
+  private Optional<ProgramSource> nextRuntime = Optional.empty();
+
   private boolean isOneAtATime;
-  private boolean hasNotedSlowSetup;
+
   private boolean isStopped;
+
+  /** The simulator's latest refusal; null if there was none. */
+  private Guest.Unsupported refusal;
 
   private Runner(Policy policy, Listener listener) {
     this.policy = policy;
@@ -111,7 +117,7 @@ public final class Runner {
             .mapToObj(index -> new Trial(series, index, series.tests().apply(index)))
             .map(trial ->
                 () ->
-                    ProcessorBudget.perform(
+                    TimeGuard.perform(
                         trial,
                         () ->
                             trial.performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE),
@@ -128,7 +134,7 @@ public final class Runner {
   private Result addAll(Iterator<Supplier<Optional<Finished>>> tasks) {
     try (Stream<Optional<Finished>> runs = SeedPool.inOrder(tasks)) {
       for (Iterator<Optional<Finished>> next = runs.iterator(); !isStopped && next.hasNext(); ) {
-        next.next().ifPresent(this::add);
+        next.next().ifPresent(this::decide);
       }
     }
     return result();
@@ -137,6 +143,7 @@ public final class Runner {
   private Result result() {
     return new Result(
         tally,
+        List.copyOf(repeated),
         failuresByFinding.values().stream().sorted(MILDEST_FIRST).toList(),
         firstStricterFailure,
         policy);
@@ -159,30 +166,56 @@ public final class Runner {
 
   private void performAll() {
     while (!isStopped && remaining().findFirst().isPresent()) {
-      try (Stream<Finished> runs = start()) {
-        for (Iterator<Finished> next = runs.iterator(); !isStopped && next.hasNext(); ) {
-          Finished run = next.next();
-          if (fallsBackAfter(run) || slowsDownAfter(run)) {
-            break;
-          }
-          if (run.hasSlowSetup()) {
-            noteSlowSetup();
-            add(run.uncounted());
-          } else {
-            add((isTooSlowToSimulate ? run.excusingOwnLoad() : run).excusingBusyMachine());
-          }
+      try (Stream<Finished> attempts = start()) {
+        Iterator<Finished> next = attempts.iterator();
+        boolean isAccepted = true;
+        while (isAccepted && !isStopped && next.hasNext()) {
+          isAccepted = decide(next.next());
         }
       } catch (Guest.Unsupported e) {
-        processes = Optional.of(policy.fallback().orElseThrow(() -> e).afterRefusal(e));
+        refusal = e;
+        decide(remaining().findFirst().orElseThrow().refused(e));
       }
     }
   }
 
-  private void noteSlowSetup() {
-    if (!hasNotedSlowSetup) {
-      hasNotedSlowSetup = true;
-      listener.note("The nodes' setup timed out with added latency, so such runs do not count.");
+  /** Applies the ruling on an attempt, and returns whether its run has an outcome. */
+  private boolean decide(Finished run) {
+    if (!run.trial().test().isSimulated()) {
+      waiting.remove(run.trial());
     }
+    Ruling ruling = Ruling.after(repeated, run.attempt(), mayUseProcesses());
+    if (ruling instanceof Ruling.Accept(SeedOutcome outcome)) {
+      add(run.accepting(outcome));
+      return true;
+    }
+    repeated.add(run.attempt());
+    listener.repeats(run, ruling);
+    if (ruling instanceof Ruling.NextRuntime) {
+      nextRuntime = Optional.of(runtimeAfter(run.attempt().ending()));
+    }
+    // One cluster of nodes that exceed the budget already uses all cores.
+    isOneAtATime |=
+        ruling instanceof Ruling.RepeatAlone || run.attempt().ending() == Ending.OVER_BUDGET;
+    return false;
+  }
+
+  private boolean mayUseProcesses() {
+    return policy.fallback().filter(Policy.Fallback::allowsProcesses).isPresent();
+  }
+
+  private ProgramSource runtimeAfter(Ending ending) {
+    if (ending == Ending.REFUSED) {
+      return policy.fallback().orElseThrow(() -> refusal).afterRefusal(refusal);
+    }
+    String program =
+        ending == Ending.POLLING
+            ? "a program that polls a key-value service without a pause"
+            : "this program";
+    return policy
+        .fallback()
+        .orElseThrow()
+        .processes("Simulating " + program + " is slower than running it");
   }
 
   /** Returns the runs of this shard that have not ended. */
@@ -198,7 +231,7 @@ public final class Runner {
       index -= all.get(order++).size();
     }
     SeedTest test = all.get(order).tests().apply(index);
-    return new Trial(all.get(order), index, processes.map(test::withProgram).orElse(test));
+    return new Trial(all.get(order), index, nextRuntime.map(test::withProgram).orElse(test));
   }
 
   /** Starts the remaining runs. Closing the stream cancels those that have not ended. */
@@ -208,17 +241,27 @@ public final class Runner {
         : ClusterPool.inOrder(remaining().limit(MAX_QUEUED_CLUSTERS).map(this::job).toList());
   }
 
+  /** Processes are not deterministic, so an attempt that has ended is kept when others restart. */
   private ClusterPool.Job<Finished> job(Trial trial) {
     TestOptions options = trial.test().options();
+    boolean isAlone = runsAlone(trial);
+    boolean stopsEarly = repeated.stream().noneMatch(one -> one.ending() == Ending.WRONG_REPLY);
     return new ClusterPool.Job<>(
         options.nodes().size(),
         options.load().rate(),
-        runsAlone(trial),
+        isAlone,
         pool -> {
+          if (waiting.containsKey(trial)) {
+            return waiting.get(trial);
+          }
           Finished run =
-              trial.performAsProcesses(policy.detail(), () -> listener.observe(trial).and(pool));
-          // A single test, which keeps all details, reports what happened, as Maelstrom does.
-          return runsAlone(trial) && policy.detail() != Detail.FULL ? run.excusingOtherLoad() : run;
+              trial.performAsProcesses(
+                  policy.detail(), listener.observe(trial).and(pool), isAlone, stopsEarly);
+          if (!Thread.currentThread()
+              .isInterrupted()) { // cancellation can look like a node's crash
+            waiting.put(trial, run);
+          }
+          return run;
         });
   }
 
@@ -229,44 +272,20 @@ public final class Runner {
         || all.size() == 1 && all.getFirst().size() == 1;
   }
 
-  /** Stops running clusters side by side if they may have made this run fail. */
-  private boolean slowsDownAfter(Finished run) {
-    if (runsAlone(run.trial()) || !run.mayBeDueToBusyMachine()) {
-      return false;
-    }
-    listener.note("A run failed on a busy machine. Repeating it, with one run at a time.");
-    isOneAtATime = true;
-    return true;
-  }
-
   private Supplier<Finished> task(Trial trial) {
     Repetition repetition = policy.repetition().apply(trial.index());
     if (policy.detail() == Detail.BRIEF) {
       return () -> performShared(trial, repetition);
     }
-    if (policy.fallback().isEmpty()) {
+    if (!mayUseProcesses()) {
       return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
     }
-    Supplier<Finished> run = () -> performWithinAllowance(trial, repetition);
-    return () ->
-        ProcessorBudget.perform(
-                trial, run, policy.fallback().get()::maxSimulationSeconds, () -> false)
-            .orElseThrow();
-  }
-
-  private Finished performWithinAllowance(Trial trial, Repetition repetition) {
-    RunObserver observer = listener.observe(trial);
-    OptionalDouble limit = trial.series().limits().messagesPerOperation();
-    if (limit.isEmpty()) {
-      return trial.performGuarded(repetition, policy.detail(), observer);
-    }
-    var allowance =
-        new MessageAllowance(
-            trial.test().options().load(),
-            limit.getAsDouble(),
-            policy.fallback().orElseThrow().maxSecondsOverLimit());
-    return allowance.applyTo(
-        trial.performGuarded(repetition, policy.detail(), observer.and(allowance)));
+    Policy.Fallback fallback = policy.fallback().orElseThrow();
+    Supplier<Finished> run =
+        () ->
+            trial.performWithin(
+                fallback.maxWork(trial.test()), policy.detail(), listener.observe(trial));
+    return () -> TimeGuard.perform(trial, run, fallback::guardSeconds, () -> false).orElseThrow();
   }
 
   /**
@@ -291,48 +310,12 @@ public final class Runner {
       }
       if (shared.get(joint).isValid()) {
         return new Finished(
-            trial, shared.get(joint), Optional.empty(), (System.nanoTime() - startNanos) / 1e9);
+            trial,
+            trial.attempt(shared.get(joint), Ending.COMPLETE),
+            Optional.empty(),
+            (System.nanoTime() - startNanos) / 1e9);
       }
     }
     return trial.performGuarded(repetition, Detail.BRIEF, RunObserver.NONE);
-  }
-
-  /**
-   * Returns whether a run exceeded its budget of work in requests to services, while its nodes kept
-   * serving their clients. Such a loop is wasteful, but no bug. Only a simulation is aborted for a
-   * storm.
-   */
-  private static boolean onlyPollsServices(SeedRun run) {
-    RunRecord record = run.record();
-    boolean isStorm =
-        record
-            .failure()
-            .flatMap(RunRecord.Failure::runaway)
-            .equals(Optional.of(RunRecord.Runaway.STORM));
-    if (!isStorm || run.verdict().validity() != Validity.UNKNOWN) {
-      return false;
-    }
-    long toServices =
-        record.messages().stream().filter(one -> Services.NAMES.contains(one.dest())).count();
-    return 3 * toServices > record.messages().size() // each of them has a reply
-        && record.history().stream()
-            .allMatch(
-                one -> one.isOk() || one.completedNanos() - one.invokedNanos() < MAX_PENDING_NANOS);
-  }
-
-  /** Switches to processes if the nodes need too much processor time to be simulated. */
-  private boolean fallsBackAfter(Finished run) {
-    boolean isPolling = run.run().filter(Runner::onlyPollsServices).isPresent();
-    if (policy.fallback().isEmpty() || !isPolling && !run.outcome().isOutOfTime()) {
-      return false;
-    }
-    String reason =
-        isPolling
-            ? "Simulating a program that polls a key-value service without a pause is slower than running it"
-            : "Simulating this program is slower than running it";
-    processes = Optional.of(policy.fallback().get().processes(reason));
-    isTooSlowToSimulate = !isPolling;
-    isOneAtATime |= isTooSlowToSimulate; // one cluster of these nodes already uses all cores
-    return true;
   }
 }

@@ -116,7 +116,7 @@ public final class Search {
     var recorder = new FaultCoverage.Recorder(trial.test().options().nodes());
     Detail detail =
         space.assumesModel() ? Detail.METRICS : Detail.BRIEF; // to find the strongest model
-    return ProcessorBudget.perform(
+    return TimeGuard.perform(
             trial,
             () -> trial.performGuarded(turn.repetition(), detail, recorder),
             () ->
@@ -136,7 +136,7 @@ public final class Search {
           // An unfinished run may still be writing to its recorder.
           return new Finished(
               trial,
-              outcome,
+              done.attempt().with(outcome),
               done.run(),
               done.seconds(),
               configuration.features(),
@@ -163,13 +163,15 @@ public final class Search {
               .with(SeedTest.of(milder, test.program()))
               .performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE);
         };
-    return ProcessorBudget.perform(
+    return TimeGuard.perform(
             failed.trial(), replay, () -> schedule.limitSeconds(turn, seedSeconds), () -> false)
         .map(Finished::outcome)
         .filter(milder ->
             milder.validity().isFailure()
                 && !Collections.disjoint(milder.findings(), failed.outcome().findings()))
-        .map(_ -> failed.with(failed.outcome().without(HarshCondition.DUPLICATION)))
+        .map(_ ->
+            failed.with(
+                failed.attempt().with(failed.outcome().without(HarshCondition.DUPLICATION))))
         .orElse(failed);
   }
 

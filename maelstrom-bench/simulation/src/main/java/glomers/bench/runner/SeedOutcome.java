@@ -9,6 +9,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
+import glomers.bench.node.LoggedExceptions;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
@@ -17,6 +18,7 @@ import glomers.bench.verdict.HarshCondition;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
+import glomers.bench.verdict.WrongReplies;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,9 @@ public record SeedOutcome(
   /** The finding of a run of processes that a busy machine may have kept from passing. */
   static final String BUSY_MACHINE = "busy-machine";
 
+  /** The finding of a run that a check needs, but could not simulate to its end. */
+  static final String NOT_SIMULATED = "not-simulated";
+
   /** The finding of a seed that was ended early, because it could no longer meet a limit. */
   private static final String OVER_LIMIT = "over-limit";
 
@@ -68,25 +73,27 @@ public record SeedOutcome(
    *
    * @param conditions the names of the {@link HarshCondition}s that occurred, unless a replay has
    *     shown that the failure does not need them
-   * @param warnings the sentence of each warning, by type
+   * @param warnings the sentence of each warning and of each risk on Maelstrom, by type
    * @param models the consistency models, if the workload has transactions
    */
   public record Details(
       List<String> conditions,
       Map<String, String> warnings,
       Requests requests,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<CheckedModels> models) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<CheckedModels> models,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions) {
 
     private static Details of(SeedRun run) {
       List<Operation> history = run.record().checkedHistory();
       return new Details(
           HarshCondition.in(run.record()).stream().map(HarshCondition::name).toList(),
-          run.verdict().warnings(),
+          run.verdict().warningsAndRisks(),
           new Requests(
               history.size(),
               count(history, ErrorKind.NO_ANSWER),
               count(history, ErrorKind.REFUSED) + count(history, ErrorKind.CRASHED)),
-          CheckedModels.of(run.verdict(), history));
+          CheckedModels.of(run.verdict(), history),
+          run.record().logs().exceptions());
     }
 
     private static long count(List<Operation> history, ErrorKind kind) {
@@ -162,19 +169,32 @@ public record SeedOutcome(
         Optional.empty());
   }
 
-  /** Creates the outcome of a seed that gave the checkers nothing to check. */
-  static SeedOutcome undecided(long seed) {
-    return new SeedOutcome(
-        seed, Validity.UNKNOWN, false, Set.of(), "", RunMetrics.NONE, Optional.empty());
+  /**
+   * Summarizes a run that its {@link SimulationBudget} aborted. Such a run fails only if it had a
+   * wrong reply, or could no longer meet its limit.
+   */
+  static SeedOutcome ofTruncated(SeedRun run, boolean isOverLimit) {
+    long seed = run.options().seed();
+    String reason = run.record().failure().orElseThrow().sentence();
+    return WrongReplies.beforeAbort(run.record(), run.verdict().anomalies(), run.verdict().rules())
+        .map(anomaly ->
+            invalid(
+                seed,
+                anomaly.type(),
+                anomaly.reason()
+                    + ". The simulation was too long to finish; for its trace, add --simulate"))
+        .orElseGet(() ->
+            isOverLimit
+                ? invalid(seed, OVER_LIMIT, reason)
+                : unfinished(seed, NOT_SIMULATED, reason));
   }
 
-  /** Creates the outcome of a seed that was ended early because it had exceeded a limit. */
-  static SeedOutcome overLimit(long seed, String reason) {
+  private static SeedOutcome invalid(long seed, String finding, String reason) {
     return new SeedOutcome(
         seed,
         Validity.INVALID,
         false,
-        Set.of(OVER_LIMIT),
+        Set.of(finding),
         PlainText.line(reason),
         RunMetrics.NONE,
         Optional.empty());
@@ -239,6 +259,7 @@ public record SeedOutcome(
         findings,
         reason,
         metrics,
-        details.map(old -> new Details(others, old.warnings, old.requests, old.models)));
+        details.map(
+            old -> new Details(others, old.warnings, old.requests, old.models, old.exceptions)));
   }
 }

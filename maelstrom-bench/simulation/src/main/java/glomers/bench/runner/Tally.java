@@ -3,7 +3,9 @@ package glomers.bench.runner;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.node.LoggedExceptions;
 import glomers.bench.runner.SeedOutcome.Requests;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.HarshCondition;
 import glomers.bench.verdict.Validity;
@@ -48,6 +50,9 @@ public final class Tally {
   private final Set<List<String>> conditionsOfFailures = new HashSet<>();
   private final Map<String, Example> warnings = new TreeMap<>();
   private Optional<CheckedModels> models = Optional.empty();
+  private Optional<LoggedExceptions> exceptions = Optional.empty();
+  private long firstSeedWithExceptions = Long.MAX_VALUE;
+  private int runsWithExceptions;
 
   /**
    * Adds a run.
@@ -77,12 +82,24 @@ public final class Tally {
     outcome.details().ifPresent(details -> add(outcome.seed(), details));
   }
 
+  private void add(long seed, LoggedExceptions more) {
+    boolean isFirst = seed < firstSeedWithExceptions;
+    exceptions =
+        Optional.of(
+            exceptions
+                .map(known -> isFirst ? more.followedBy(known) : known.followedBy(more))
+                .orElse(more));
+    firstSeedWithExceptions = Math.min(firstSeedWithExceptions, seed);
+    runsWithExceptions++;
+  }
+
   private void add(long seed, SeedOutcome.Details details) {
     requests = requests.plus(details.requests());
     details
         .warnings()
         .forEach(
             (type, sentence) -> warnings.merge(type, new Example(seed, sentence, 1), Example::and));
+    details.exceptions().ifPresent(more -> add(seed, more));
     details.models().ifPresent(more -> models = Optional.of(models.map(more::and).orElse(more)));
   }
 
@@ -182,16 +199,22 @@ public final class Tally {
     }
     models.ifPresent(known -> lines.add("  model         " + known.describe()));
 
-    if (!warnings.isEmpty()) {
-      List<String> types = List.copyOf(warnings.keySet());
-      Example first = warnings.get(types.getFirst());
-      String others =
-          types.size() == 1 ? "" : "; also " + String.join(", ", types.subList(1, types.size()));
-      lines.add(
-          format(
-              "  - %s (%,d seed%s, first %d)%s",
-              first.sentence, first.seeds, first.seeds == 1 ? "" : "s", first.seed, others));
-    }
+    lines.addAll(warnings());
+    return lines;
+  }
+
+  /** Returns one line for each type of warning, and one for the exceptions in the nodes' logs. */
+  public List<String> warnings() {
+    List<String> lines = new ArrayList<>();
+    warnings.forEach((type, first) -> {
+      if (exceptions.isEmpty() || !type.equals(LoggedExceptions.WARNING)) {
+        lines.add(
+            format(
+                "  - %s (%s, first %d)",
+                first.sentence, PlainText.count(first.seeds, "seed"), first.seed));
+      }
+    });
+    exceptions.ifPresent(all -> lines.add(all.line(PlainText.count(runsWithExceptions, "run"))));
     return lines;
   }
 }

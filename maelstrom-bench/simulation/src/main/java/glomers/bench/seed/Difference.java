@@ -5,6 +5,7 @@ import static glomers.bench.text.PlainText.format;
 import glomers.bench.history.Operation;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
 import java.util.Arrays;
@@ -52,11 +53,35 @@ public record Difference(String first, String second) {
               words(first, firstMessages, place, parting),
               words(second, secondMessages, place, parting)));
     }
+    return between(first, second)
+        .or(() ->
+            Optional.of(new Difference(end(first), end(second)))
+                .filter(_ -> !first.failure().equals(second.failure())));
+  }
+
+  /**
+   * Compares what the verdicts of two runs depend on, without their messages. The wording of a
+   * failure may differ, because a node in an endless loop can be stopped at any of the loop's
+   * lines.
+   */
+  static Optional<Difference> between(RunRecord first, RunRecord second) {
     if (!first.history().equals(second.history())) {
       return Optional.of(ofOperations(first.history(), second.history()));
     }
-    return Optional.of(new Difference(end(first), end(second)))
-        .filter(_ -> !first.failure().equals(second.failure()));
+    if (!first
+        .failure()
+        .map(RunRecord.Failure::type)
+        .equals(second.failure().map(RunRecord.Failure::type))) {
+      return Optional.of(new Difference(end(first), end(second)));
+    }
+    return Optional.of(new Difference(totals(first), totals(second)))
+        .filter(totals -> !totals.first.equals(totals.second));
+  }
+
+  private static String totals(RunRecord run) {
+    return format(
+        "%,d messages and %,d broken invariants in %.9f s",
+        run.network().all().sendCount(), run.logs().conflicts().size(), run.elapsedNanos() / 1e9);
   }
 
   private static String words(RunRecord run, MessageJournal messages, int place, int parting) {
@@ -111,14 +136,16 @@ public record Difference(String first, String second) {
         + (start == latest ? "" : "…");
   }
 
-  String sentence() {
-    return "two runs of the same seed differ (get time and randomness only from the node's Context). First run: "
-        + first
-        + "; second run: "
-        + second;
-  }
-
-  RunRecord.Violation toViolation() {
-    return new RunRecord.Violation(RunRecord.Violation.NOT_REPEATABLE, sentence(), List.of());
+  RunRecord.Violation toViolation(ProgramSource program) {
+    String advice =
+        program.program().isPresent()
+            ? "Use context.random() and context.nanoTime() in place of Math.random, new Random, UUID.randomUUID and the system's clocks, and do not iterate over keys that lack a hashCode"
+            : "Get time and randomness only from the language's standard library, and do not depend on memory addresses or on files that change";
+    return new RunRecord.Violation(
+        RunRecord.Violation.NOT_REPEATABLE,
+        format(
+            "the program is not deterministic: two runs of the same seed differ. %s. First run: %s; second run: %s",
+            advice, first, second),
+        List.of());
   }
 }

@@ -68,6 +68,26 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     return check(test.record(RunObserver.NONE, new MessageJournal()), _ -> {});
   }
 
+  /**
+   * Simulates a failed test again with its messages and its plan, and explains it. If the replay
+   * differs, it explains nothing: the result is then the original run, marked as not repeatable.
+   */
+  public static SeedRun replayed(SeedTest test, RunRecord original) {
+    RunRecord replay = test.record(RunObserver.NONE, new MessageJournal());
+    Optional<Difference> difference = Difference.between(original, replay);
+    if (difference.isEmpty() && original.isRepeatable()) {
+      return check(replay, _ -> {});
+    }
+    RunRecord marked =
+        original.isRepeatable()
+            ? original.with(difference.orElseThrow().toViolation(test.program()))
+            : original;
+    RunRecord planned = marked.withPlan(original.plan().or(replay::plan).orElseThrow());
+    return planned.messages().isEmpty()
+        ? new SeedRun(planned, RunChecker.check(planned))
+        : check(planned, _ -> {});
+  }
+
   /** Runs and checks a test. The observer is not notified during the determinism check. */
   public static SeedRun of(
       SeedTest test, Repetition repetition, Detail detail, RunObserver observer) {
@@ -93,12 +113,12 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     if (repetition.isDue(verdict, messages)
         && repeatUnlessCancelled(test, record, messages).orElse(null)
             instanceof Difference difference) {
-      record = record.with(difference.toViolation());
+      record = record.with(difference.toViolation(test.program()));
       verdict = RunChecker.check(record, isBrief, _ -> {});
     }
     if (record.isRunaway() && record.messages().isEmpty() && record.isRepeatable()) {
       // Run the test again with its messages recorded, which are needed to explain a message storm.
-      return recorded(test);
+      return replayed(test, record);
     }
     boolean isExplained = detail == Detail.FULL || record.isRunaway();
     return new SeedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
@@ -172,8 +192,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     }
   }
 
-  /** Returns whether the run might be valid under the given rules on an idle machine. */
-  public boolean mayBeDueToBusyMachine(RuleSet rules) {
+  /** Returns whether the run might be valid under the given rules if its nodes had been faster. */
+  public boolean hasOnlySlownessSymptoms(RuleSet rules) {
     return SmallMachine.mayExplain(record, verdict, rules);
   }
 

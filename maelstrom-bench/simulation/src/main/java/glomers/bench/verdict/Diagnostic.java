@@ -6,7 +6,8 @@ import glomers.bench.text.PlainText;
  * A finding about a run that is not an anomaly.
  *
  * @param sentence the text to show
- * @param type the name of a warning, such as {@code null-for-list}; empty for other kinds
+ * @param type the name of a warning, such as {@code null-for-list}, or of a risk on Maelstrom that
+ *     the nodes could avoid; otherwise empty
  */
 public record Diagnostic(Kind kind, String sentence, String type) {
 

@@ -345,12 +345,19 @@ public final class RunChecker {
             && options.load().patienceSeconds().isEmpty();
     for (ProtocolError.Kind kind : ProtocolError.Kind.values()) {
       if (kind != ProtocolError.Kind.LATE || canBeLate) {
-        run.network()
-            .error(kind)
-            .ifPresent(
-                error -> diagnostic(Diagnostic.Kind.RISKY_ON_MAELSTROM, sentence(kind, error)));
+        run.network().error(kind).ifPresent(error -> diagnostics.add(risk(kind, error)));
       }
     }
+  }
+
+  private Diagnostic risk(ProtocolError.Kind kind, ProtocolError error) {
+    boolean isUnavoidable =
+        kind == ProtocolError.Kind.LATE
+            && options.adversity().nemeses().contains(NemesisKind.PAUSE);
+    return new Diagnostic(
+        Diagnostic.Kind.RISKY_ON_MAELSTROM,
+        sentence(kind, error),
+        isUnavoidable ? "" : "maelstrom-" + PlainText.label(kind));
   }
 
   private String sentence(ProtocolError.Kind kind, ProtocolError error) {

@@ -104,9 +104,12 @@ public record RunVerdict(
   public List<String> reasons() {
     List<String> reasons = new ArrayList<>(causes());
     reasons.addAll(sentences(Diagnostic.Kind.HINT));
+    reasons.addAll(sentences(Diagnostic.Kind.ABORTED));
     listedAnomalies().forEach(anomaly -> reasons.add(anomaly.reason()));
     for (Diagnostic.Kind kind : Diagnostic.Kind.values()) {
-      if (kind != Diagnostic.Kind.HINT && kind != Diagnostic.Kind.ADVICE) {
+      if (kind != Diagnostic.Kind.HINT
+          && kind != Diagnostic.Kind.ABORTED
+          && kind != Diagnostic.Kind.ADVICE) {
         reasons.addAll(sentences(kind));
       }
     }
@@ -119,9 +122,9 @@ public record RunVerdict(
    */
   private List<Anomaly> listedAnomalies() {
     Map<String, Anomaly> firsts = new LinkedHashMap<>();
-    if (!has(Diagnostic.Kind.ABORTED)) {
-      anomalies.forEach(anomaly -> firsts.putIfAbsent(anomaly.type(), anomaly));
-    }
+    anomalies.stream()
+        .filter(anomaly -> !has(Diagnostic.Kind.ABORTED) || isNondeterminism(anomaly))
+        .forEach(anomaly -> firsts.putIfAbsent(anomaly.type(), anomaly));
     Set<Object> mentioned = new HashSet<>();
     List<Anomaly> distinct =
         firsts.values().stream()
@@ -169,6 +172,21 @@ public record RunVerdict(
         .filter(diagnostic -> diagnostic.kind() == Diagnostic.Kind.WARNING)
         .forEach(diagnostic -> warnings.put(diagnostic.type(), diagnostic.sentence()));
     return warnings;
+  }
+
+  /** Returns the sentence of each warning and of each avoidable risk on Maelstrom, by type. */
+  public Map<String, String> warningsAndRisks() {
+    Map<String, String> sentences = new LinkedHashMap<>();
+    diagnostics.stream()
+        .filter(diagnostic -> !diagnostic.type().isEmpty())
+        .forEach(diagnostic -> sentences.put(diagnostic.type(), diagnostic.sentence()));
+    return sentences;
+  }
+
+  /** Returns a copy without the warning of the given type. */
+  public RunVerdict withoutWarning(String type) {
+    List<Diagnostic> others = diagnostics.stream().filter(one -> !one.type().equals(type)).toList();
+    return new RunVerdict(rules, validities, others, anomalies, anomalyCounts, results, evidence);
   }
 
   /** Returns the sentences of the explanations. */

@@ -37,14 +37,13 @@ public final class SmallMachine {
 
   /**
    * Returns whether a run that is not valid under the given rules might pass with more processor
-   * time. That requires a busy machine, and slow or failed requests. A short timeout within a node
-   * can fail a request long before the machine counts as overloaded.
+   * time. That requires slow or failed requests. A short timeout within a node can fail a request
+   * long before the machine counts as overloaded.
    */
   public static boolean mayExplain(RunRecord run, RunVerdict verdict, RuleSet rules) {
     boolean isSlow =
         run.failure().isEmpty() && run.history().stream().anyMatch(SmallMachine::isSlowOrUnserved);
-    return run.wasMachineBusy()
-        && verdict.validity(rules) != Validity.VALID
+    return verdict.validity(rules) != Validity.VALID
         && (isSlow || verdict.has(Diagnostic.Kind.SMALL_MACHINE))
         && dependOnSpeed(verdict.anomalies(), rules);
   }

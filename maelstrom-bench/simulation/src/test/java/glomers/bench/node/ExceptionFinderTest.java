@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExceptionFinderTest {
 
@@ -200,5 +202,28 @@ final class ExceptionFinderTest {
                     at handle (/app/node.js:12:5)
                 """))
         .isEqualTo("TypeError: bad key at node.js:12");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Traceback (most recent call last):\n  File \"a.py\", line 1, in f\nKeyError: 1\n",
+        "Traceback (most recent call last):\n  File \"a.py\", line 1, in f\nKeyError: 1\n\nDuring handling of the above exception, another exception occurred:\n\nTraceback (most recent call last):\n  File \"a.py\", line 2, in f\nTypeError: 2\n",
+        "java.lang.IllegalStateException: a\n\tat A.f(A.java:1)\n\tat A.g(A.java:2)\nCaused by: java.io.IOException: b\n\tat A.h(A.java:3)\n",
+        "java.lang.IllegalStateException: a\n\tat java.base/java.lang.Thread.run(Thread.java:1)\n",
+        "TypeError: a\n    at f (/srv/a.js:1:2)\n    at g (/srv/a.js:3:4)\n",
+        "panic: a\n\ngoroutine 1 [running]:\nmain.f()\n\t/srv/a.go:1 +0x1\n",
+        "thread 'a' panicked at src/main.rs:1:2:\nno value\n"
+      })
+  void each_stack_trace_counts_once(String trace) {
+    var finder = new ExceptionFinder();
+    (trace + "handled 1\n").repeat(3).lines().forEach(finder::look);
+    assertThat(finder.count()).isEqualTo(3);
+    assertThat(finder.first()).isEqualTo(find(trace));
+  }
+
+  @Test
+  void a_logged_error_before_a_blank_line_is_no_exception() {
+    assertThat(find("Error: key not found\n\nretrying\n")).isEmpty();
   }
 }

@@ -11,6 +11,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.shrink.Replays;
 import glomers.bench.shrink.Shrinker;
@@ -22,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
@@ -37,7 +39,7 @@ final class ProcessRunsTest {
   private static final double BUSY = 0.99;
   private static final int SHRINK_SECONDS = 3_600;
 
-  private final List<String> notes = new ArrayList<>();
+  private final List<Ruling> repeats = new ArrayList<>();
   private final List<Finished> finished = new ArrayList<>();
   private final AtomicBoolean isAlone = new AtomicBoolean();
 
@@ -57,8 +59,8 @@ final class ProcessRunsTest {
           }
 
           @Override
-          public void note(String sentence) {
-            notes.add(sentence);
+          public void repeats(Finished attempt, Ruling ruling) {
+            repeats.add(ruling);
             isAlone.set(true);
           }
         });
@@ -148,13 +150,13 @@ final class ProcessRunsTest {
   }
 
   @Test
-  void a_simulation_that_takes_too_much_processor_time_is_replaced_by_processes() {
+  void a_simulation_that_exceeds_its_budget_is_replaced_by_processes() {
     Result result =
         fallBack(
             ECHO.with("--time-limit 100000000 --rate 0.000001"),
             new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
 
-    assertThat(notes).containsExactly("Simulating this program is slower than running it");
+    assertThat(repeats).containsExactly(new Ruling.NextRuntime());
     assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
     assertThat(result.validity()).isEqualTo(Validity.VALID);
   }
@@ -175,23 +177,11 @@ final class ProcessRunsTest {
     ProgramSource neverIdle =
         SmallNode.program(node -> {
           node.on("topology", SmallNode.Incoming::reply);
+          List.of("echo", "broadcast", "read").forEach(type -> node.on(type, _ -> {}));
           node.every(1, () -> {});
         });
-    var fallback =
-        new Policy.Fallback() {
-          @Override
-          public ProgramSource processes(String reason) {
-            notes.add(reason);
-            return processes;
-          }
-
-          @Override
-          public int maxSimulationSeconds() {
-            return 0;
-          }
-        };
     var endless = new SeedTest(options, neverIdle, List.of());
-    return run(endless, Policy.CHECK.fallingBackTo(fallback), Limits.NONE);
+    return run(endless, ToProcesses.after(1_000, processes), Limits.NONE);
   }
 
   private static void poll(SmallNode node) {
@@ -213,7 +203,8 @@ final class ProcessRunsTest {
                   }
                 }));
     Policy policy =
-        Policy.CHECK.fallingBackTo(_ -> new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
+        ToProcesses.after(
+            Long.MAX_VALUE, new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
 
     assertThat(run(new SeedTest(ECHO, polling, List.of()), policy, Limits.NONE).validity())
         .isEqualTo(expected);
@@ -222,7 +213,9 @@ final class ProcessRunsTest {
   @Test
   void timeouts_on_a_busy_machine_are_repeated_alone_and_do_not_count() {
     Result result = check(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO));
-    assertThat(notes).singleElement().asString().contains("busy machine");
+    assertThat(repeats).containsOnly(new Ruling.RepeatAlone());
+    assertThat(result.repeatedAttempts().getFirst().summary())
+        .contains("seed 1", "99 % busy machine");
     assertThat(result.validity()).isEqualTo(Validity.VALID);
     assertThat(result.tally().valid()).isEqualTo(2);
   }
@@ -231,7 +224,7 @@ final class ProcessRunsTest {
   void slow_nodes_fail_on_an_idle_machine_and_get_no_verdict_on_an_overloaded_one() {
     assertThat(check(test(slowEcho(() -> 1_000, ""), IDLE, ECHO)).validity())
         .isEqualTo(Validity.INVALID);
-    assertThat(notes).isEmpty();
+    assertThat(repeats).isEmpty();
 
     Result busy = check(test(slowEcho(() -> 1_000, ""), BUSY, ECHO));
     assertThat(busy.validity()).isEqualTo(Validity.UNKNOWN);
@@ -255,13 +248,13 @@ final class ProcessRunsTest {
     assertThat(check(test(slowEcho(() -> 1_000, "!"), BUSY, ECHO)).validity())
         .isEqualTo(Validity.INVALID);
     assertThat(check(test(flooding(0), BUSY, PARTITIONED)).validity()).isEqualTo(Validity.INVALID);
-    assertThat(notes).isEmpty();
+    assertThat(repeats).isEmpty();
   }
 
   @Test
   void a_loss_among_slow_nodes_on_a_busy_machine_is_repeated_alone() {
     Result result = check(test(flooding(600), BUSY, PARTITIONED));
-    assertThat(notes).hasSize(1);
+    assertThat(repeats).hasSize(1);
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
   }
 
@@ -358,5 +351,46 @@ final class ProcessRunsTest {
     assertThat(String.join("\n", shrunk.text()))
         .contains("it failed in 0 of 5 replays")
         .doesNotContain("the same run passes", "time ran out");
+  }
+
+  @Test
+  void a_wrong_reply_in_a_later_run_is_not_lost_when_an_earlier_run_is_repeated() {
+    var hasEnded = new CompletableFuture<Void>();
+    ProgramSource wrongOnce =
+        SmallNode.program(node ->
+            node.on(
+                "echo",
+                request -> request.reply("echo", isAlone.get() ? request.get("echo") : "?")));
+    List<Series> stages =
+        List.of(
+            Series.of(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO)),
+            Series.of(test(wrongOnce, BUSY, ECHO)),
+            // A run with limits starts only when the others have ended.
+            Series.ofSeeds(
+                "last", test(wrongOnce, IDLE, ECHO), 1, Limits.parse(Map.of("--max-millis", "1"))));
+    Result result =
+        Runner.run(
+            stages,
+            Policy.CHECK,
+            new Runner.Listener() {
+              @Override
+              public void finished(Finished run) {}
+
+              @Override
+              public RunObserver observe(Trial trial) {
+                if (trial.series() == stages.getLast()) {
+                  hasEnded.complete(null);
+                }
+                return RunObserver.NONE;
+              }
+
+              @Override
+              public void repeats(Finished attempt, Ruling ruling) {
+                hasEnded.join();
+                isAlone.set(true);
+              }
+            });
+    assertThat(result.failures().getFirst().trial().series()).isSameAs(stages.get(1));
+    assertThat(result.validity()).isEqualTo(Validity.INVALID);
   }
 }

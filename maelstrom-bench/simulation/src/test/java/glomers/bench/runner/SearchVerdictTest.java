@@ -636,7 +636,11 @@ final class SearchVerdictTest {
   private static SeedOutcome outcome(Validity validity, String... conditions) {
     var details =
         new SeedOutcome.Details(
-            List.of(conditions), Map.of(), SeedOutcome.Requests.NONE, Optional.empty());
+            List.of(conditions),
+            Map.of(),
+            SeedOutcome.Requests.NONE,
+            Optional.empty(),
+            Optional.empty());
     Set<String> findings = validity.isFailure() ? Set.of("lost") : Set.of();
     return new SeedOutcome(1, validity, true, findings, "", RunMetrics.NONE, Optional.of(details));
   }

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.run.SeedTest;
+import glomers.bench.verdict.Validity;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that the latency of a quick run does not fail a node for a long setup. */
 final class SlowSetupTest {
@@ -27,8 +33,24 @@ final class SlowSetupTest {
     }
   }
 
+  private static void serve(SmallNode node) {
+    Set<JsonNode> values = new LinkedHashSet<>();
+    node.on(
+        "broadcast",
+        request -> {
+          values.add(request.get("message"));
+          request.reply();
+        });
+    node.on("read", request -> request.reply("messages", List.copyOf(values)));
+  }
+
   private static Result check(boolean isExploratory, Consumer<SmallNode> node) {
-    SeedTest test = test("broadcast", 1, "--latency 100", node);
+    SeedTest test =
+        test(
+            "broadcast",
+            1,
+            "--latency 100" + (isExploratory ? " --recovery-deadline 30" : ""),
+            node.andThen(SlowSetupTest::serve));
     var series = new Series("", 1, _ -> test, Limits.NONE, isExploratory);
     return Runner.run(List.of(series), Policy.CHECK, Runner.Listener.NONE);
   }
@@ -38,12 +60,24 @@ final class SlowSetupTest {
     Consumer<SmallNode> busy =
         node -> node.on("topology", request -> writeThenReply(node, request, 100));
 
-    assertThat(check(true, busy).failures()).isEmpty();
+    assertThat(check(true, busy).validity()).isEqualTo(Validity.VALID);
     assertThat(check(false, busy).validity().isFailure()).isTrue();
   }
 
   @Test
   void a_node_that_is_silent_during_the_setup_fails_a_quick_run() {
     assertThat(check(true, node -> node.on("topology", _ -> {})).validity().isFailure()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {50, 300, 2_000})
+  void a_node_that_hangs_in_its_setup_fails_a_quick_run_whatever_it_sends(int gossipMillis) {
+    Consumer<SmallNode> hung =
+        node ->
+            node.on(
+                "topology",
+                _ -> node.every(gossipMillis, () -> node.ask("lin-kv", _ -> {}, "read", "key", 1)));
+    assertThat(check(true, hung).failures().getFirst().outcome().reason())
+        .contains("did not reply to topology");
   }
 }

@@ -120,9 +120,10 @@ final class DifferenceTest {
     second.saw(packet(4, "n0", "n1", "[]"), Fate.PENDING, at(4));
     assertThat(first.omittedCount()).isPositive();
     assertThat(Difference.between(RESULT, first, RESULT, first)).isEmpty();
-    assertThat(Difference.between(RESULT, first, RESULT, second).orElseThrow().sentence())
-        .endsWith(
-            "First run: an unrecorded event after 2 identical message events; second run: a different event");
+    assertThat(Difference.between(RESULT, first, RESULT, second))
+        .contains(
+            new Difference(
+                "an unrecorded event after 2 identical message events", "a different event"));
   }
 
   private static void send(MessageJournal trace, int count, String json) {

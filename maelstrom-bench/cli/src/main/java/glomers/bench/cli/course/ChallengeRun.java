@@ -13,6 +13,8 @@ import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
+import glomers.bench.runner.Ruling;
+import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.runner.Tally;
@@ -20,6 +22,7 @@ import glomers.bench.runner.Trial;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
+import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -84,8 +87,16 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   @Override
-  public void note(String sentence) {
-    terminal.println("  " + sentence);
+  public void repeats(Finished run, Ruling ruling) {
+    if (run.attempt().ending()
+        != RunAttempt.Ending.REFUSED) { // the next runtime announces a refusal
+      terminal.println(
+          format(
+              "  %-13s %s, %s",
+              ruling instanceof Ruling.RepeatAlone ? "retry alone" : "retry",
+              run.trial().series().name(),
+              run.attempt().summary()));
+    }
   }
 
   @Override
@@ -161,6 +172,7 @@ final class ChallengeRun implements Runner.Listener {
     }
     String where = last.trial().series().isExploratory() ? "a quick run" : "the course's scenario";
     int valid = result.tally().valid();
+    int retries = result.repeatedAttempts().size();
     return switch (result.validity()) {
       case VALID ->
           challenge.id()
@@ -169,15 +181,16 @@ final class ChallengeRun implements Runner.Listener {
                 case 1 -> "its run";
                 case 2 -> "both runs";
                 default -> format("all %d runs", valid);
-              };
+              }
+              + (retries == 0 ? "" : ", after " + PlainText.count(retries, "repeated attempt"));
       case UNKNOWN -> challenge.id() + " has no verdict in " + where;
       case INVALID, CRASHED -> challenge.id() + " fails in " + where;
     };
   }
 
   /**
-   * Simulates a few more seeds of the scenario after a failure, and says so if some of them pass.
-   * After a quick run, it also says so if the scenario could not be tried.
+   * Simulates a few more seeds of the scenario after a failure, and returns a line if some of them
+   * pass. After a quick run, it also returns a line if the scenario could not be tried.
    */
   Optional<String> intermittence() {
     Trial failed = last.trial();
@@ -188,7 +201,7 @@ final class ChallengeRun implements Runner.Listener {
     }
     Optional<String> untried =
         Optional.of(
-                "the course's own test has not been run, and may pass. To run it, add --no-quick")
+                "  note          the course's own test has not been run, and may pass. To run it, add --no-quick")
             .filter(_ -> failed.series().isExploratory());
     if (!isSimulated() || last.run().filter(run -> run.record().isRunaway()).isPresent()) {
       return untried;
@@ -209,7 +222,7 @@ final class ChallengeRun implements Runner.Listener {
             : format(
                 "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only intermittently",
                 tally.failed(), tally.failed() + tally.valid());
-    return Optional.of(sentence);
+    return Optional.of("  intermittent  " + sentence);
   }
 
   /** Shows the solution's metrics beside the course's limits and our solution's metrics. */

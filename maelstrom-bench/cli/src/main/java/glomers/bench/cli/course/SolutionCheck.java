@@ -10,13 +10,14 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
 import glomers.bench.engine.Clock;
+import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.LaunchException;
-import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.network.Packet;
@@ -30,6 +31,8 @@ import glomers.bench.project.Choice;
 import glomers.bench.project.MissingModule;
 import glomers.bench.project.Project;
 import glomers.bench.project.ProjectException;
+import glomers.bench.project.Runtimes;
+import glomers.bench.project.Target;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
@@ -39,6 +42,7 @@ import glomers.bench.runner.Series;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.swarm.SwarmSchedule;
+import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.verdict.RunMetrics;
@@ -80,7 +84,7 @@ final class SolutionCheck {
    * @param flags the options from the choice file and the command line
    * @param given those of the options that describe a run
    */
-  private record Solution(TestFlags flags, Settings given, RuntimeChoice runtime) {}
+  private record Solution(TestFlags flags, Settings given, Runtimes runtimes) {}
 
   SolutionCheck(CourseCommand command, Session session, Project project, Builder builder) {
     this.command = command;
@@ -159,13 +163,13 @@ final class SolutionCheck {
   private List<String> remarks(
       Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     List<String> remarks = new ArrayList<>();
-    run.intermittence().ifPresent(sentence -> remarks.add("  intermittent  " + sentence));
+    run.intermittence().ifPresent(remarks::add);
     if (run.isOverBudget()) {
       remarks.add(
           "  next          the course may tolerate this. Processes have no budget: "
               + command.commandAsProcesses(challenge.id()));
     }
-    if (solution.runtime.arguments().isEmpty()
+    if (solution.runtimes.arguments().isEmpty()
         && failure.run().map(SeedRun::record).filter(SolutionCheck::mayNeedArguments).isPresent()) {
       remarks.add(
           "  If the program needs arguments, add them after --, and record them with --save.");
@@ -188,7 +192,8 @@ final class SolutionCheck {
   }
 
   private FailureOutput output(Solution solution) {
-    return new FailureOutput(terminal, solution.runtime.tested(), solution.flags.store());
+    return new FailureOutput(
+        terminal, TestedProgram.of(solution.runtimes.launcher()), solution.flags.store());
   }
 
   private String nextSteps(Challenge challenge, boolean isSimulated) {
@@ -208,7 +213,7 @@ final class SolutionCheck {
 
   /** Searches with the challenge's faults and consistency model. */
   private int search(Challenge challenge, Solution solution) {
-    NodeLauncher launcher = solution.runtime.forSearch();
+    solution.runtimes.preferTracing();
     terminal.println("");
     boolean isStrict = solution.given.get(Setting.RULES).orElse(RuleSet.ALL) == RuleSet.ALL;
     terminal.println(
@@ -229,7 +234,7 @@ final class SolutionCheck {
             terminal,
             solution.flags,
             challenge.searchSettings().overriddenBy(solution.given),
-            () -> launcher);
+            solution::runtimes);
     return Subcommand.exitStatusOfMany(validity);
   }
 
@@ -298,6 +303,9 @@ final class SolutionCheck {
     String verdict = run.isOverLimit() ? "OVER LIMIT" : result.validity().word();
     terminal.println("  " + verdict + "  " + run.headline());
     run.weakEvidence().filter(printedOnce::add).ifPresent(terminal::println);
+    if (result.failures().isEmpty()) {
+      result.tally().warnings().forEach(terminal::println);
+    }
     for (Result.Failure failure : result.failures()) {
       String reason =
           failure
@@ -305,7 +313,8 @@ final class SolutionCheck {
               .flatMap(failed -> failed.verdict().reasons().stream().findFirst())
               .orElse(failure.outcome().reason());
       terminal.println("  - " + reason.lines().findFirst().orElse(""));
-      run.intermittence().ifPresent(sentence -> terminal.println("  intermittent  " + sentence));
+      failure.exceptionsLine(false).ifPresent(terminal::println);
+      run.intermittence().ifPresent(terminal::println);
       output(solution)
           .save(failure)
           .ifPresent(folder -> terminal.println("  files         " + folder));
@@ -369,11 +378,28 @@ final class SolutionCheck {
     List<String> arguments =
         command.nodeArguments().isEmpty() ? choice.arguments() : command.nodeArguments();
     TestFlags.validateArguments(arguments);
-    boolean needsSimulation = command.deep || flags.simulate && !command.processes;
-    var runtime =
-        new RuntimeChoice(
-            choice.program(), arguments, node, needsSimulation, builder, terminal, this::printOnce);
-    return new Solution(flags, given, runtime);
+    Runtimes.Mode mode =
+        command.processes
+            ? Runtimes.Mode.PROCESSES
+            : command.deep || flags.simulate ? Runtimes.Mode.SIMULATION : Runtimes.Mode.ANY;
+    Runtimes runtimes =
+        Runtimes.of(
+            choice.program(),
+            target -> build(choice, target),
+            arguments,
+            node,
+            mode,
+            notice -> printOnce("  " + notice));
+    if (node.preemption() == PreemptionPolicy.ALWAYS) {
+      runtimes.preferTracing();
+    }
+    return new Solution(flags, given, runtimes);
+  }
+
+  private BuiltProgram build(Choice choice, Target target) {
+    try (var _ = new StageProgress(terminal, "build", "running")) {
+      return choice.program().build(builder, target);
+    }
   }
 
   private void printOnce(String line) {
@@ -383,14 +409,7 @@ final class SolutionCheck {
   }
 
   private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
-    Function<ProgramSource, Result> check = program -> check(challenge, solution, run, program);
-    return command.processes
-        ? check.apply(solution.runtime.processes())
-        : solution.runtime.simulateIfPossible(check);
-  }
-
-  private Result check(
-      Challenge challenge, Solution solution, ChallengeRun run, ProgramSource program) {
+    ProgramSource program = solution.runtimes.start();
     TestFlags flags = solution.flags;
     Settings given = solution.given.withDefault(RULES, RuleSet.MAELSTROM);
     long seed = flags.seed == null ? FIRST_SEED : flags.seed;
@@ -399,7 +418,7 @@ final class SolutionCheck {
             new SeedTest(
                 TestFlags.resolve(settings, program.clock() == Clock.VIRTUAL).withSeed(seed),
                 program,
-                solution.runtime.arguments());
+                solution.runtimes.arguments());
     List<Series> stages = new ArrayList<>();
     challenge
         .scenarios()
@@ -425,7 +444,7 @@ final class SolutionCheck {
               true));
     }
     Policy policy = Policy.CHECK.shrinkingFor(flags::shrinkSeconds);
-    return run.perform(stages, solution.runtime.withFallback(policy));
+    return run.perform(stages, policy.fallingBackTo(solution.runtimes));
   }
 
   private static double secondsSince(long startNanos) {

@@ -19,6 +19,7 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.project.NamedFile;
+import glomers.bench.project.Runtimes;
 import glomers.bench.runner.Policy;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
@@ -174,8 +175,18 @@ public final class TestFlags {
     return nodeFlags.options();
   }
 
-  public TestedProgram program() {
-    return new TestedProgram(bin, nodeOptions());
+  /** Returns the program as the user named it, with the options that select its current runtime. */
+  public TestedProgram program(Runtimes runtimes) {
+    return new TestedProgram(bin, runtimes.launcher().options());
+  }
+
+  /** Returns the runtimes of {@code --bin} that {@code --simulate} selects. */
+  public Runtimes runtimes() {
+    return Programs.runtimes(
+        bin,
+        arguments,
+        nodeOptions(),
+        simulate ? Runtimes.Mode.SIMULATION : Runtimes.Mode.PROCESSES);
   }
 
   public boolean isGiven(String name) {

@@ -6,6 +6,7 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Summary;
+import glomers.bench.node.LoggedExceptions;
 import glomers.bench.page.PageWriter;
 import glomers.bench.runner.Result;
 import glomers.bench.seed.SeedRun;
@@ -68,7 +69,9 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     runaway.ifPresent(sentence -> terminal.println("  runaway       " + sentence));
     Optional<Shrunk> shrunk = shrink(failure);
     shrunk.ifPresent(small -> terminal.println(small.headline()));
-    List<String> closing = new ArrayList<>(remarks.get());
+    List<String> closing = new ArrayList<>();
+    failure.exceptionsLine(shrunk.isPresent()).ifPresent(closing::add);
+    closing.addAll(remarks.get());
     closing.addAll(
         shrunk
             .flatMap(small -> folder.flatMap(original -> save(small, original)))
@@ -99,7 +102,9 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     return shrunk
         .map(Shrunk::run)
         .or(failure::run)
-        .map(run -> Summary.findings(run.verdict(), run.record(), maxLines))
+        .map(run ->
+            Summary.findings(
+                run.verdict().withoutWarning(LoggedExceptions.WARNING), run.record(), maxLines))
         .orElse(List.of("  - " + failure.outcome().reason()));
   }
 

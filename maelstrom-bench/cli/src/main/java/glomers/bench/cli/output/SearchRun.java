@@ -12,6 +12,7 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
+import glomers.bench.project.Runtimes;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
@@ -56,20 +57,32 @@ public record SearchRun(
    * Performs the search, and prints its verdict and its failures.
    *
    * @param given the options that all runs share
-   * @param build builds the program, after the options have been validated
+   * @param program lists the program's runtimes, after the options have been validated
    */
   public Validity perform(
-      Terminal terminal, TestFlags flags, Settings given, Supplier<NodeLauncher> build) {
+      Terminal terminal, TestFlags flags, Settings given, Supplier<Runtimes> program) {
+    Settings fixed = validated(given);
+    Runtimes runtimes = program.get();
+    if (!given.has(NEMESIS)) {
+      // The search kills nodes only if it sees them call fsync, which is simulated only for files
+      // that are kept.
+      runtimes.keepFiles();
+    }
+    return runtimes.perform(source ->
+        perform(
+            terminal,
+            flags,
+            new SearchSpace(source, fixed, runtimes.arguments()),
+            runtimes.launcher()));
+  }
+
+  private Validity perform(
+      Terminal terminal, TestFlags flags, SearchSpace space, NodeLauncher launcher) {
     boolean isCounted = runs.isPresent() || seconds.isEmpty() && sharding.areGiven();
     int maxSeeds = runs.orElse(isCounted ? DEFAULT_RUNS : Integer.MAX_VALUE);
     int maxSeconds = seconds.orElse(isCounted ? Integer.MAX_VALUE : DEFAULT_SECONDS);
     boolean isComplete = seconds.isEmpty() && isCounted;
     long firstSeed = flags.seedOrNew();
-    Settings fixed = validated(given);
-    // Keep the nodes' files, because fsync is simulated only then. The search kills nodes only if
-    // it sees them call fsync.
-    NodeLauncher launcher = given.has(NEMESIS) ? build.get() : build.get().keepingFiles();
-    var space = new SearchSpace(launcher.simulate(), fixed, launcher.arguments());
     Probe probe = mode == SwarmSchedule.Mode.BROAD ? Probe.NONE : space.probe();
     Policy policy =
         Policy.SWEEP
@@ -86,7 +99,7 @@ public record SearchRun(
                 space.workload(), firstSeed, isCounted ? "" : ", for up to " + maxSeconds + " s"),
         policy.shard());
     space.program().diagnostic().ifPresent(terminal::println);
-    if (space.assumesDurability(probe) && !given.has(NEMESIS)) {
+    if (space.assumesDurability(probe) && !space.given().has(NEMESIS)) {
       terminal.println(
           "The nodes sync files, so they are also killed and restarted. To prevent that, pass --nemesis partition.");
     }

@@ -4,11 +4,11 @@ import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.terminal.UsageException.requirePositive;
 
 import glomers.bench.cli.options.ParseErrors;
-import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.cli.stored.LimitsCommand;
 import glomers.bench.flag.Flags;
@@ -16,6 +16,7 @@ import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.options.TestOptions;
+import glomers.bench.project.Runtimes;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
@@ -117,11 +118,9 @@ public final class SuiteCommand extends Subcommand {
     Map<Path, LoadedProgram> loaded = new HashMap<>();
     List<Series> all = new ArrayList<>();
     for (Scenario scenario : scenarios) {
-      TestFlags flags = flags(scenario, false);
-      all.add(
-          Series.ofSeeds(
-              scenario.name(), load(scenario, flags, firstSeed, loaded), seeds, limits(scenario)));
-      output.expect(scenario.name(), seeds, all.getLast().limits(), flags.program());
+      Subject subject = load(scenario, firstSeed, loaded);
+      all.add(Series.ofSeeds(scenario.name(), subject.test, seeds, limits(scenario)));
+      output.expect(scenario.name(), seeds, all.getLast().limits(), subject.program);
     }
     Policy policy = Policy.SWEEP.limitedTo(sweeping.shard(true)); // all shards default to seed 1
     output.announce(all.size() + " scenarios", firstSeed, seeds, policy.shard());
@@ -151,15 +150,17 @@ public final class SuiteCommand extends Subcommand {
     return result.validity();
   }
 
-  private static SeedTest load(
-      Scenario scenario, TestFlags flags, long seed, Map<Path, LoadedProgram> loaded) {
+  private record Subject(SeedTest test, TestedProgram program) {}
+
+  private static Subject load(Scenario scenario, long seed, Map<Path, LoadedProgram> loaded) {
+    TestFlags flags = flags(scenario, false);
     flags.simulate = true;
     try {
       TestOptions options = flags.read(seed);
-      return new SeedTest(
-          options,
-          Programs.forSimulation(flags.bin, flags.arguments, flags.nodeOptions()).simulate(loaded),
-          flags.arguments);
+      Runtimes runtimes = flags.runtimes();
+      runtimes.shareClasses(loaded);
+      return new Subject(
+          new SeedTest(options, runtimes.start(), flags.arguments), flags.program(runtimes));
     } catch (UsageException | LaunchException | Guest.Unsupported e) {
       throw wrong(scenario, e.getMessage());
     }

@@ -3,17 +3,14 @@ package glomers.bench.cli.run;
 import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.terminal.UsageException.requirePositive;
 
-import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SearchRun;
-import glomers.bench.launch.NodeLauncher;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.text.PlainText;
 import java.util.Optional;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,8 +59,7 @@ public final class SwarmCommand extends Subcommand {
             keepGoing,
             coverage,
             sweeping);
-    Supplier<NodeLauncher> build =
-        () -> Programs.forSimulation(flags.bin, flags.arguments, flags.nodeOptions());
-    return exitStatusOfMany(search.perform(terminal, flags, flags.given(), build));
+
+    return exitStatusOfMany(search.perform(terminal, flags, flags.given(), flags::runtimes));
   }
 }

@@ -10,6 +10,7 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.LogPrinter;
 import glomers.bench.cli.output.RunFiles;
@@ -18,13 +19,14 @@ import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.course.Course;
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
-import glomers.bench.node.ProgramSource;
+import glomers.bench.node.LoggedExceptions;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.page.PageWriter;
 import glomers.bench.plan.Plan;
+import glomers.bench.project.Runtimes;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
@@ -45,6 +47,7 @@ import glomers.bench.verdict.Validity;
 import glomers.bench.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,7 +81,11 @@ public final class TestCommand extends Subcommand {
       SeedTest test = Programs.replay(plan, flags.bin, flags.nodeOptions());
       return replaying.areGiven()
           ? Replay.run(test, replaying, terminal, session.arguments())
-          : run(test, CommandText.of(session.arguments())).exitStatus();
+          : run(
+                  test,
+                  new TestedProgram(flags.bin, flags.nodeOptions()),
+                  CommandText.of(session.arguments()))
+              .exitStatus();
     }
     long seed = flags.seedOrNew();
     TestOptions options = flags.read(seed);
@@ -95,29 +102,34 @@ public final class TestCommand extends Subcommand {
       require(
           flags.seed != null && flags.runs == null && flags.testCount == 1,
           "--until and --debug replay a single run. Select it with --seed or --plan, and leave out --runs.");
-      return Replay.run(test(options), replaying, terminal, session.arguments());
+    }
+    Runtimes runtimes = flags.runtimes();
+    return runtimes.perform(source -> {
+      try {
+        return perform(new SeedTest(options, source, flags.arguments), flags.program(runtimes));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
+  }
+
+  private int perform(SeedTest first, TestedProgram program) throws IOException {
+    if (replaying.areGiven()) {
+      return Replay.run(first, replaying, terminal, session.arguments());
     }
     // Treat --runs 1 as a sweep too, because only a sweep checks that a valid run is reproducible.
     if (flags.runs != null && flags.simulate && flags.testCount == 1) {
-      return sweep(test(options));
+      return sweep(first, program);
     }
     Validity validity = Validity.VALID;
     for (int i = 0; i < flags.testCount && validity == Validity.VALID; i++) {
-      SeedTest test = test(options.withSeed(seed + i));
-      validity = run(test, flags.program().testCommand(test));
+      SeedTest test = first.withSeed(first.options().seed() + i);
+      validity = run(test, program, program.testCommand(test));
     }
     return validity.exitStatus();
   }
 
-  private SeedTest test(TestOptions options) throws IOException {
-    ProgramSource program =
-        flags.simulate
-            ? Programs.load(flags.bin, flags.arguments, flags.nodeOptions())
-            : Programs.processes(flags.bin);
-    return new SeedTest(options, program, flags.arguments);
-  }
-
-  private int sweep(SeedTest test) {
+  private int sweep(SeedTest test, TestedProgram program) {
     TestOptions options = test.options();
     // A shard must report all of its seeds.
     Policy policy =
@@ -125,9 +137,8 @@ public final class TestCommand extends Subcommand {
             .stopping(sweeping.areGiven() ? Policy.Stop.NEVER : Policy.Stop.IF_HOPELESS)
             .shrinkingFor(flags::shrinkSeconds)
             .limitedTo(sweeping.shard(flags.seed != null));
-    var output =
-        new SweepOutput(terminal, flags.program().testCommand(test, "--runs", "" + flags.runs));
-    output.expect(options.workload(), flags.runs, Limits.NONE, flags.program());
+    var output = new SweepOutput(terminal, program.testCommand(test, "--runs", "" + flags.runs));
+    output.expect(options.workload(), flags.runs, Limits.NONE, program);
     test.program().diagnostic().ifPresent(this::print);
     output.announce(options.workload(), options.seed(), flags.runs, policy.shard());
     Series series = Series.ofSeeds(options.workload(), test, flags.runs, Limits.NONE);
@@ -145,13 +156,13 @@ public final class TestCommand extends Subcommand {
     output.printVerdict(result, Optional.of(others), "");
     output.explain(result, flags.store());
     if (result.validity() == Validity.VALID) {
-      recommendSearch(options);
+      recommendSearch(options, program);
     }
     return result.validity().exitStatus();
   }
 
   /** Recommends a search, because random faults rarely expose consistency bugs. */
-  private void recommendSearch(TestOptions options) {
+  private void recommendSearch(TestOptions options, TestedProgram program) {
     WorkloadKind kind = WorkloadKind.of(options);
     if (!kind.isTransactional() && kind != WorkloadKind.LIN_KV
         || options.nodes().size() == 1
@@ -164,11 +175,11 @@ public final class TestCommand extends Subcommand {
       settings = settings.with(MODELS, options.demands().consistencyModels());
     }
     print("A test like this misses most consistency bugs. To search for them, run:");
-    print("  " + flags.program().command("swarm", settings, List.of(), flags.arguments));
+    print("  " + program.command("swarm", settings, List.of(), flags.arguments));
   }
 
   /** Performs a single run, prints its verdict, saves its files, and shrinks it if it failed. */
-  private Validity run(SeedTest test, String command) throws IOException {
+  private Validity run(SeedTest test, TestedProgram program, String command) throws IOException {
     TestOptions options = test.options();
     boolean isSimulated = test.isSimulated();
     test.program().diagnostic().ifPresent(this::print);
@@ -219,12 +230,18 @@ public final class TestCommand extends Subcommand {
                 + CommandText.of("shrink", path.get().toString(), "--bin", flags.bin.toString()));
       }
       print(Summary.verdictLine(title, verdict, terminal.hasColor()));
-      new FailureOutput(terminal, flags.program(), flags.store())
+      new FailureOutput(terminal, program, flags.store())
           .explain(failure.get(), path, command, 1, () -> files);
       return result.validity();
     }
 
-    print(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
+    print(
+        Summary.lines(
+            title,
+            verdict.withoutWarning(LoggedExceptions.WARNING),
+            run.record(),
+            terminal.hasColor()));
+    run.record().logs().exceptions().ifPresent(exceptions -> print(exceptions.line("this run")));
     print(Course.compareWithLimits(options, RunMetrics.of(failure.isEmpty(), verdict.results())));
     path.ifPresent(where -> print("  files         " + where));
     path.map(where -> where.resolve(PageWriter.NAME))
@@ -237,7 +254,7 @@ public final class TestCommand extends Subcommand {
       print(RunWatch.WEAK_EVIDENCE);
     }
     if (failure.isEmpty()) {
-      recommendSearch(options);
+      recommendSearch(options, program);
     }
     return result.validity();
   }

@@ -10,6 +10,7 @@ import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.project.Runtimes;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
@@ -66,13 +67,14 @@ public final class TradeOffCommand extends Subcommand {
     for (String value : values) {
       List<String> arguments =
           Stream.concat(flags.arguments.stream(), Stream.of(option, value)).toList();
-      ProgramSource program =
-          Programs.forSimulation(flags.bin, arguments, flags.nodeOptions()).simulate(loaded);
+      Runtimes runtimes = Programs.simulators(flags.bin, arguments, flags.nodeOptions());
+      runtimes.shareClasses(loaded);
+      ProgramSource program = runtimes.start();
       program.diagnostic().filter(_ -> series.isEmpty()).ifPresent(this::print);
       series.add(
           Series.ofSeeds(
               option + " " + value, new SeedTest(options, program, arguments), runs, Limits.NONE));
-      keys.add(output.expect(series.getLast().name(), runs, Limits.NONE, flags.program()));
+      keys.add(output.expect(series.getLast().name(), runs, Limits.NONE, flags.program(runtimes)));
     }
     Result result = output.record(Optional.empty(), () -> Runner.run(series, Policy.SWEEP, output));
 

@@ -9,12 +9,14 @@ import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.RunFiles;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.play.PlayServer;
 import glomers.bench.project.NamedFile;
+import glomers.bench.project.Runtimes;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.CommandText;
@@ -28,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -121,26 +124,31 @@ public final class PlayCommand extends Subcommand {
     TestFlags.requireWorkload(name);
     TestOptions options = TestOptions.defaults(name, nodeCount).withSeed(1);
     Optional<Plan> own = opened.filter(one -> one.options().workload().equals(name));
+    var tested = new AtomicReference<>(new TestedProgram(file, node.options()));
     return new Playable(
         name,
         own.map(one -> options.withNodes(one.options().nodes())).orElse(options),
         List.copyOf(arguments),
-        commandLine ->
-            own.map(one -> Programs.loadFor(one, file, commandLine, node.options()))
-                .orElseGet(() -> Programs.load(file, commandLine, node.options())),
-        (played, run) -> keep(file, played, run));
+        commandLine -> {
+          Runtimes runtimes = Programs.simulators(file, commandLine, node.options());
+          own.ifPresent(runtimes::restrictTo);
+          ProgramSource program = runtimes.start();
+          tested.set(new TestedProgram(file, runtimes.launcher().options()));
+          return program;
+        },
+        (played, run) -> keep(tested.get(), played, run));
   }
 
-  private Map<String, String> keep(Path file, Plan played, SeedRun run) {
+  private Map<String, String> keep(TestedProgram program, Plan played, SeedRun run) {
     try {
       RunFolder folder = RunFolder.create(store, played.options().workload());
       String saved = folder.path().resolve(RunFolder.PLAN).toString();
-      String command = new TestedProgram(file, node.options()).replayCommand("test", saved);
+      String command = program.replayCommand("test", saved);
       new RunFiles().keep(folder.path(), command, run, played, List.of());
       Map<String, String> kept = new LinkedHashMap<>();
       kept.put("Open the report", "/" + store.relativize(folder.path()) + "/");
       kept.put("Reproduce it", command);
-      if (file.toString().matches(".*[.](java|jar)")) {
+      if (program.bin().toString().matches(".*[.](java|jar)")) {
         kept.put("As a JUnit test", JUNIT_TEST.formatted(Path.of(saved).toAbsolutePath()));
       }
       return kept;

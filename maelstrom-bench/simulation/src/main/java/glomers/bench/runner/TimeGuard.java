@@ -16,13 +16,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Limits the processor time of a simulation, so that a busy machine does not change its outcome.
- * The simulation runs on a dedicated thread, which the caller can leave behind.
+ * Stops a simulation that takes too much time. Such a run has no verdict: the guard can withhold a
+ * verdict, but never creates one. It counts processor time, which other load barely affects. The
+ * simulation runs on a dedicated thread, which the caller can leave behind.
  *
  * <p>Nodes may be child processes, so the time is that of the bench and all its descendants,
  * divided among the simulations that are running.
  */
-final class ProcessorBudget {
+final class TimeGuard {
 
   /**
    * How long to wait for an interrupted simulation. It normally stops at its next message or timer,
@@ -41,7 +42,7 @@ final class ProcessorBudget {
   private long readingNanos;
   private long usedNanos;
 
-  private ProcessorBudget() {}
+  private TimeGuard() {}
 
   /**
    * Performs a run. If it runs out of time or memory, its outcome is unknown.
@@ -57,7 +58,7 @@ final class ProcessorBudget {
             .daemon()
             .name("seed " + trial.test().options().seed())
             .start(simulation);
-    var budget = new ProcessorBudget();
+    var guard = new TimeGuard();
     RUNNING.incrementAndGet();
     try {
       for (int polls = 0; !thread.join(POLL_INTERVAL); polls++) {
@@ -69,7 +70,7 @@ final class ProcessorBudget {
                   .filter(done -> done.outcome().validity().isFailure())
               : Optional.empty();
         }
-        if (polls % POLLS_PER_READING == 0 && budget.usedSeconds() >= limitSeconds.getAsInt()) {
+        if (polls % POLLS_PER_READING == 0 && guard.usedSeconds() >= limitSeconds.getAsInt()) {
           thread.interrupt();
           if (thread.join(GRACE) && !simulation.get().outcome().isOutOfTime()) {
             break;

@@ -8,8 +8,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Replaces the limit on processor time, which needs threads. The page ends a slow worker. */
-final class ProcessorBudget {
-  private ProcessorBudget() {}
+final class TimeGuard {
+  private TimeGuard() {}
 
   static Optional<Finished> perform(
       Trial trial, Supplier<Finished> run, IntSupplier limitSeconds, BooleanSupplier isAbandoned) {

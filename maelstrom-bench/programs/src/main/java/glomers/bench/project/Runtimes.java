@@ -1,0 +1,283 @@
+package glomers.bench.project;
+
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.LaunchException;
+import glomers.bench.launch.NodeLauncher;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.launch.Tracing;
+import glomers.bench.linux.TracedProgram;
+import glomers.bench.lockstep.LockstepGoProgram;
+import glomers.bench.node.Guest;
+import glomers.bench.node.LoadedProgram;
+import glomers.bench.node.ProgramSource;
+import glomers.bench.plan.Plan;
+import glomers.bench.runner.Policy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The runtimes of one program, best first. Every command starts its nodes through this list, and
+ * moves on to the next runtime if the current one refuses the program. Not thread-safe.
+ */
+public final class Runtimes implements Policy.Fallback {
+  /** The runtimes that a command accepts. */
+  public enum Mode {
+    SIMULATION,
+    PROCESSES,
+    ANY
+  }
+
+  private final Function<Target, BuiltProgram> build;
+  private final boolean suitsWebAssembly;
+  private final List<String> arguments;
+  private final NodeOptions node;
+  private final Consumer<String> notices;
+
+  /** The current runtime, followed by those that have not been tried. */
+  private final List<Target> targets;
+
+  private final Map<Target, BuiltProgram> builds = new EnumMap<>(Target.class);
+  private Map<Path, LoadedProgram> loaded = new HashMap<>();
+  private boolean keepsFiles;
+
+  /** The launcher of the latest build; null before the first build. */
+  private NodeLauncher launcher;
+
+  private Runtimes(
+      List<Target> targets,
+      Function<Target, BuiltProgram> build,
+      boolean suitsWebAssembly,
+      List<String> arguments,
+      NodeOptions node,
+      Consumer<String> notices) {
+    this.targets = new ArrayList<>(targets);
+    this.build = build;
+    this.suitsWebAssembly = suitsWebAssembly;
+    this.arguments = arguments;
+    this.node = node;
+    this.notices = notices;
+  }
+
+  /**
+   * Lists the runtimes of a program in a learner's repository.
+   *
+   * @param build calls {@link Program#build}
+   * @param notices receives a sentence whenever a runtime replaces a better one
+   */
+  public static Runtimes of(
+      Program program,
+      Function<Target, BuiltProgram> build,
+      List<String> arguments,
+      NodeOptions node,
+      Mode mode,
+      Consumer<String> notices) {
+    boolean hasPtrace = TracedProgram.isSupported();
+    return new Runtimes(
+        order(program.simulations(), mode, node.traces(), hasPtrace),
+        build,
+        !hasPtrace && program.suitsWebAssembly(),
+        arguments,
+        node,
+        notices);
+  }
+
+  /** Lists the runtimes of the program that {@code --bin} names. */
+  public static Runtimes of(
+      Path bin, List<String> arguments, NodeOptions node, Mode mode, Consumer<String> notices) {
+    Builder builder = Builder.inUserCache(_ -> {});
+    NamedFile.requireExists(bin);
+    Staleness.warnIfStale(bin, builder);
+    List<Target> simulations =
+        NamedFile.isGoSource(bin) ? GoProgram.SIMULATIONS : List.of(Target.SIMULATION);
+    return new Runtimes(
+        order(simulations, mode, node.traces(), TracedProgram.isSupported()),
+        target -> NamedFile.describe(bin, builder, target),
+        false,
+        arguments,
+        node,
+        notices);
+  }
+
+  /**
+   * Orders the runtimes. WebAssembly has no threads, so it serves only if processes are ruled out.
+   *
+   * @param traces whether the user has asked for tracing
+   * @param hasPtrace whether the bench supports tracing on this operating system and processor
+   */
+  static List<Target> order(
+      List<Target> simulations, Mode mode, boolean traces, boolean hasPtrace) {
+    if (mode == Mode.PROCESSES) {
+      return List.of(Target.PROCESSES);
+    }
+    List<Target> order = new ArrayList<>(traces ? List.of(Target.TRACING) : simulations);
+    if (mode == Mode.ANY) {
+      order.remove(Target.WEBASSEMBLY);
+    }
+    if (!hasPtrace && order.size() > 1) { // an only simulator stays, to say why it cannot be used
+      order.remove(Target.TRACING);
+    }
+    if (mode == Mode.ANY) {
+      order.add(Target.PROCESSES);
+    }
+    return order;
+  }
+
+  /** Keeps only the runtime that recorded a plan, because others schedule threads differently. */
+  public void restrictTo(Plan plan) {
+    if (targets.contains(Target.WEBASSEMBLY) && !LockstepGoProgram.hasRecorded(plan)) {
+      notices.accept(
+          "This plan was not recorded in lockstep, so the bench compiles the program to WebAssembly. If it was recorded with tracing, add --trace.");
+      skipTo(Target.WEBASSEMBLY);
+    }
+    targets.subList(1, targets.size()).clear();
+  }
+
+  /** Skips lockstep if the program can be traced, because tracing finds more races. */
+  public void preferTracing() {
+    if (targets.indexOf(Target.TRACING) > 0 && Tracing.isAvailable()) {
+      skipTo(Target.TRACING);
+    }
+  }
+
+  /** Lets the nodes that start from now on keep their files when they are killed. */
+  public void keepFiles() {
+    keepsFiles = true;
+  }
+
+  /** Shares the classes of a jar with other programs; see {@link NodeLauncher#simulate(Map)}. */
+  public void shareClasses(Map<Path, LoadedProgram> shared) {
+    loaded = shared;
+  }
+
+  public List<String> arguments() {
+    return arguments;
+  }
+
+  /** Returns the file and the options that select the current runtime. Call it after a start. */
+  public NodeLauncher launcher() {
+    return launcher;
+  }
+
+  /** Builds and loads the program for the first runtime that accepts it. */
+  public ProgramSource start() {
+    Target target = targets.getFirst();
+    if (target == Target.PROCESSES) {
+      boolean isBuilt = launcher != null && launcher.program().process().isPresent();
+      return (isBuilt ? launcher : build(target)).processes();
+    }
+    try {
+      return build(target).simulate(loaded);
+    } catch (Guest.Unsupported refusal) {
+      return next(refusal, refusal.reason());
+    } catch (LaunchException e) {
+      if (!allowsProcesses() || Tracing.isAvailable()) {
+        throw e;
+      }
+      return next(e, e.getMessage());
+    }
+  }
+
+  /** Performs a command, and starts it again with the next runtime if a run is refused. */
+  public <T> T perform(Function<ProgramSource, T> command) {
+    ProgramSource program = start();
+    while (true) {
+      try {
+        return command.apply(program);
+      } catch (Guest.Unsupported refusal) {
+        program = afterRefusal(refusal);
+      }
+    }
+  }
+
+  @Override
+  public ProgramSource afterRefusal(Guest.Unsupported refusal) {
+    // WebAssembly supports nothing that another simulator refuses during a run.
+    targets.subList(1, targets.size()).remove(Target.WEBASSEMBLY);
+    return next(refusal, refusal.reason());
+  }
+
+  @Override
+  public boolean allowsProcesses() {
+    return targets.contains(Target.PROCESSES);
+  }
+
+  @Override
+  public ProgramSource processes(String reason) {
+    return processes(reason, "add --simulate to insist on simulation");
+  }
+
+  private ProgramSource processes(String reason, String advice) {
+    skipTo(Target.PROCESSES);
+    ProgramSource processes = start();
+    notices.accept(
+        "%s, so the nodes run as processes, which can change your files; %s."
+            .formatted(reason, advice));
+    return processes;
+  }
+
+  private NodeLauncher build(Target target) {
+    BuiltProgram built = builds.computeIfAbsent(target, build);
+    boolean needsOption = target == Target.TRACING && NamedFile.isGoSource(built.file());
+    var plain = new NodeLauncher(built, arguments, needsOption ? node.tracing() : node);
+    launcher = keepsFiles ? plain.keepingFiles() : plain;
+    return launcher;
+  }
+
+  /**
+   * Starts the next runtime after a refusal. If tracing works on this machine, it is the last
+   * resort: what it refuses could change the user's files as a process, so the user must ask for
+   * processes.
+   */
+  private ProgramSource next(RuntimeException refusal, String reason) {
+    if (targets.size() == 1) {
+      throw refusal;
+    }
+    if (!Tracing.isAvailable()) {
+      return allowsProcesses() ? processes(reason, howToSimulate()) : webAssembly(refusal, reason);
+    }
+    if (targets.get(1) == Target.TRACING) {
+      notices.accept(reason + ", so the bench traces the executable.");
+      skipTo(Target.TRACING);
+      return start();
+    }
+    throw allowsProcesses()
+        ? new LaunchException(
+            "%s. To run the nodes as processes, which can change your files, add --processes.",
+            reason)
+        : refusal;
+  }
+
+  private ProgramSource webAssembly(RuntimeException refusal, String reason) {
+    if (!targets.contains(Target.WEBASSEMBLY)) {
+      throw refusal;
+    }
+    notices.accept(reason + ", so the bench compiles it to WebAssembly.");
+    skipTo(Target.WEBASSEMBLY);
+    try {
+      return start();
+    } catch (ProjectException | LaunchException e) {
+      throw new LaunchException(
+          "%s\nNo other simulator accepts the program here. Run it as processes, or %s.",
+          e.getMessage(), howToSimulate());
+    }
+  }
+
+  private void skipTo(Target target) {
+    targets.subList(0, targets.indexOf(target)).clear();
+  }
+
+  private String howToSimulate() {
+    if (TracedProgram.isSupported()) {
+      return "allow tracing on this machine to simulate it";
+    }
+    return suitsWebAssembly
+        ? "use the bench's dev container, or add --simulate to simulate it as WebAssembly"
+        : "use Linux or the bench's dev container to simulate it";
+  }
+}

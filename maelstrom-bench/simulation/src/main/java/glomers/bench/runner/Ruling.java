@@ -1,0 +1,96 @@
+package glomers.bench.runner;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.runner.RunAttempt.Competition;
+import glomers.bench.runner.RunAttempt.Ending;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a check does after an attempt at a run. Nothing else repeats a run or changes its verdict.
+ */
+public sealed interface Ruling {
+  /** The run has this outcome. */
+  record Accept(SeedOutcome outcome) implements Ruling {}
+
+  /** The run is repeated in full. From now on, only one cluster runs at a time. */
+  record RepeatAlone() implements Ruling {}
+
+  /** The run is repeated with the program's next runtime, which the later runs also use. */
+  record NextRuntime() implements Ruling {}
+
+  /**
+   * Decides a run. This is a pure function, and the manual's page on results has its table.
+   *
+   * @param earlier the attempts of this check that were followed by another attempt at their run
+   * @param mayUseProcesses whether processes may replace a simulation
+   */
+  static Ruling after(List<RunAttempt> earlier, RunAttempt latest, boolean mayUseProcesses) {
+    SeedOutcome outcome = latest.outcome();
+    return switch (latest.ending()) {
+      case REFUSED -> new NextRuntime();
+      case POLLING, OVER_BUDGET -> mayUseProcesses ? new NextRuntime() : new Accept(outcome);
+      case OVER_LIMIT -> new Accept(outcome);
+      case UNFINISHED ->
+          mayUseProcesses
+              ? withhold(
+                  latest,
+                  SeedOutcome.NOT_SIMULATED,
+                  outcome.reason() + ". To run the nodes in real time, add --processes")
+              : new Accept(outcome);
+      // A truncated run can prove a bug, but not the absence of bugs.
+      case WRONG_REPLY ->
+          outcome.validity().isFailure() ? afterVerdict(earlier, latest) : new RepeatAlone();
+      case COMPLETE -> afterVerdict(earlier, latest);
+    };
+  }
+
+  private static Ruling afterVerdict(List<RunAttempt> earlier, RunAttempt latest) {
+    SeedOutcome outcome = latest.outcome();
+    if (outcome.validity().isFailure() && !latest.mayBeDueToLoad()) {
+      return new Accept(outcome);
+    }
+    Optional<SeedOutcome> overBudget =
+        earlier.stream()
+            .filter(one -> one.ending() == Ending.OVER_BUDGET)
+            .map(RunAttempt::outcome)
+            .findFirst();
+    if (overBudget.filter(one -> one.validity().isFailure()).isPresent()) {
+      return new Accept(overBudget.get()); // processes cannot refute a simulation's wrong reply
+    }
+    return latest.mayBeDueToLoad()
+        ? underLoad(latest, overBudget.isPresent())
+        : new Accept(outcome);
+  }
+
+  private static Ruling underLoad(RunAttempt attempt, boolean isTooHeavyToSimulate) {
+    RunAttempt.Load load = attempt.load().orElseThrow();
+    if (load.competition() == Competition.OTHER_CLUSTERS) {
+      return new RepeatAlone();
+    }
+    boolean isFailure = attempt.outcome().validity().isFailure();
+    String reason;
+    if (!attempt.exceededLimits().isEmpty()) {
+      reason =
+          format(
+              "the run is valid and exceeds a limit (%s), but the processors were %.0f %% busy. Try again on an idle or faster machine",
+              attempt.finding(), 100 * load.busyPart());
+    } else if (isFailure && load.competition() == Competition.OTHER_PROGRAMS) {
+      reason =
+          "requests were slow or failed while other programs kept the processors busy. Try again when the machine is idle. The run showed: "
+              + attempt.finding();
+    } else if (isFailure && isTooHeavyToSimulate) {
+      reason =
+          "the nodes need more processor time than this machine has, and requests were slow or failed. Add --simulate for a verdict, which takes longer. The run showed: "
+              + attempt.finding();
+    } else {
+      return new Accept(attempt.outcome()); // the nodes caused the load, or have no verdict anyway
+    }
+    return withhold(attempt, SeedOutcome.BUSY_MACHINE, reason);
+  }
+
+  private static Ruling withhold(RunAttempt attempt, String finding, String reason) {
+    return new Accept(SeedOutcome.unfinished(attempt.outcome().seed(), finding, reason));
+  }
+}

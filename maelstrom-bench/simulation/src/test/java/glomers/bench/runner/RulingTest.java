@@ -1,0 +1,101 @@
+package glomers.bench.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.runner.RunAttempt.Competition;
+import glomers.bench.runner.RunAttempt.Ending;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The table of what follows an attempt. */
+final class RulingTest {
+  private static RunAttempt simulated(Ending ending, Validity validity) {
+    return new RunAttempt(
+        new SeedOutcome(
+            1, validity, false, Set.of(), "the reason", RunMetrics.NONE, Optional.empty()),
+        ending);
+  }
+
+  private static String label(Ruling ruling) {
+    return switch (ruling) {
+      case Ruling.Accept(SeedOutcome outcome) -> outcome.validity().name();
+      case Ruling.RepeatAlone() -> "repeat alone";
+      case Ruling.NextRuntime() -> "next runtime";
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # ending,    verdict, with processes allowed, without
+          COMPLETE,    VALID,   VALID,        VALID
+          COMPLETE,    INVALID, INVALID,      INVALID
+          COMPLETE,    CRASHED, CRASHED,      CRASHED
+          COMPLETE,    UNKNOWN, UNKNOWN,      UNKNOWN
+          REFUSED,     UNKNOWN, next runtime, next runtime
+          POLLING,     UNKNOWN, next runtime, UNKNOWN
+          OVER_BUDGET, UNKNOWN, next runtime, UNKNOWN
+          OVER_BUDGET, INVALID, next runtime, INVALID
+          OVER_LIMIT,  INVALID, INVALID,      INVALID
+          UNFINISHED,  UNKNOWN, UNKNOWN,      UNKNOWN
+          """)
+  void a_simulation_is_decided_by_how_it_ended(
+      Ending ending, Validity validity, String withProcesses, String without) {
+    RunAttempt attempt = simulated(ending, validity);
+    assertThat(label(Ruling.after(List.of(), attempt, true))).isEqualTo(withProcesses);
+    assertThat(label(Ruling.after(List.of(), attempt, false))).isEqualTo(without);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # ending,    verdict, symptom, load, competition, simulation over budget, ruling
+          COMPLETE,    VALID,   none,  0.99, OTHER_CLUSTERS,        , VALID
+          COMPLETE,    INVALID, wrong, 0.99, OTHER_PROGRAMS,        , INVALID
+          COMPLETE,    CRASHED, wrong, 0.99, OTHER_CLUSTERS,        , CRASHED
+          COMPLETE,    INVALID, slow,  0.84, OTHER_CLUSTERS,        , INVALID
+          COMPLETE,    INVALID, slow,  0.85, OTHER_CLUSTERS,        , repeat alone
+          COMPLETE,    UNKNOWN, slow,  0.99, OTHER_CLUSTERS,        , repeat alone
+          COMPLETE,    INVALID, slow,  0.99, OTHER_PROGRAMS,        , UNKNOWN
+          COMPLETE,    INVALID, slow,  0.99, NONE,                  , INVALID
+          COMPLETE,    UNKNOWN, slow,  0.99, NONE,                  , UNKNOWN
+          COMPLETE,    VALID,   limit, 0.10, NONE,                  , VALID
+          COMPLETE,    VALID,   limit, 0.99, NONE,                  , UNKNOWN
+          COMPLETE,    VALID,   none,  0.99, NONE,           UNKNOWN, VALID
+          COMPLETE,    INVALID, slow,  0.99, NONE,           UNKNOWN, UNKNOWN
+          COMPLETE,    INVALID, slow,  0.10, NONE,           UNKNOWN, INVALID
+          COMPLETE,    INVALID, wrong, 0.99, NONE,           UNKNOWN, INVALID
+          COMPLETE,    VALID,   none,  0.10, NONE,           INVALID, INVALID
+          COMPLETE,    INVALID, slow,  0.99, OTHER_PROGRAMS, INVALID, INVALID
+          WRONG_REPLY, INVALID, wrong, 0.99, OTHER_CLUSTERS,        , INVALID
+          WRONG_REPLY, VALID,   none,  0.10, NONE,                  , repeat alone
+          WRONG_REPLY, UNKNOWN, none,  0.10, NONE,                  , repeat alone
+          """)
+  void processes_are_decided_by_their_symptoms_their_load_and_the_earlier_attempts(
+      Ending ending,
+      Validity validity,
+      String symptom,
+      double busyPart,
+      Competition competition,
+      Validity overBudget,
+      String expected) {
+    var attempt =
+        new RunAttempt(
+            simulated(ending, validity).outcome(),
+            ending,
+            symptom.equals("limit")
+                ? List.of(new Metric.Row("Messages", "31", "below 30", false, ""))
+                : List.of(),
+            Optional.of(new RunAttempt.Load(busyPart, symptom.equals("slow"), competition)));
+    List<RunAttempt> earlier =
+        overBudget == null ? List.of() : List.of(simulated(Ending.OVER_BUDGET, overBudget));
+    assertThat(label(Ruling.after(earlier, attempt, true))).isEqualTo(expected);
+  }
+}
