@@ -1,7 +1,6 @@
 package glomers.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.junit.Seeds;
 import glomers.core.message.KafkaVerbs.Send;
@@ -15,7 +14,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.node.StringNode;
 
 /** Each broken rule causes the failure that the rule prevents, and the real step does not fail. */
@@ -359,7 +357,9 @@ class BrokenRuleTest {
     log.connectOnly("n0-n4", "n2-n0");
     var append = log.send("n0", "k", 7);
     log.run(100);
-    assumeTrue(append.isDone(), "n0 has led on");
+    if (!append.isDone()) {
+      throw new Scenario.OffScript("n0 is no longer the leader");
+    }
     // n1 reads the old vote, and receives the last vote that it needs.
     log.connectOnly("n1-n3");
     log.cluster().resume("n1");
@@ -398,7 +398,7 @@ class BrokenRuleTest {
     try {
       script.accept(program, seed);
       return Optional.empty();
-    } catch (TestAbortedException offScript) {
+    } catch (Scenario.OffScript offScript) {
       return Optional.empty();
     } catch (AssertionError failure) {
       return Optional.of(failure.getMessage());

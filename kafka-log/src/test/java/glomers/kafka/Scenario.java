@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.IntNode;
@@ -99,7 +98,9 @@ public final class Scenario {
 
   /**
    * Runs until a node sends a matching message, and returns that node. The message will arrive even
-   * if the link is cut next. Aborts the test if this seed never produces the message.
+   * if the link is cut next.
+   *
+   * @throws OffScript if this seed never produces the message
    */
   public String runUntilSent(String beginning, String part, long maxMillis) {
     for (int i = 0; i < maxMillis; i++) {
@@ -110,7 +111,7 @@ public final class Scenario {
       }
       run(1);
     }
-    throw new TestAbortedException("no node has sent '" + beginning + " … " + part + "'");
+    throw new OffScript("no node has sent '" + beginning + " … " + part + "'");
   }
 
   /** Connects nodes in pairs, each given as {@code n0-n1}, and cuts all other links. */
@@ -208,5 +209,16 @@ public final class Scenario {
     return command instanceof Command.Publish publish
         ? publish.key() + "=" + publish.message()
         : command.toString();
+  }
+
+  /**
+   * The cluster did not reach the state that a script needs. Unless it is caught, the test fails.
+   */
+  static final class OffScript extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    OffScript(String reason) {
+      super(reason);
+    }
   }
 }

@@ -4,6 +4,7 @@ import glomers.bench.cli.course.CourseCommand;
 import glomers.bench.cli.options.ParseErrors;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
+import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.run.PerfCommand;
 import glomers.bench.cli.run.ShrinkCommand;
 import glomers.bench.cli.run.SuiteCommand;
@@ -25,7 +26,6 @@ import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
@@ -88,14 +88,7 @@ public final class Main implements Runnable {
    * @param err receives usage errors
    */
   static int run(List<String> arguments, Terminal terminal, PrintWriter err) {
-    List<String> words = new ArrayList<>(arguments);
-    // Arguments after -- belong to the node. Escape @name as @@name, or picocli reads it as a file.
-    if (words.contains("--")) {
-      words
-          .subList(words.indexOf("--"), words.size())
-          .replaceAll(word -> word.replaceFirst("^@", "@@"));
-    }
-    return program(arguments, terminal, err).execute(words.toArray(String[]::new));
+    return program(arguments, terminal, err).execute(TestFlags.forParser(arguments));
   }
 
   static CommandLine program(List<String> arguments, Terminal terminal, PrintWriter err) {

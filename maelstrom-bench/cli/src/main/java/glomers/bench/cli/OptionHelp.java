@@ -41,6 +41,7 @@ final class OptionHelp {
         option.hidden()
             || command.name().equals(CourseCommand.NAME)
                 && CourseCommand.REFUSED.contains(option.longestName()));
+    rest.replaceAll(option -> withOwnDefault(option, texts, "own-default." + command.name()));
     String shortKey = "short-help." + command.name();
     if (!texts.containsKey(shortKey)) {
       return list(help, rest);
@@ -55,6 +56,23 @@ final class OptionHelp {
       groups.append(options.isEmpty() ? "" : "%n%s:%n%s".formatted(group[0], list(help, options)));
     }
     return list(help, rest) + groups;
+  }
+
+  /** Replaces the default of {@code test} for an option whose value this command chooses. */
+  private static OptionSpec withOwnDefault(OptionSpec option, ResourceBundle texts, String key) {
+    if (!texts.containsKey(key)) {
+      return option;
+    }
+    String[] own = texts.getString(key).split(": ");
+    if (Stream.of(own[1].split(" ")).noneMatch(name -> option.longestName().equals("--" + name))) {
+      return option;
+    }
+    String meaning = String.join(" ", option.description()).replaceFirst(" Default: .*", "");
+    return OptionSpec.builder(option.names())
+        .paramLabel(option.paramLabel())
+        .type(option.type())
+        .description(meaning.replace("%", "%%") + " Default: " + own[0] + ".")
+        .build();
   }
 
   /** Removes the options with the given names from a list, and returns them in that order. */

@@ -1,5 +1,8 @@
 package glomers.bench.terminal;
 
+import static glomers.bench.flag.ShellWords.quote;
+
+import glomers.bench.flag.ShellWords;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -7,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Formats a command line so that it can be pasted into a shell. */
@@ -19,13 +21,11 @@ public final class CommandText {
 
   public static final String MAIN_CLASS = "glomers.bench.cli.Main";
 
-  private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
-
   private CommandText() {}
 
   /** Returns the shell command that runs the bench with the given arguments. */
   public static String of(List<String> arguments) {
-    return program() + " " + String.join(" ", arguments.stream().map(CommandText::quote).toList());
+    return program() + " " + ShellWords.join(arguments);
   }
 
   public static String of(String... arguments) {
@@ -75,9 +75,5 @@ public final class CommandText {
         .forEach(command::add);
     command.addAll(isJar ? List.of("-jar", jar.toString()) : List.of("-cp", classPath, MAIN_CLASS));
     return command;
-  }
-
-  private static String quote(String word) {
-    return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import glomers.bench.course.Challenge;
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.project.Repository;
+import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,11 +18,13 @@ import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests {@code maelstrom-bench 3c} and the related commands in a learner's repository. */
 final class CourseCommandTest {
@@ -199,6 +203,9 @@ final class CourseCommandTest {
     solve("1", "Echo.java");
     Path rules = Files.createDirectory(repository.resolve("store")).resolve(".gitignore");
     Files.writeString(rules, "*\n");
+    String firstRun = "20260101T120000.000";
+    Files.createDirectories(repository.resolve("store/echo/" + firstRun));
+    Files.setLastModifiedTime(rules, FileTime.from(RunFolder.started(firstRun).orElseThrow()));
 
     assertThat(run("1 --no-quick --time-limit 1").status()).isZero();
 
@@ -453,5 +460,116 @@ final class CourseCommandTest {
         """
             .formatted(script, words);
     return new ProcessBuilder("bash", "-c", commands).start().inputReader().readAllLines();
+  }
+
+  @Test
+  void the_help_of_a_command_states_no_default_that_the_command_replaces() {
+    assertThat(BenchCli.run("3c --help-all").out().replaceAll("\\s+", " "))
+        .contains("send requests. Default: as in the challenge.")
+        .doesNotContain("Default: strict-serializable");
+    assertThat(BenchCli.run("swarm --help-all").out().replaceAll("\\s+", " "))
+        .contains("send requests. Default: chosen by the search.");
+  }
+
+  @Test
+  void a_failure_and_its_shrunk_run_keep_the_logs_of_their_nodes() throws IOException {
+    writeIds("context.log(\"generating\"); String id = \"same\";");
+    assertThat(run("2 --simulate --time-limit 1 --rate 10").out())
+        .contains("duplicate-id")
+        .doesNotContain("intermittent", "deterministic");
+    assertThat(repository.resolve("store/latest/node-logs/n0.log"))
+        .content()
+        .contains("generating");
+    assertThat(repository.resolve("store/latest/shrunk/node-logs/n0.log"))
+        .content()
+        .contains("generating");
+  }
+
+  @Test
+  void uncontrolled_randomness_fails_no_correct_node_and_is_named_below_a_failure()
+      throws IOException {
+    writeIds("String id = UUID.randomUUID().toString();");
+    assertThat(run("2 --time-limit 1 --rate 10").out()).contains("\nVALID  2 passes");
+    writeIds("String id = \"id-\" + (int) (Math.random() * 10);");
+    assertThat(run("2 --no-quick --time-limit 1 --rate 100").out())
+        .containsSubsequence(
+            "\nINVALID", "duplicate-id", "not deterministic", "context.random()", "Math.random")
+        .doesNotContain("Smallest");
+  }
+
+  private void writeIds(String statements) throws IOException {
+    Files.writeString(
+        repository.resolve("UniqueIds.java"),
+        """
+        import glomers.core.message.UniqueIdsVerbs.*;
+        import glomers.core.runtime.Nodes;
+
+        void main(String[] options) {
+          Nodes.run(options, Request.class, context -> request -> {
+            %s
+            context.reply(request, new GenerateOk(id));
+          });
+        }
+        """
+            .formatted(statements));
+  }
+
+  private static final String LOG_EXCEPTION =
+      "printf 'TypeError: oops\\n    at handle (/srv/node.js:7:1)\\n' >&2\n";
+
+  @Test
+  @Tag("thorough")
+  void a_pass_shows_a_second_reply_to_init_and_the_logged_exceptions() throws IOException {
+    String twice =
+        "[ \"$type\" != init ] || printf '{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}\\n' \"$dest\" \"$src\"\ndone\n";
+    Path node = ShellNode.write(repository, ShellNode.echo(LOG_EXCEPTION).replace("done\n", twice));
+    assertThat(run("1 " + node + " --time-limit 1").out())
+        .containsSubsequence("\nVALID", "replied to init or topology more than once")
+        .containsPattern(
+            "\n  exceptions    \\d\\d logged in 2 runs; the first by n0: TypeError: oops at node.js:7\n")
+        .containsOnlyOnce("oops");
+  }
+
+  @Test
+  @Tag("thorough")
+  void a_failure_counts_its_exceptions_and_is_not_intermittent_unless_a_run_passed()
+      throws IOException {
+    Path node =
+        ShellNode.write(repository, ShellNode.echo(LOG_EXCEPTION + "answer=',\"echo\":\"no\"'"));
+    assertThat(run("1 " + node + " --processes --no-shrink").out())
+        .containsSubsequence(
+            "\nINVALID", "  exceptions    ", "the course's own test has not been run")
+        .doesNotContain("intermittent");
+  }
+
+  static Stream<String> scenarios() throws IOException {
+    return Files.readAllLines(Path.of("../course/course.txt")).stream()
+        .filter(line -> line.matches("\\w+ \\|.*"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  @Tag("thorough")
+  void our_solution_measures_the_metrics_that_are_shown_as_ours(String scenario)
+      throws IOException {
+    String[] columns = scenario.split(" ?\\| ?");
+    solve(columns[0], "Ours.java");
+    String out =
+        run(columns[0]
+                + " Ours.java --no-quick --runs 1"
+                + (columns.length > 7 ? " -- " + columns[7] : ""))
+            .out();
+    assertThat(
+            Pattern.compile("([\\d.]+) (?:per operation|ms) \\([^)]*ours ([\\d.]+)")
+                .matcher(out.replace(",", ""))
+                .results())
+        .as(out)
+        .isNotEmpty()
+        .allSatisfy(match -> {
+          double measured = Double.parseDouble(match.group(1));
+          assertThat(Double.parseDouble(match.group(2)))
+              .as("the metric in course.txt")
+              .isCloseTo(measured, within(Math.max(0.011, 0.02 * measured)));
+        });
   }
 }

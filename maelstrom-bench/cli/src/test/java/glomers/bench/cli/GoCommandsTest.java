@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -160,5 +161,25 @@ final class GoCommandsTest {
     assertThat(replay.program()).isInstanceOf(WasmProgram.class);
     assertThat(SeedRun.recorded(replay).verdict().reasons())
         .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void every_command_traces_a_program_with_cgo_and_prints_a_command_that_does_so_too()
+      throws IOException {
+    Path project = Files.createDirectory(folder.resolve("project"));
+    Files.copy(TestPrograms.find("flood.go"), project.resolve("main.go"));
+    Files.writeString(project.resolve("c.go"), "package main\n\nimport \"C\"\n");
+    Files.writeString(project.resolve("go.mod"), "module node\n\ngo 1.22\n");
+    String options =
+        " -w broadcast --node-count 2 --time-limit 2 --rate 20 --loss 0.9 --seed 1 --no-shrink --no-store --bin "
+            + project;
+    for (String command : List.of("swarm --runs 1", "test --simulate")) {
+      BenchCli bench = BenchCli.run(command + options);
+      assertThat(bench.out())
+          .as(bench.toString())
+          .contains("INVALID")
+          .containsPattern("reproduce .* --trace");
+    }
   }
 }

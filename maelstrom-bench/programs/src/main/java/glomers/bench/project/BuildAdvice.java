@@ -1,12 +1,12 @@
 package glomers.bench.project;
 
-import static glomers.bench.project.ChoiceFile.quote;
+import static glomers.bench.flag.ShellWords.quote;
 
+import glomers.bench.flag.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Writes the line for the choice file that builds and starts a program in a toolchain that the
@@ -66,8 +66,7 @@ record BuildAdvice(
     }
     columns.add(start.orElse("run: COMMAND"));
     if (!arguments.isEmpty()) {
-      columns.add(
-          arguments.stream().map(ChoiceFile::quote).collect(Collectors.joining(" ", "-- ", "")));
+      columns.add("-- " + ShellWords.join(arguments));
     }
     boolean isComplete = script.isPresent() || recipe.isPresent() && start.isPresent();
     return (isComplete

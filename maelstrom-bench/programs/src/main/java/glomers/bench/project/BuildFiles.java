@@ -1,6 +1,6 @@
 package glomers.bench.project;
 
-import static glomers.bench.project.ChoiceFile.quote;
+import static glomers.bench.flag.ShellWords.quote;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
  * A binary or example target of a Cargo package.
  *
  * @param directory the package's directory
+ * @param packageId the package's name and version, as Cargo selects it
  * @param targetKind {@code bin} or {@code example}
  * @param main the file with the {@code main} function
  * @param features the features that the target requires
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  */
 record CargoProgram(
     Path directory,
+    String packageId,
     String targetKind,
     String name,
     Path main,
@@ -85,7 +87,8 @@ record CargoProgram(
         String name = target.path("name").asString();
         boolean isDefaultRun =
             kind.equals("bin") && name.equals(member.path("default_run").asString(""));
-        programs.add(new CargoProgram(directory, kind, name, main, features, isDefaultRun));
+        String id = member.path("name").asString() + ":" + member.path("version").asString();
+        programs.add(new CargoProgram(directory, id, kind, name, main, features, isDefaultRun));
       }
     }
     return programs;
@@ -189,6 +192,7 @@ record CargoProgram(
 
   private Path compile(Builder builder, List<String> options) {
     List<String> command = new ArrayList<>(List.of("cargo", "build", "--" + targetKind, name));
+    command.add("--package=" + packageId); // a workspace's default members may not include it
     command.add("--message-format=json-render-diagnostics");
     features.forEach(feature -> command.add("--features=" + feature));
     command.addAll(options);

@@ -1,6 +1,7 @@
 package glomers.bench.project;
 
 import glomers.bench.course.Course;
+import glomers.bench.flag.ShellWords;
 import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +89,8 @@ record ChoiceFile(Path path) {
     commands.flatMap(ChoiceLine::build).ifPresent(command -> columns.add("build: " + command));
     commands.flatMap(ChoiceLine::run).ifPresent(command -> columns.add("run: " + command));
     if (!words.isEmpty()) {
-      columns.add(words.stream().map(ChoiceFile::quote).collect(Collectors.joining(" ")));
+      // A path that looks like a command needs a prefix.
+      columns.add(ShellWords.join(words).replaceFirst("(?i)^(build|run):", "./$0"));
     }
     lines.add(String.join(" | ", columns));
     try {
@@ -97,12 +98,5 @@ record ChoiceFile(Path path) {
     } catch (IOException e) {
       throw new ProjectException("Cannot write %s: %s.", path, e);
     }
-  }
-
-  /** Quotes a word, if necessary, for this file or for a shell. */
-  static String quote(String word) {
-    return word.matches("[\\w./=,@%+-][\\w./:=,@%+-]*") && !word.matches("(?i)(build|run):.*")
-        ? word
-        : "'" + word.replace("'", "'\"'\"'") + "'";
   }
 }

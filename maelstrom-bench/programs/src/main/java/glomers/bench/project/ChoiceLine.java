@@ -1,5 +1,8 @@
 package glomers.bench.project;
 
+import glomers.bench.flag.ShellWords;
+import glomers.bench.flag.ShellWords.Syntax;
+import glomers.bench.flag.ShellWords.Token;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,13 +28,6 @@ record ChoiceLine(
     Optional<String> build,
     Optional<String> run) {
 
-  /** Word processors substitute curly quotes, which count only at the start of a word or value. */
-  private static final Pattern QUOTED =
-      Pattern.compile("'([^']*)'|\"([^\"]*)\"|(?<![^\\h|=])(?:[“„]([^“”]*)[”“]|‘([^’]*)’)");
-
-  /** Matches a shell's {@code ||}, a bar or a word. */
-  private static final Pattern TOKEN = Pattern.compile("\\|\\|?|(?:" + QUOTED + "|[^\\h|'\"])++");
-
   private static final Pattern COMMAND = Pattern.compile("(?i)(build|run) ?: ?(.*)");
 
   /**
@@ -40,7 +36,7 @@ record ChoiceLine(
    * @throws IllegalArgumentException with a phrase that says what is wrong with the line
    */
   static Optional<ChoiceLine> parse(int number, String text) {
-    List<List<String>> columns = columns(text.strip());
+    List<List<Token>> columns = columns(text.strip());
     if (columns.isEmpty()) {
       return Optional.empty();
     }
@@ -48,19 +44,17 @@ record ChoiceLine(
     require(columns.getFirst().size() == 1, "must begin with one challenge");
     Map<String, String> commands = new HashMap<>();
     List<String> words = new ArrayList<>();
-    for (List<String> column : columns.subList(1, columns.size())) {
-      Matcher command = COMMAND.matcher(String.join(" ", column));
+    for (List<Token> column : columns.subList(1, columns.size())) {
+      Matcher command = COMMAND.matcher(String.join(" ", sources(column)));
       if (command.matches()) {
         String kind = command.group(1).toLowerCase(Locale.ROOT);
         require(!command.group(2).isEmpty(), "has an empty " + kind + " command");
-        require(
-            commands.put(kind, withStraightQuotes(command.group(2))) == null,
-            "has two " + kind + " commands");
+        require(commands.put(kind, command.group(2)) == null, "has two " + kind + " commands");
       } else {
         require(
-            words.isEmpty() || column.getFirst().equals("--") && !words.contains("--"),
+            words.isEmpty() || column.getFirst().source().equals("--") && !words.contains("--"),
             "has a column that is neither a command nor -- with arguments");
-        column.forEach(word -> words.add(unquoted(word)));
+        column.forEach(word -> words.add(word.value()));
       }
     }
     boolean hasProgram = !words.isEmpty() && !words.getFirst().startsWith("-");
@@ -74,7 +68,7 @@ record ChoiceLine(
     return Optional.of(
         new ChoiceLine(
             number,
-            unquoted(columns.getFirst().getFirst()).toLowerCase(Locale.ROOT),
+            columns.getFirst().getFirst().value().toLowerCase(Locale.ROOT),
             hasProgram ? Optional.of(words.removeFirst()) : Optional.empty(),
             words,
             Optional.ofNullable(commands.get("build")),
@@ -96,30 +90,22 @@ record ChoiceLine(
    */
   Stream<String> inputs() {
     Stream<String> runWords =
-        TOKEN
-            .matcher(run.orElse(""))
-            .results()
-            .map(word -> unquoted(word.group()))
+        ShellWords.split(run.orElse(""), Syntax.SHELL).stream()
+            .map(Token::value)
             .takeWhile(word -> !word.contains(">"))
             .filter(word -> word.matches("[^-].*\\.\\w+"));
     return build.isPresent() ? Stream.empty() : Stream.concat(program.stream(), runWords);
   }
 
   /** Splits a line into the words of its columns, and drops comments and empty columns. */
-  private static List<List<String>> columns(String text) {
-    List<List<String>> columns = new ArrayList<>(List.of(new ArrayList<>()));
-    Matcher tokens = TOKEN.matcher(text);
-    for (int end = 0; !text.substring(end).matches("\\h*"); end = tokens.end()) {
-      require(
-          tokens.find() && text.substring(end, tokens.start()).matches("\\h*"),
-          "has an unclosed quote");
-      String token = tokens.group();
-      if (token.matches(expectsValue(columns) ? "#+" : "#.*")) {
+  private static List<List<Token>> columns(String text) {
+    List<List<Token>> columns = new ArrayList<>(List.of(new ArrayList<>()));
+    for (Token token : ShellWords.split(text, Syntax.COLUMNS)) {
+      if (token.source().matches(expectsValue(columns) ? "#+" : "#.*")) {
         break;
       }
-      require(
-          !token.matches("[“„‘].*") || QUOTED.matcher(token).lookingAt(), "has an unclosed quote");
-      if (token.equals("|")) {
+      require(token.kind() != ShellWords.Kind.UNCLOSED, "has an unclosed quote");
+      if (token.isBar()) {
         columns.add(new ArrayList<>());
       } else {
         columns.getLast().add(token);
@@ -134,22 +120,15 @@ record ChoiceLine(
    * Returns whether the next word is a path or an argument of the node. Released files contain such
    * words unquoted even if they begin with #, so only a # by itself begins a comment there.
    */
-  private static boolean expectsValue(List<List<String>> columns) {
-    List<String> column = columns.getLast();
+  private static boolean expectsValue(List<List<Token>> columns) {
+    List<String> column = sources(columns.getLast());
     return column.isEmpty()
         ? columns.stream().filter(words -> !words.isEmpty()).count() == 1
         : column.contains("--") || column.getLast().matches("--store|--nodes-file");
   }
 
-  private static String unquoted(String word) {
-    return QUOTED.matcher(word).replaceAll("$1$2$3$4");
-  }
-
-  private static String withStraightQuotes(String command) {
-    return QUOTED
-        .matcher(command)
-        .replaceAll(
-            match -> match.group(3) != null ? "\"$3\"" : match.group(4) != null ? "'$4'" : "$0");
+  private static List<String> sources(List<Token> column) {
+    return column.stream().map(Token::source).toList();
   }
 
   static void require(boolean condition, String problem) {

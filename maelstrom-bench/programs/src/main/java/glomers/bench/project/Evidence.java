@@ -1,5 +1,6 @@
 package glomers.bench.project;
 
+import glomers.bench.flag.ShellWords;
 import glomers.bench.project.Candidate.Match;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -123,7 +124,7 @@ record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Progra
               .map(it -> " through " + root.relativize(it))
               .orElse("");
       if (lines.stream().noneMatch(each -> each.arguments().isEmpty())) {
-        reason += ", which adds -- " + String.join(" ", line.arguments());
+        reason += ", which adds -- " + ShellWords.join(line.arguments());
       }
     }
     return new Choice(candidate.program(), reason);

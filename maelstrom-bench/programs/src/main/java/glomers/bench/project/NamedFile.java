@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import static glomers.bench.launch.LaunchException.require;
 
+import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.WebAssembly;
 import glomers.bench.launch.LaunchException;
@@ -136,7 +137,9 @@ public final class NamedFile {
     require(!Files.isDirectory(bin), bin + " is a folder. --bin must be a program.");
     Optional<String> obstacle = ProgramFile.obstacle(bin);
     require(obstacle.isEmpty(), obstacle.orElse(""));
-    require(Files.isExecutable(bin), bin + " is not executable. Run: chmod +x " + bin);
+    require(
+        Files.isExecutable(bin),
+        bin + " is not executable. Run: chmod +x " + ShellWords.quote(bin.toString()));
   }
 
   /** Throws a {@link LaunchException} unless the file can be started as a process. */

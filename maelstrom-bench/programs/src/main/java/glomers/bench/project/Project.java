@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import static glomers.bench.project.SourceTree.real;
 
+import glomers.bench.flag.ShellWords;
 import glomers.bench.project.Candidate.Match;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ public final class Project {
   private final Path root;
   private final ChoiceFile choiceFile;
   private final Builder builder;
+  private final Function<List<String>, String> commands;
   private final Map<Path, List<Candidate>> candidatesByDirectory = new HashMap<>();
   private final Map<List<Candidate>, Evidence> evidence = new HashMap<>();
   private final List<ProjectException> problems = new ArrayList<>();
@@ -33,6 +35,16 @@ public final class Project {
 
   /** Opens the repository that contains a directory. */
   public Project(Path workingDirectory, Builder builder) {
+    this(workingDirectory, builder, words -> "maelstrom-bench " + ShellWords.join(words));
+  }
+
+  /**
+   * Opens the project around a directory.
+   *
+   * @param commands turns arguments of the bench into a command that the user can paste
+   */
+  public Project(Path workingDirectory, Builder builder, Function<List<String>, String> commands) {
+    this.commands = commands;
     this.workingDirectory = real(workingDirectory);
     this.root = rootOf(this.workingDirectory).orElse(this.workingDirectory);
     this.choiceFile = ChoiceFile.in(root);
@@ -301,17 +313,19 @@ public final class Project {
             : choices.stream().map(this::describe).toList();
     if (programs.isEmpty()) {
       throw new ProjectException(
-          "Found no Go main package, Cargo binary, Maven or Gradle module, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: maelstrom-bench %s PATH\n%s",
-          directory, challenge, adviceWithoutPrograms(challenge, directory));
+          "Found no Go main package, Cargo binary, Maven or Gradle module, script, Java file or jar in %s. Run the command in the repository of your solutions, or name your program: %s\n%s",
+          directory,
+          commands.apply(List.of(challenge, "PATH")),
+          adviceWithoutPrograms(challenge, directory));
     }
     throw new ProjectException(
-        "%s\n%s\nName your program, and add --save to record the choice in %s:\n  maelstrom-bench %s PATH --save",
+        "%s\n%s\nName your program, and add --save to record the choice in %s:\n  %s",
         choices.isEmpty()
             ? "None of these programs looks like a solution of " + challenge + ":"
             : "Several programs could be the solution of " + challenge + ":",
         programs.stream().map("  "::concat).collect(Collectors.joining("\n")),
         ChoiceFile.NAME,
-        challenge);
+        commands.apply(List.of(challenge, "PATH", "--save")));
   }
 
   /** Offers the scripts that may start a node, or else asks for commands. */
@@ -328,8 +342,7 @@ public final class Project {
         Stream.concat(tested, named)
             .distinct()
             .map(script ->
-                "\n  maelstrom-bench %s %s --save"
-                    .formatted(challenge, ChoiceFile.quote(display(script))))
+                "\n  " + this.commands.apply(List.of(challenge, display(script), "--save")))
             .collect(Collectors.joining());
     return commands.isEmpty()
         ? "Do you use another toolchain? "

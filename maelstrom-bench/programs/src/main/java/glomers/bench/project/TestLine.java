@@ -2,6 +2,9 @@ package glomers.bench.project;
 
 import glomers.bench.course.Challenge;
 import glomers.bench.course.Course;
+import glomers.bench.flag.ShellWords;
+import glomers.bench.flag.ShellWords.Syntax;
+import glomers.bench.flag.ShellWords.Token;
 import glomers.bench.options.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,6 +29,7 @@ import java.util.stream.Stream;
  *     from each in several options
  * @param bin the value of {@code --bin}
  * @param arguments the node's arguments
+ * @param hasVariables whether an argument is a variable or a placeholder, whose value is unknown
  * @param build the command before it, if that command seems to build a program
  */
 record TestLine(
@@ -33,18 +38,28 @@ record TestLine(
     List<String> challenges,
     String bin,
     List<String> arguments,
+    boolean hasVariables,
     Optional<String> build) {
 
   /** The options in which the scenarios of one topic differ. */
   private static final List<String> DISTINCTIVE =
       List.of("--node-count", "--nemesis", "--latency", "--consistency-models");
 
+  /** Separates the paths that a start script in any language mentions. */
   private static final String SEPARATORS = "[\\s\"'`,=]+";
 
   /** Matches a command such as {@code nim c node.nim} at the start of a line. */
   private static final Pattern BUILD =
       Pattern.compile(
           "^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
+
+  private static final Pattern TEST = Pattern.compile("(?<![^\\s\"'`,=])test(?=\\s|[\"']?,)");
+
+  /** Matches the start of a line that has opened a string, as in JSON, YAML or source code. */
+  private static final Pattern OPEN_STRING =
+      Pattern.compile("(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+(\")[^\"]*+|.*[=(:]\\s*(')[^']*+");
+
+  private static final Pattern VARIABLE = Pattern.compile("\\$|[<{]\\w|\\{\\{");
 
   private static final String WORKFLOWS = ".github/workflows";
 
@@ -82,16 +97,44 @@ record TestLine(
 
   private static Optional<TestLine> parse(
       Path file, int number, String command, Optional<String> build) {
-    List<String> all = List.of(command.replace("--workload", "-w").split(SEPARATORS));
-    // The line may also build the program, and Cargo has an option --bin too.
-    int start = all.subList(0, Math.max(0, all.lastIndexOf("-w"))).lastIndexOf("test");
+    // The line may also build the program, and Cargo has a command test with an option --bin too.
+    return TEST.matcher(command)
+        .results()
+        .map(test -> shellText(command.substring(0, test.start()), command.substring(test.end())))
+        .flatMap(text -> parseOptions(file, number, text, build).stream())
+        .findFirst();
+  }
+
+  /** Returns the text after the word {@code test}, as a shell would get it. */
+  private static String shellText(String before, String after) {
+    if (after.matches("[\"']?,.*")) { // a list of strings
+      return after.substring(1).replaceAll("^,|,(?=\\s*[\"'])|(?<=[\"']),|[\\])]+[^\"']*$", " ");
+    }
+    String text = after.replace("`pwd`", "$PWD");
+    Matcher open = OPEN_STRING.matcher(before);
+    if (!open.matches()) {
+      return text;
+    }
+    String quote = open.group(1) == null ? "'" : "\"";
+    return text.split("(?<!\\\\)" + quote, 2)[0].replace("\\" + quote, quote);
+  }
+
+  private static Optional<TestLine> parseOptions(
+      Path file, int number, String text, Optional<String> build) {
+    List<Token> tokens =
+        ShellWords.split(text, Syntax.SHELL).stream()
+            .takeWhile(
+                token -> token.kind() == ShellWords.Kind.WORD && !token.source().startsWith("#"))
+            .toList();
     List<String> words =
-        all.stream()
-            .skip(start < 0 ? all.size() : start)
-            .takeWhile(word -> !word.matches("&+|;+|\\|.*|#.*|[\\d&]?>.*"))
+        tokens.stream()
+            .map(Token::value)
+            .takeWhile(word -> !word.equals("--"))
+            .flatMap(word -> Stream.of(word.split("=", word.startsWith("-") ? 2 : 1)))
+            .map(word -> word.equals("--workload") ? "-w" : word.replaceFirst(",$", ""))
             .toList();
     // A command with --simulate demonstrates the bench, often on a deliberately broken program.
-    if (value(words, "--bin").isEmpty() || words.contains("--simulate")) {
+    if (!words.contains("-w") || value(words, "--bin").isEmpty() || words.contains("--simulate")) {
       return Optional.empty();
     }
     Map<String, Long> agreement = new HashMap<>();
@@ -100,7 +143,8 @@ record TestLine(
         for (Settings scenario : challenge.scenarios().values()) {
           long equal =
               DISTINCTIVE.stream()
-                  .filter(it -> value(scenario.words(), it).equals(value(words, it)))
+                  .filter(
+                      it -> value(scenario.words(), it).equals(value(words, it).split(",", 2)[0]))
                   .count();
           agreement.merge(challenge.id(), equal, Math::max);
         }
@@ -111,33 +155,48 @@ record TestLine(
         agreement.keySet().stream()
             .filter(id -> agreement.get(id) == best && best >= DISTINCTIVE.size() - 1)
             .toList();
+    List<Token> arguments = arguments(tokens, text);
     return Optional.of(
         new TestLine(
-            file, number, challenges, value(words, "--bin"), arguments(words, command), build));
+            file,
+            number,
+            challenges,
+            value(words, "--bin"),
+            arguments.stream().map(Token::value).toList(),
+            arguments.stream().anyMatch(TestLine::isVariable),
+            build));
   }
 
-  /** Returns the words that are no option's value, and those after {@code --}. */
-  private static List<String> arguments(List<String> words, String command) {
-    List<String> options = words.stream().takeWhile(word -> !word.equals("--")).toList();
-    List<String> arguments = new ArrayList<>();
-    for (int i = options.indexOf("--bin") + 2; i < options.size(); i++) {
-      String word = options.get(i);
-      // Several words at the end, or one after inline code, are the rest of a sentence.
+  /**
+   * Returns the words after {@code --bin} that are no option's value, and those after {@code --}.
+   */
+  private static List<Token> arguments(List<Token> tokens, String text) {
+    List<String> options =
+        tokens.stream().map(Token::value).takeWhile(word -> !word.equals("--")).toList();
+    int bin = (int) options.stream().takeWhile(word -> !word.matches("--bin(=.*)?")).count();
+    List<Token> arguments = new ArrayList<>();
+    for (int i = bin + 1; i < options.size(); i++) {
+      boolean isValue = options.get(i - 1).matches("-[^=]*");
+      // Several words at the end are the rest of a sentence.
       boolean isInCommand =
-          options.stream().skip(i).anyMatch(later -> later.startsWith("--"))
-              ? command.contains(" " + word + " ")
-              : command.matches("[^`]* --\\S+ +[^`\\s]+ +" + Pattern.quote(word));
-      if (isInCommand && !word.startsWith("-") && !options.get(i - 1).startsWith("-")) {
-        arguments.add(word);
+          tokens.stream().skip(i).anyMatch(later -> later.value().startsWith("--"))
+              || text.matches(
+                  "[^`]* --\\S+[ =]+[^`\\s]+ +" + Pattern.quote(tokens.get(i).source()));
+      if (isInCommand && !isValue && !options.get(i).startsWith("-")) {
+        arguments.add(tokens.get(i));
       }
     }
-    words.stream().skip(options.size() + 1L).forEach(arguments::add);
+    tokens.stream().skip(options.size() + 1L).forEach(arguments::add);
     return arguments;
+  }
+
+  private static boolean isVariable(Token word) {
+    return VARIABLE.matcher(word.source().replaceAll("'[^']*'|\\\\.", "")).find();
   }
 
   /** Returns the node's arguments; empty if one of them is a variable. */
   List<String> literalArguments() {
-    return arguments.stream().anyMatch(word -> word.matches(".*[$<{].*")) ? List.of() : arguments;
+    return hasVariables ? List.of() : arguments;
   }
 
   private static String value(List<String> words, String option) {

@@ -40,6 +40,10 @@ record UnbuiltProgram(Path path, List<Path> librarySources, Optional<BuildAdvice
       Pattern.compile(
           "\\b[mM]ain\\s*(\\(|::|=|\\[)|@main\\b|EntryPoint|extends \\w*App|^let \\(\\) =");
 
+  /** In Clojure, a function named main is not special, and {@code @main} dereferences a name. */
+  private static final Pattern CLOJURE_MAIN =
+      Pattern.compile("\\(defn\\s+(\\^\\S+\\s+)*-main(?![\\w-])|^\\(-?main[\\s)]");
+
   static boolean isSource(Path file) {
     return LANGUAGES.containsKey(SourceTree.extension(file));
   }
@@ -71,7 +75,9 @@ record UnbuiltProgram(Path path, List<Path> librarySources, Optional<BuildAdvice
 
   private static boolean isEntryPoint(Path file) {
     return SourceTree.stem(file).matches("Program|[mM]ain")
-        || !file.endsWith("Setup.hs") && SourceTree.hasCode(file, MAIN);
+        || !file.endsWith("Setup.hs")
+            && SourceTree.hasCode(
+                file, SourceTree.extension(file).equals("clj") ? CLOJURE_MAIN : MAIN);
   }
 
   UnbuiltProgram with(BuildAdvice forChallenge) {

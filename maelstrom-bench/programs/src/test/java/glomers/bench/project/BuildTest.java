@@ -229,4 +229,18 @@ final class BuildTest {
     assertThat(buildAndRun("1")).isEqualTo("argument");
     assertThat(Files.isExecutable(script)).isFalse();
   }
+
+  @Test
+  void the_root_package_of_a_cargo_workspace_is_built_although_it_is_no_default_member()
+      throws IOException {
+    assumeInstalled("cargo");
+    repository.write(
+        "Cargo.toml",
+        "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\n[workspace]\nmembers = [\"protocol\"]\ndefault-members = [\"protocol\"]\n");
+    repository.write(
+        "protocol/Cargo.toml", "[package]\nname = \"protocol\"\nversion = \"0.1.0\"\n");
+    repository.write("protocol/src/lib.rs", "");
+    repository.write("src/bin/echo.rs", "fn main() { print!(\"root\") }");
+    assertThat(buildAndRun("1")).isEqualTo("root");
+  }
 }

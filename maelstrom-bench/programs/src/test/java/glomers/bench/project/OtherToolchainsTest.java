@@ -293,4 +293,29 @@ final class OtherToolchainsTest {
     assertThat(MissingModule.remedy(List.of(new LogLine(0, "n0", error))).orElseThrow())
         .contains("The module wire is missing", remedy);
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "maelstrom test -w echo --bin node.sh --node-count 1 -- --workload x --peers=a,b \"two words\"",
+        "To test it, run `maelstrom test --workload=echo --bin=node.sh --node-count=1 -- --workload x --peers=a,b two\\ words`, and wait.",
+        "{\"test\": \"maelstrom test -w echo --bin node.sh --node-count 1 -- --workload x --peers=a,b \\\"two words\\\"\", \"a\": \"b\"}",
+        "run(['maelstrom', 'test', '-w', 'echo', '--bin', 'node.sh', '--node-count', '1', '--', '--workload', 'x', '--peers=a,b', 'two words'], check=True)",
+        "cargo test --bin a && maelstrom test -w echo --bin 'node.sh' --node-count 1 -- --workload x '--peers=a,b' 'two words'; echo done"
+      })
+  void a_node_gets_the_arguments_that_its_test_command_would_pass(String line) {
+    repository.write("README.md", line);
+    repository.write("node.sh", "#!/bin/sh\n");
+    assertThat(repository.open("").choose("1").arguments())
+        .containsExactly("--workload", "x", "--peers=a,b", "two words");
+  }
+
+  @Test
+  void the_entry_point_of_clojure_is_the_file_that_defines_main() {
+    repository.write("echo/deps.edn", "{}");
+    repository.write("echo/src/node.clj", "(def reply \"echo_ok\")\n(defn -main\n  [& _])\n");
+    repository.write("echo/dev/scratch.clj", "(defn try-one []\n  @main/answered)\n");
+    assertThat(repository.find("1")).containsExactly("./echo/src/node.clj");
+    assertThat(advice()).doesNotContain("lein");
+  }
 }

@@ -1,5 +1,8 @@
 package glomers.bench.program;
 
+import static glomers.bench.flag.ShellWords.quote;
+
+import glomers.bench.flag.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * How to start a built program. Processes, tracing and the preludes all start a node from this
@@ -52,8 +54,8 @@ public record Launch(
 
   /** Returns a shell script that starts the program, for {@code --bin} and for Maelstrom. */
   public String script() {
-    String words = command.stream().map(Launch::quote).collect(Collectors.joining(" "));
-    return "#!/bin/sh\n" + setup() + "exec " + words + " \"$@\"\n";
+
+    return "#!/bin/sh\n" + setup() + "exec " + ShellWords.join(command) + " \"$@\"\n";
   }
 
   private String setup() {
@@ -62,9 +64,5 @@ public record Launch(
     new TreeMap<>(environment)
         .forEach((name, value) -> lines.append("export " + name + "=" + quote(value) + "\n"));
     return lines.toString();
-  }
-
-  private static String quote(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
   }
 }

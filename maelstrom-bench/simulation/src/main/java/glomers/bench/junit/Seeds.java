@@ -26,6 +26,7 @@ import static glomers.bench.options.Setting.WORKLOAD;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.explain.Summary;
 import glomers.bench.flag.Flags;
+import glomers.bench.flag.ShellWords;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
@@ -160,7 +161,9 @@ public final class Seeds {
    */
   public static Seeds of(Path plan) {
     try {
-      Plan read = PlanFile.read(Files.readString(plan));
+      Plan read =
+          PlanFile.read(
+              Files.readString(plan), warning -> System.err.println(plan + ", " + warning + "."));
       TestOptions options = read.options();
       return new Seeds(
           options, options.seed(), 1, read.arguments(), Optional.empty(), Optional.of(read));
@@ -451,7 +454,7 @@ public final class Seeds {
 
   /** Returns the command that reruns one test, for the build tool in use. */
   private static String command(String test) {
-    String name = test.contains("$") ? "'" + test + "'" : test; // stop the shell from expanding $
+    String name = ShellWords.quote(test);
     if (System.getProperty("org.gradle.test.worker") == null) {
       return "mvn test -Dtest=" + name;
     }
@@ -477,6 +480,7 @@ public final class Seeds {
             .map(Shrunk::text)
             .orElseGet(
                 () -> Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES)));
+    failure.exceptionsLine(shrunk.isPresent()).ifPresent(lines::add);
     Optional<RunArchive> archive = ServiceLoader.load(RunArchive.class).findFirst();
     archive.ifPresent(kept -> {
       String original =

@@ -37,6 +37,7 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -235,6 +236,17 @@ public final class PlanFile {
    * @throws PlanFormatException if the text is not a valid plan
    */
   public static Plan read(String text) {
+    return read(text, _ -> {});
+  }
+
+  /**
+   * Reads a plan that the user may have edited.
+   *
+   * @param warnings receives each option that is missing, and each field that has no effect. The
+   *     plans of earlier releases may have both, so they are not errors
+   * @throws PlanFormatException if the text is not a valid plan
+   */
+  public static Plan read(String text, Consumer<String> warnings) {
     require(!text.isBlank(), "it is empty");
     JsonNode json;
     try {
@@ -244,15 +256,14 @@ public final class PlanFile {
       throw new PlanFormatException(place + ": " + Json.flaw(e));
     }
     try {
-      return plan(MAPPER.treeToValue(json, Content.class));
+      Plan plan = plan(MAPPER.treeToValue(json, Content.class));
+      PlanWarnings.in(json, plan.options()).forEach(warnings);
+      return plan;
     } catch (UnrecognizedPropertyException e) {
       throw new PlanFormatException(
           Json.flaw(e, json) + "; known keys: " + new TreeSet<>(e.getKnownPropertyIds()));
     } catch (JacksonException e) {
       throw new PlanFormatException(Json.flaw(e, json));
-    } catch (ArithmeticException e) {
-      throw new PlanFormatException(
-          "decisions: a time or count is out of range: " + e.getMessage());
     }
   }
 
@@ -399,12 +410,20 @@ public final class PlanFile {
       JsonNode value = line.values().get(key);
       Optional<Kind> kind = Stream.of(Kind.values()).filter(one -> one.key.equals(key)).findFirst();
       require(kind.isPresent(), "%s: unknown key '%s'", place + key, key);
-      require(value.isBoolean() || value.isNumber(), "%s must not be %s", place + key, value);
-      long decided =
-          value.isNumber()
-              ? exactly(value.decimalValue(), digits(kind.get()))
-              : value.booleanValue() ? 1 : 0;
-      decisions.put(new DecisionName(kind.get(), line.about(), line.number(), copy), decided);
+      require(
+          value.isNumber() || value.isBoolean() && digits(kind.get()) == 0,
+          "%s must not be %s",
+          place + key,
+          value);
+      try {
+        long decided =
+            value.isNumber()
+                ? exactly(value.decimalValue(), digits(kind.get()))
+                : value.booleanValue() ? 1 : 0;
+        decisions.put(new DecisionName(kind.get(), line.about(), line.number(), copy), decided);
+      } catch (ArithmeticException e) {
+        throw new PlanFormatException(place + key + ": " + value + " is out of range");
+      }
     }
   }
 

@@ -145,7 +145,8 @@ final class TxnWorkload implements Workload {
     List<Invocation> reads = new ArrayList<>();
     int most = Math.clamp(MAX_FINAL_BYTES_PER_TXN / mostBytesPerKey(), 1, MAX_FINAL_READS_PER_TXN);
     ArrayNode txn = Json.array();
-    for (JsonNode key : usedKeys) {
+    // A shrunk run may have used no key, and Maelstrom never sends an empty transaction.
+    for (JsonNode key : usedKeys.isEmpty() ? Set.<JsonNode>of(Json.number(0)) : usedKeys) {
       if (txn.size() == most) {
         reads.add(new Invocation("txn", txn));
         txn = Json.array();

@@ -10,6 +10,7 @@ import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an error in an edited plan is reported with its location. */
 final class PlanFileTest {
@@ -114,5 +116,74 @@ final class PlanFileTest {
 
   private static String quoted(String text) {
     return Pattern.quote(text);
+  }
+
+  private static String deciding(String decision) {
+    return text().replace("\"decisions\": []", "\"decisions\": [" + decision + "]");
+  }
+
+  private static List<String> warnings(String plan) {
+    List<String> warnings = new ArrayList<>();
+    PlanFile.read(plan, warnings::add);
+    return warnings;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"n1>NODE", "NODE>seq-kv", "c3>NODE", "NODE", "NODE/1 at a/b.go:3", "c-NODE-1>n1"})
+  void a_decision_about_an_unknown_node_gets_a_warning(String subject) {
+    String plan = deciding("{\"about\":\"" + subject + "\",\"number\":0,\"isLost\":true}");
+    assertThat(warnings(plan.replace("NODE", "n0"))).isEmpty();
+    assertThat(warnings(plan.replace("NODE", "n7")))
+        .singleElement()
+        .asString()
+        .startsWith("decisions[0].about: unknown node 'n7'");
+  }
+
+  @Test
+  void an_unknown_option_gets_a_warning() {
+    assertThat(warnings(text().replace("okFraction", "okFractoin")))
+        .singleElement()
+        .asString()
+        .contains("options.demands.okFractoin: unknown key", "okFraction");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "-1", "1e30", "\"long\""})
+  void an_invalid_time_of_a_decision_is_reported_with_its_path(String value) {
+    assertThatThrownBy(() ->
+            PlanFile.read(
+                deciding("{\"about\":\"n0>n1\",\"number\":0,\"travelMillis\":" + value + "}")))
+        .hasMessageStartingWith("decisions[0].travelMillis")
+        .hasMessageNotContaining("unknown");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "version",
+        "endSeconds",
+        "rate",
+        "meanMillis",
+        "lossProbability",
+        "atSeconds",
+        "client",
+        "fromSeconds",
+        "number"
+      })
+  void a_number_that_is_missing_or_is_no_number_is_named(String key) {
+    String plan = deciding("{\"about\":\"n0>n1\",\"number\":0,\"isLost\":true}");
+    for (String edit : List.of("", "$1\"many\",", "$1null,", "$1[],")) {
+      assertThat(complaint(plan.replaceFirst("(\"" + key + "\": ?)[\\d.]+,", edit)))
+          .contains(key + (edit.isEmpty() ? " is missing" : " must not be"));
+    }
+  }
+
+  private static String complaint(String plan) {
+    try {
+      return String.join("\n", warnings(plan));
+    } catch (PlanFormatException e) {
+      return e.getMessage();
+    }
   }
 }

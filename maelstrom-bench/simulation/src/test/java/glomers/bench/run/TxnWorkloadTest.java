@@ -2,6 +2,8 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.engine.Chance;
+import glomers.bench.engine.Decisions;
 import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.RegisterFixtures;
 import glomers.bench.history.Operation;
@@ -11,6 +13,8 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedRun;
+import glomers.bench.workload.FinalPhase;
+import glomers.bench.workload.Workloads;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -85,5 +89,15 @@ final class TxnWorkloadTest {
   @Test
   void a_reply_that_does_not_match_its_transaction_is_malformed() {
     assertThat(run(1, RegisterFixtures.SHORTENS_ANSWERS).types()).contains("malformed-reply");
+  }
+
+  @Test
+  void the_final_read_of_a_run_without_operations_is_not_an_empty_transaction() {
+    FinalPhase phase =
+        Workloads.create(TestOptions.defaults("txn-rw-register", 1))
+            .finalPhase(Decisions.drawnFrom(new Chance(1)))
+            .orElseThrow();
+    assertThat(phase.questions().apply(0).next(List.of(), 0).orElseThrow().invocation().input())
+        .hasToString("[[\"r\",0,null]]");
   }
 }

@@ -3,6 +3,8 @@ package glomers.bench.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 
 /**
  * The {@code .gitignore} of a store. It lists only what the bench writes, because a learner may
@@ -25,6 +27,9 @@ public final class IgnoreFile {
   /** Earlier releases wrote this rule, which hides the learner's own files too. */
   private static final String RELEASED_RULES = "*\n";
 
+  /** This is less than a command needs from its start to its first run. */
+  private static final Duration SAME_MOMENT = Duration.ofMillis(300);
+
   private IgnoreFile() {}
 
   /** Writes the file before a store's first run. A file that the user deletes stays deleted. */
@@ -43,7 +48,7 @@ public final class IgnoreFile {
     try {
       if (file.toFile().length() == RELEASED_RULES.length()
           && Files.readString(file).equals(RELEASED_RULES)
-          && !isRepository(store)) {
+          && wasWrittenWithRun(file, store)) {
         Files.writeString(file, RULES);
       }
     } catch (IOException e) {
@@ -51,6 +56,16 @@ public final class IgnoreFile {
           "%s may hide your own files from Git, and the bench cannot replace it (%s). Delete it.%n",
           file, e);
     }
+  }
+
+  /** Users write the same rule, but only the bench wrote it at the moment that a run began. */
+  private static boolean wasWrittenWithRun(Path file, Path store) throws IOException {
+    Instant written = Files.getLastModifiedTime(file).toInstant();
+    return !isRepository(store)
+        && RunFolder.all(store).stream()
+            .flatMap(run -> RunFolder.started(run.getFileName().toString()).stream())
+            .anyMatch(
+                started -> Duration.between(written, started).abs().compareTo(SAME_MOMENT) < 0);
   }
 
   /** Returns whether a folder is the root of a repository, whose rules belong to the user. */

@@ -13,6 +13,7 @@ import glomers.bench.node.LogLine;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.runner.Limits;
+import glomers.bench.text.PlainText;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
@@ -207,6 +209,22 @@ public record RunFolder(Path path) {
       return new PrintWriter(Files.newBufferedWriter(log(node)), true);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + log(node), e);
+    }
+  }
+
+  /** Writes each node's log from a run's record, for a run that did not stream its logs. */
+  public void writeLogs(RunRecord run) throws IOException {
+    for (String node : loggedNodes()) { // an earlier shrunk run may have had more nodes
+      Files.delete(log(node));
+    }
+    for (String node : run.options().nodes()) {
+      Files.write(
+          log(node),
+          run.logs().lines().stream()
+              .filter(line -> line.node().equals(node))
+              .map(line -> PlainText.line(line.text()) + "\n")
+              .collect(Collectors.joining())
+              .getBytes(StandardCharsets.UTF_8));
     }
   }
 

@@ -1,12 +1,13 @@
 package glomers.bench.suite;
 
 import glomers.bench.flag.Flags;
+import glomers.bench.flag.ShellWords;
+import glomers.bench.flag.ShellWords.Syntax;
+import glomers.bench.flag.ShellWords.Token;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One test of a suite.
@@ -16,11 +17,6 @@ import java.util.regex.Pattern;
  * @param limits the options of the {@code limits} command; empty for no limits
  */
 public record Scenario(String name, List<String> arguments, List<String> limits) {
-
-  private static final Pattern BAR_OR_WORD =
-      Pattern.compile("\\||(?:[^\\s|'\"]|'[^']*'|\"[^\"]*\")+");
-
-  private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
 
   /**
    * Parses a suite. Each line has the form {@code name | options of test | options of limits},
@@ -48,15 +44,14 @@ public record Scenario(String name, List<String> arguments, List<String> limits)
 
   private static Scenario parse(String line, int number) {
     List<List<String>> parts = new ArrayList<>(List.of(new ArrayList<>()));
-    Matcher words = BAR_OR_WORD.matcher(line);
-    while (words.find()) {
-      if (words.group().equals("|")) {
-        parts.add(new ArrayList<>());
+    for (Token token : ShellWords.split(line, Syntax.COLUMNS)) {
+      require(token.kind() != ShellWords.Kind.UNCLOSED, number, "has an unclosed quote");
+      if (token.kind() == ShellWords.Kind.OPERATOR) {
+        token.source().chars().forEach(_ -> parts.add(new ArrayList<>()));
       } else {
-        parts.getLast().add(QUOTED.matcher(words.group()).replaceAll("$1$2"));
+        parts.getLast().add(token.value());
       }
     }
-    require(words.replaceAll("").isBlank(), number, "has an unclosed quote");
     require(
         parts.size() == 2 || parts.size() == 3,
         number,

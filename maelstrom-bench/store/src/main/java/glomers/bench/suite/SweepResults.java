@@ -37,7 +37,8 @@ public final class SweepResults {
 
   /** The bench's path at the beginning of a sweep's name, which may differ between machines. */
   private static final Pattern PROGRAM =
-      Pattern.compile("^(?:java -jar )?(?:'[^']*'|\\\\.|[^\\s'\\\\]++)+ (?=(?:test|swarm) )");
+      Pattern.compile(
+          "^(?:java -jar )?(?:'[^']*'|\"'\"|\\\\.|[^\\s'\"\\\\]++)+ (?=(?:test|swarm) )");
 
   private final SortedMap<SeedLine.Test, Seeds> tests =
       new TreeMap<>(Comparator.comparing(SeedLine.Test::order).thenComparing(SeedLine.Test::name));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,9 +58,26 @@ final class IgnoreFileTest {
   @Test
   void the_rule_of_earlier_releases_is_replaced() throws IOException {
     write("store/.gitignore", "*\n");
+    write("store/echo/20260101T120000.020/results.json", "{}");
+    setTimeOfRules("20260101T120000.000");
     write("store/store.go", "");
     saveRun();
     assertThat(untrackedFiles()).containsExactly("store/store.go");
+  }
+
+  private void setTimeOfRules(String time) throws IOException {
+    Files.setLastModifiedTime(
+        repository.resolve("store/.gitignore"),
+        FileTime.from(RunFolder.started(time).orElseThrow()));
+  }
+
+  @Test
+  void the_same_rule_is_kept_if_the_user_wrote_it() throws IOException {
+    write("store/.gitignore", "*\n");
+    setTimeOfRules("20260101T120000.000");
+    saveRun();
+    saveRun();
+    assertThat(repository.resolve("store/.gitignore")).hasContent("*\n");
   }
 
   @Test

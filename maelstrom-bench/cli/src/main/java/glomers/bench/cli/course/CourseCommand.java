@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,6 +44,9 @@ public final class CourseCommand extends Subcommand {
 
   /** The options of {@code test} that this command interprets itself. */
   private static final Set<String> NOT_FORWARDED = Set.of("--simulate", "--seed", "--runs");
+
+  /** The options that the commands derived from this one leave out. */
+  private static final Set<String> NOT_REPEATED = Set.of("--watch", "--save", "--bin");
 
   @Option(names = "--watch")
   boolean watch;
@@ -81,12 +86,14 @@ public final class CourseCommand extends Subcommand {
     validate(challenges.size() == 1);
     flags.store().ifPresent(IgnoreFile::repair); // a check that passes saves no run
     Builder builder = Builder.inUserCache(line -> terminal.progress("  " + line));
-    Project project = new Project(directory.toAbsolutePath(), builder);
+    Project project = new Project(directory.toAbsolutePath(), builder, this::commandHere);
     if (save) {
       save(project, challenges);
     }
     if (watch) {
-      return new WatchLoop(terminal, project.watch(path()), withoutWatch()).run();
+      return new WatchLoop(
+              terminal, project.watch(path()), words(selector(), paths(), Set.of(), List.of()))
+          .run();
     }
     var check = new SolutionCheck(this, session, project, builder);
     return challenges.size() == 1 ? check.one(challenges.getFirst()) : check.several(challenges);
@@ -128,9 +135,8 @@ public final class CourseCommand extends Subcommand {
     List<String> paths = paths();
     require(
         flags.bin == null,
-        "Name the program without --bin: maelstrom-bench %s %s",
-        selector(),
-        flags.bin);
+        "Name the program without --bin: %s",
+        commandFor(selector(), String.valueOf(flags.bin)));
     require(paths.size() <= 1, "Name at most one program. Put the node's own arguments after --.");
     for (String option : REFUSED) {
       require(
@@ -176,11 +182,16 @@ public final class CourseCommand extends Subcommand {
 
   /** Returns the options of {@code test} that the user gave, as the choice file records them. */
   private List<String> forwardedOptions() {
-    List<String> words = new ArrayList<>();
     CommandSpec testOptions = spec.mixins().get("flags");
+    return givenOptions(
+        name -> testOptions.findOption(name) != null && !NOT_FORWARDED.contains(name));
+  }
+
+  private List<String> givenOptions(Predicate<String> isWanted) {
+    List<String> words = new ArrayList<>();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
       String name = option.longestName();
-      if (testOptions.findOption(name) == null || NOT_FORWARDED.contains(name)) {
+      if (!isWanted.test(name) || Boolean.FALSE.equals(option.getValue())) {
         continue;
       }
       List<String> values = option.originalStringValues();
@@ -189,46 +200,47 @@ public final class CourseCommand extends Subcommand {
       } else if (option.isMultiValue()) {
         values.forEach(value -> words.add(name + "=" + value));
       } else {
-        words.addAll(List.of(name, values.getLast()));
+        words.addAll(List.of(option.shortestName(), values.getLast()));
       }
     }
     return words;
   }
 
-  private List<String> withoutWatch() {
-    List<String> words = new ArrayList<>(session.arguments());
-    words
-        .subList(0, words.size() - nodeArguments().size())
-        .removeIf(word -> word.matches("--(watch|save)(=.*)?"));
-    return words;
-  }
-
   /** Returns a copy of this command line that selects one challenge and one program. */
   String commandFor(String selector, String program) {
-    List<String> words = withoutWatch();
-    words.set(words.indexOf(selector()), selector);
-    paths().forEach(words::remove);
-    words.add(words.indexOf(selector) + 1, program);
-    return CommandText.of(words);
+    return CommandText.of(words(selector, List.of(program), Set.of(), List.of()));
   }
 
   /** Returns a copy of this command line that checks one challenge with processes. */
   String commandAsProcesses(String selector) {
-    List<String> words = withoutWatch();
-    words
-        .subList(0, words.size() - nodeArguments().size())
-        .removeAll(List.of("--simulate", "--deep"));
-    return commandWith(words, selector, "--processes");
+    return CommandText.of(
+        words(selector, paths(), Set.of("--simulate", "--deep", "--time"), List.of("--processes")));
   }
 
-  /** Returns a copy of this command line that selects one challenge and has additional options. */
+  /**
+   * Returns a copy of this command line that selects one challenge, and adds or replaces options.
+   */
   String commandWith(String selector, String... options) {
-    return commandWith(withoutWatch(), selector, options);
+    return CommandText.of(words(selector, paths(), Set.of(options), List.of(options)));
   }
 
-  private String commandWith(List<String> words, String selector, String... options) {
-    words.set(words.indexOf(selector()), selector);
-    words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of(options));
-    return CommandText.of(words);
+  /** Returns a command with the given arguments that looks for programs in the same directory. */
+  private String commandHere(List<String> arguments) {
+    return CommandText.of(
+        Stream.concat(arguments.stream(), givenOptions("--directory"::equals).stream()).toList());
+  }
+
+  /** Writes this command's parsed options as the arguments of a single check. */
+  private List<String> words(
+      String selector, List<String> paths, Set<String> omitted, List<String> added) {
+    List<String> words = new ArrayList<>(List.of(selector));
+    words.addAll(paths);
+    words.addAll(givenOptions(name -> !omitted.contains(name) && !NOT_REPEATED.contains(name)));
+    words.addAll(added);
+    if (!nodeArguments().isEmpty()) {
+      words.add("--");
+      words.addAll(nodeArguments());
+    }
+    return words;
   }
 }

@@ -8,6 +8,7 @@ import glomers.bench.plan.PlanFormatException;
 import glomers.bench.project.Runtimes;
 import glomers.bench.run.SeedTest;
 import glomers.bench.terminal.UsageException;
+import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -21,7 +22,9 @@ public final class Programs {
 
   public static Plan plan(Path file) {
     try {
-      return PlanFile.read(String.join("\n", UserText.lines(file)));
+      return PlanFile.read(
+          String.join("\n", UserText.lines(file)),
+          warning -> System.err.println(PlainText.line("Warning: " + file + ", " + warning + ".")));
     } catch (PlanFormatException e) {
       throw new UsageException(file + ", " + e.getMessage() + ".");
     } catch (NoSuchFileException e) {

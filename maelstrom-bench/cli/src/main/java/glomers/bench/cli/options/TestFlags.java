@@ -150,8 +150,19 @@ public final class TestFlags {
         .setUnmatchedArgumentsAllowed(isTolerant)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true)
-        .parseArgs(words.toArray(String[]::new));
+        .parseArgs(forParser(words));
     return flags;
+  }
+
+  /** Escapes the node's arguments, because picocli would replace {@code @name} with that file. */
+  public static String[] forParser(List<String> arguments) {
+    List<String> words = new ArrayList<>(arguments);
+    if (words.contains("--")) {
+      words
+          .subList(words.indexOf("--"), words.size())
+          .replaceAll(word -> word.replaceFirst("^@", "@@"));
+    }
+    return words.toArray(String[]::new);
   }
 
   public long seedOrNew() {

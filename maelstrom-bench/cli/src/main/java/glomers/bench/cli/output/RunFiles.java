@@ -42,7 +42,9 @@ public final class RunFiles implements RunArchive {
                 .formatted(options.workload(), RunReport.nodes(options.nodes()), options.seed());
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
     var report = new RunReport(title, command, isSimulated, run, Optional.of(plan), takenAway);
-    write(report, RunFolder.at(folder));
+    RunFolder files = RunFolder.at(folder);
+    files.writeLogs(run.record());
+    write(report, files);
     if (!isWhole) {
       PageWriter.linkToShrunk(folder.resolve(".."));
     }

@@ -10,6 +10,7 @@ import glomers.bench.perf.EmptyJvm;
 import glomers.bench.perf.Measurements;
 import glomers.bench.perf.Measurements.Program;
 import glomers.bench.project.NamedFile;
+import glomers.bench.terminal.CommandText;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +66,9 @@ public final class PerfCommand extends Subcommand {
         | IOException
         | UncheckedIOException e) {
       print("ABORTED  %s: %s.", bin, cause(e));
-      print("  To check that it is an echo node, run: maelstrom-bench test -w echo --bin " + bin);
+      print(
+          "  To check that it is an echo node, run: "
+              + CommandText.of("test", "-w", "echo", "--bin", bin.toString()));
       return Validity.CRASHED.exitStatus();
     }
     return 0;

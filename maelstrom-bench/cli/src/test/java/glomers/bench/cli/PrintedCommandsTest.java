@@ -1,0 +1,214 @@
+package glomers.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.flag.ShellWords;
+import glomers.txn.TxnProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Pastes each kind of command that the bench prints into a shell, with awkward paths and arguments.
+ */
+@Tag("thorough")
+@EnabledOnOs(OS.LINUX)
+final class PrintedCommandsTest {
+  private static final List<String> ARGUMENTS =
+      List.of("--", "it's $HOME", "", "--peers=a,b", "@pom.xml", "--simulate", "1");
+
+  /** Makes a node exit unless its arguments have arrived unchanged. */
+  private static final String CHECK =
+      "[ \"$(printf '<%s>' \"$@\")\" = \"<it's \\$HOME><><--peers=a,b><@pom.xml><--simulate><1>\" ] || exit 9\n";
+
+  private static final String WRONG = "answer=',\"echo\":\"no\"'";
+  private static final String TEST = "test -w echo --node-count 1 --time-limit 1";
+
+  private Path directory;
+
+  @BeforeEach
+  void createDirectory(@TempDir Path parent) throws IOException {
+    directory = Files.createDirectory(parent.resolve("Ann's $olutions"));
+  }
+
+  private String node(String commands) throws IOException {
+    return ShellNode.write(directory, ShellNode.echo(CHECK + commands)).toString();
+  }
+
+  private BenchCli run(String command, String... more) {
+    return BenchCli.run(
+        command,
+        Stream.of(List.of(more), List.of("--store", directory + "/store"), ARGUMENTS)
+            .flatMap(List::stream)
+            .toArray(String[]::new));
+  }
+
+  /** Returns the arguments that a shell makes of the first command after the given text. */
+  private static List<String> words(BenchCli bench, String label) throws IOException {
+    Matcher command =
+        Pattern.compile(Pattern.quote(label) + ".*?maelstrom-bench (.*)")
+            .matcher(bench.out() + bench.err());
+    assertThat(command.find()).as("%s in %s", label, bench).isTrue();
+    Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + command.group(1)).start();
+    return new ArrayList<>(List.of(shell.inputReader().readAllAsString().split("\0")));
+  }
+
+  /** Runs a printed command, with options that only shorten it or keep it from saving files. */
+  private static BenchCli paste(BenchCli bench, String label, String... options)
+      throws IOException {
+    List<String> words = words(bench, label);
+    words.addAll(1, List.of(options));
+    BenchCli pasted = BenchCli.run(words.removeFirst(), words.toArray(String[]::new));
+    assertThat(pasted.err()).isEmpty();
+    assertThat(pasted.out()).doesNotContain("status 9", "more than once");
+    return pasted;
+  }
+
+  @Test
+  void a_shrunk_failure_is_reproduced_and_played() throws Exception {
+    BenchCli check = run("1", node(WRONG));
+    BenchCli replay = paste(check, "  reproduce ", "--no-store");
+    assertThat(paste(replay, "  reproduce ").out()).contains("wrong-echo");
+    List<String> play = words(check, "  play ");
+    assertThat(play).startsWith("play", "--bin");
+    var server = new PlayingCommand();
+    try {
+      assertThat(
+              server.play(
+                  directory, Path.of(play.get(2)), play.stream().skip(3).toArray(String[]::new)))
+          .hasScheme("http");
+    } finally {
+      server.stop();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        TEST + " --bin",
+        TEST + " --simulate --runs 2 --bin",
+        "swarm -w echo --mode deep --seed 1 --runs 1 --node-count 1 --bin",
+        "1",
+        "1 --processes"
+      })
+  void a_seed_is_reproduced(String command) throws IOException {
+    assertThat(
+            paste(
+                    run(command, node(WRONG), "--no-shrink"),
+                    "  reproduce ",
+                    "--no-store",
+                    "--no-shrink")
+                .out())
+        .contains("wrong-echo");
+  }
+
+  @Test
+  void a_seed_of_a_suite_is_reproduced() throws IOException {
+    Path list =
+        Files.writeString(
+            directory.resolve("list"),
+            "one | -w echo --time-limit 1 --bin "
+                + ShellWords.quote(node(WRONG))
+                + " "
+                + ShellWords.join(ARGUMENTS));
+    assertThat(
+            paste(
+                    BenchCli.run("suite --simulate --runs 1 --no-shrink", list.toString()),
+                    "  reproduce ",
+                    "--no-store",
+                    "--no-shrink")
+                .out())
+        .contains("wrong-echo");
+  }
+
+  @Test
+  void a_stored_run_is_shrunk_and_analyzed() throws IOException {
+    assertThat(paste(run(TEST + " --no-shrink --bin", node(WRONG)), "  shrink ").out())
+        .contains("Smallest failing run");
+    assertThat(paste(BenchCli.run("check -w echo", directory + "/store/latest"), "use:").out())
+        .contains("wrong-echo");
+  }
+
+  @Test
+  void a_pass_is_followed_by_a_search_or_by_more_runs() throws IOException {
+    assertThat(paste(run("1 --time-limit 1", node("")), "  next ", "--time", "1").out())
+        .contains("Searching with");
+    assertThat(
+            paste(run("1 --time-limit 1 --no-quick --processes --runs 1", node("")), "  next ")
+                .out())
+        .contains("passes all 10 runs");
+  }
+
+  @Test
+  void a_test_of_transactions_is_followed_by_a_search() throws IOException {
+    Path program = ProgramFolder.naming(TxnProgram.class, directory);
+    BenchCli test =
+        BenchCli.run(
+            "test -w txn-rw-register --consistency-models read-committed --simulate --seed 1 --time-limit 1 --no-store --bin",
+            program.toString());
+    assertThat(paste(test, "run:\n", "--runs", "1", "--mode", "deep", "--no-store").out())
+        .contains("random configurations of txn-rw-register");
+  }
+
+  @Test
+  void a_stricter_failure_is_counted() throws IOException {
+    String crashesOnce =
+        "[ $count != 1 ] || { count=2; printf '{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"error\",\"code\":13,\"in_reply_to\":%s}}\\n' $dest $src $msg_id; continue; }\nanswer=\",\\\"id\\\":$count\"";
+    assertThat(
+            paste(
+                    run(
+                        "2 --node-count 1 --rate 10 --availability 0.1 --time-limit 1 --no-quick --no-shrink --rules maelstrom",
+                        node(crashesOnce)),
+                    "  stricter ")
+                .out())
+        .contains("\nINVALID", "all rules");
+  }
+
+  @Test
+  void a_message_storm_is_checked_with_processes() throws IOException {
+    String loops =
+        "printf '{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{\"type\":\"again\",\"msg_id\":1}}\\n'; [ $src != n0 ] || continue";
+    assertThat(
+            paste(
+                    run("1 --time-limit 1 --no-quick --no-shrink --deep --time 1", node(loops)),
+                    "  next ")
+                .out())
+        .contains("as processes in");
+  }
+
+  @Test
+  void a_row_of_a_table_is_traced() throws IOException {
+    Path first = Files.move(Path.of(node(WRONG + " # echo_ok")), directory.resolve("echo one.sh"));
+    assertThat(paste(run("all --no-shrink -C", directory.toString()), "  trace ").out())
+        .contains("wrong-echo");
+    Files.copy(first, directory.resolve("echo two.sh"));
+    assertThat(paste(run("all --no-shrink -C", directory.toString()), "  trace ").out())
+        .contains("echo one.sh", "wrong-echo");
+  }
+
+  @Test
+  void a_refused_command_is_corrected() throws IOException {
+    assertThat(paste(run("1 --time-limit 1 --bin", node("")), "without --bin:").out())
+        .contains("\nVALID");
+  }
+
+  @Test
+  void a_start_script_is_recorded() throws IOException {
+    Files.writeString(directory.resolve("run-my node.sh"), "#!/bin/sh\nexit 3\n");
+    assertThat(paste(BenchCli.run("1 -C", directory.toString()), "\n  ", "--no-store").out())
+        .contains("Recorded ./run-my node.sh", "status 3");
+  }
+}

@@ -1,0 +1,74 @@
+package glomers.bench.plan;
+
+import glomers.bench.json.Json;
+import glomers.bench.network.Services;
+import glomers.bench.options.StoredOptions;
+import glomers.bench.options.TestOptions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the fields of a plan file that are probably mistyped, although the plan can run. */
+final class PlanWarnings {
+  private PlanWarnings() {}
+
+  /**
+   * Returns a phrase for each unknown or missing option, and for the first decision about each
+   * unknown node.
+   */
+  static List<String> in(JsonNode file, TestOptions options) {
+    List<String> warnings = new ArrayList<>();
+    JsonNode given = file.path("options").deepCopy();
+    StoredOptions.upgrade(given);
+    compareKeys("options", given, Json.tree(options), warnings);
+    Set<String> named = new HashSet<>(options.nodes());
+    JsonNode decisions = file.path("decisions");
+    for (int index = 0; index < decisions.size(); index++) {
+      for (String node : nodesIn(decisions.get(index).path("about").asString(""))) {
+        if (named.add(node)) {
+          warnings.add(
+              "decisions[%s].about: unknown node '%s', so the decision has no effect; known: %s"
+                  .formatted(index, node, String.join(", ", options.nodes())));
+        }
+      }
+    }
+    return warnings;
+  }
+
+  private static void compareKeys(
+      String path, JsonNode given, JsonNode known, List<String> warnings) {
+    for (String key : known.propertyNames()) {
+      if (!given.has(key) && !known.get(key).isNull()) {
+        warnings.add("%s.%s is missing, so it counts as %s".formatted(path, key, known.get(key)));
+      }
+    }
+    for (String key : given.propertyNames()) {
+      if (known.has(key)) {
+        compareKeys(path + "." + key, given.get(key), known.get(key), warnings);
+      } else {
+        warnings.add(
+            "%s.%s: unknown key, which has no effect; known: %s"
+                .formatted(path, key, String.join(", ", known.propertyNames())));
+      }
+    }
+  }
+
+  /**
+   * Returns the nodes of a subject such as {@code n0>n1} or {@code n0/1}. A phrase such as {@code
+   * all nodes} names none.
+   */
+  private static List<String> nodesIn(String subject) {
+    String ends = subject.split("/", 2)[0];
+    if (ends.contains(" ") && !ends.contains(">")) {
+      return List.of();
+    }
+    return Stream.of(ends.split(">", -1))
+        .map(end ->
+            end.replaceFirst("^c-(.+)-\\d+$", "$1")) // a setup client is named after its node
+        .filter(end -> !end.matches("c\\d+") && !Services.NAMES.contains(end))
+        .toList();
+  }
+}
