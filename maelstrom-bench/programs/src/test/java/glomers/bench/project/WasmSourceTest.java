@@ -191,7 +191,7 @@ final class WasmSourceTest {
     assertThatThrownBy(() -> NamedPrograms.simulated(file))
         .isInstanceOf(LaunchException.class)
         .hasMessageContainingAll(
-            name + " does not compile. " + compiler, " failed in ", "nonsense");
+            name + " does not compile", ". " + compiler, " failed in ", "nonsense");
   }
 
   @ParameterizedTest
@@ -207,7 +207,7 @@ final class WasmSourceTest {
     jvm.environment().put("PATH", tools.toString());
     assertThat(TestPrograms.output(jvm))
         .contains("To compile " + file + ", install ", toInstall, "no WASI")
-        .doesNotContain(" does not compile. ");
+        .doesNotContain(" does not compile");
   }
 
   @Test

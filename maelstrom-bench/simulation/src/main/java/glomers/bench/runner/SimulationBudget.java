@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
@@ -23,11 +24,14 @@ import java.util.TreeMap;
  * message or its timers, or a share of the bytes that it sends.
  */
 final class SimulationBudget implements RunObserver {
-  /** With more work than this in each virtual second, processes are typically faster. */
-  private static final long WORK_PER_SECOND = 25_000;
+  /**
+   * With more work than this in each virtual second, running Go or a traced program is typically
+   * faster than simulating it. The steps of the other runtimes cost less.
+   */
+  private static final long NATIVE_WORK_PER_SECOND = 15_000;
 
-  /** A step inside the bench's JVM is this many times cheaper than a step of another process. */
-  private static final int IN_PROCESS_FACTOR = 20;
+  private static final long SCRIPT_WORK_PER_SECOND = 30_000;
+  private static final long JAVA_WORK_PER_SECOND = 500_000;
 
   /** A shorter run still gets the budget of the course's usual scenario. */
   private static final int MIN_SECONDS = 30;
@@ -35,7 +39,7 @@ final class SimulationBudget implements RunObserver {
   private static final int BYTES_PER_UNIT = 512;
 
   /** A run that cannot meet its limit may use this part of the budget to complete its metrics. */
-  private static final double PART_OVER_LIMIT = 0.25;
+  private static final double PART_OVER_LIMIT = 1.0 / 3;
 
   /** The number of operations is random, but stays below its mean by this factor and margin. */
   private static final double OPERATIONS_FACTOR = 1.2;
@@ -66,10 +70,9 @@ final class SimulationBudget implements RunObserver {
   static long defaultWork(SeedTest test) {
     TestOptions.Load load = test.options().load();
     double seconds = Math.max(MIN_SECONDS, load.timeLimitSeconds() + load.recoverySeconds());
-    return (long)
-        (seconds
-            * WORK_PER_SECOND
-            * (test.program().program().isPresent() ? IN_PROCESS_FACTOR : 1));
+    ProgramSource program = test.program();
+    long external = program.isCostlyToSimulate() ? NATIVE_WORK_PER_SECOND : SCRIPT_WORK_PER_SECOND;
+    return (long) (seconds * (program.program().isPresent() ? JAVA_WORK_PER_SECOND : external));
   }
 
   /** Returns why the budget aborted the run; empty if it did not. */

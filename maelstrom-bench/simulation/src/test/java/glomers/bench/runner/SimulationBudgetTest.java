@@ -20,8 +20,8 @@ final class SimulationBudgetTest {
   private static final SeedTest FLOOD =
       test("broadcast", 5, "--rate 200", BuggyNodes::neverResends);
 
-  /** Enough work for the whole run, but not four times as much. */
-  private static final long TIGHT = 8L * 200 * FLOOD.options().load().timeLimitSeconds();
+  /** Enough work for the whole run, but not three times as much. */
+  private static final long TIGHT = 6L * 200 * FLOOD.options().load().timeLimitSeconds();
 
   private static final ProgramSource CORRECT_PROCESSES =
       new ImitatedProcesses(FLOOD.program(), 0, false);
