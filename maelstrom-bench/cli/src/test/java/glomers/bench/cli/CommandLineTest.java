@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.flag.Flags;
 import glomers.bench.options.TestOptions;
@@ -239,7 +240,7 @@ final class CommandLineTest {
         new SeedTest(
             flags.given().toOptions().withSeed(17), SmallNode.program(_ -> {}), flags.arguments);
 
-    assertThat(flags.program().testCommand(test))
+    assertThat(new TestedProgram(flags.bin, flags.nodeOptions()).testCommand(test))
         .endsWith(
             "test -w echo --bin 'a b' --node-count 2 --trace --simulate --seed 17 -- --seed x");
   }

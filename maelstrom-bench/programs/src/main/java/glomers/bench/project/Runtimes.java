@@ -105,7 +105,8 @@ public final class Runtimes implements Policy.Fallback {
   }
 
   /**
-   * Orders the runtimes. WebAssembly has no threads, so it serves only if processes are ruled out.
+   * Orders the runtimes. WebAssembly has no threads, so it serves only if processes are ruled out,
+   * and for Rust only outside Linux.
    *
    * @param traces whether the user has asked for tracing
    * @param hasPtrace whether the bench supports tracing on this operating system and processor
@@ -116,7 +117,7 @@ public final class Runtimes implements Policy.Fallback {
       return List.of(Target.PROCESSES);
     }
     List<Target> order = new ArrayList<>(traces ? List.of(Target.TRACING) : simulations);
-    if (mode == Mode.ANY) {
+    if (mode == Mode.ANY || hasPtrace && order.getFirst() == Target.TRACING) {
       order.remove(Target.WEBASSEMBLY);
     }
     if (!hasPtrace && order.size() > 1) { // an only simulator stays, to say why it cannot be used

@@ -26,6 +26,7 @@ final class RuntimesTest {
           SIMULATION TRACING WEBASSEMBLY, PROCESSES,  true,  true,  PROCESSES
           TRACING WEBASSEMBLY,            ANY,        false, false, TRACING PROCESSES
           TRACING WEBASSEMBLY,            SIMULATION, false, false, WEBASSEMBLY
+          TRACING WEBASSEMBLY,            SIMULATION, false, true,  TRACING
           SIMULATION,                     ANY,        true,  true,  TRACING PROCESSES
           SIMULATION,                     SIMULATION, false, false, SIMULATION
           """)

@@ -92,8 +92,7 @@ public final class Result {
 
     /**
      * Returns the run with its messages, its plan and its explanation; empty if the bench could not
-     * finish the run. A simulation is replayed first, unless it has its messages and was either
-     * repeated already or is costly.
+     * finish the run. If a replay differs, the original run is returned.
      */
     public Optional<SeedRun> run() {
       explained = explained.or(() -> finished.run().map(this::explain));
@@ -119,12 +118,23 @@ public final class Result {
       return policy.shrinkSeconds().apply(trial().test().program().clock());
     }
 
+    /**
+     * Returns whether a simulation lacks its messages, or is cheap to check for determinism. Single
+     * tests and sweeps have repeated their failures already.
+     */
+    private boolean needsReplay(RunRecord record) {
+      boolean isCheap =
+          !trial().test().program().isCostlyToSimulate()
+              || shrinkSeconds().isPresent()
+                  && record.history().size() <= SeedRun.MAX_SHORT_OPERATIONS;
+      return record.messages().isEmpty()
+          || isCheap && policy.detail() == Detail.METRICS && !record.isRunaway();
+    }
+
     private SeedRun explain(SeedRun run) {
       SeedTest test = trial().test();
       RunRecord record = run.record();
-      boolean isTrusted = policy.detail() == Detail.FULL || test.program().isCostlyToSimulate();
-      if (test.isSimulated()
-          && (record.messages().isEmpty() || !isTrusted && !record.isRunaway())) {
+      if (test.isSimulated() && needsReplay(record)) {
         return SeedRun.replayed(test, record);
       }
       RunRecord planned = record.withPlan(record.plan().orElseGet(test::toPlan));

@@ -257,8 +257,8 @@ public final class Runner {
           Finished run =
               trial.performAsProcesses(
                   policy.detail(), listener.observe(trial).and(pool), isAlone, stopsEarly);
-          if (!Thread.currentThread()
-              .isInterrupted()) { // cancellation can look like a node's crash
+          // Cancellation can look like a node's crash.
+          if (!Thread.currentThread().isInterrupted()) {
             waiting.put(trial, run);
           }
           return run;

@@ -32,7 +32,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
   /** How many message events of an expensive run are simulated again to check determinism. */
   private static final int REPEATED_EVENTS = 200;
 
-  private static final int MAX_SHORT_OPERATIONS = 500;
+  /** A run with at most this many operations is cheap to record or to replay. */
+  public static final int MAX_SHORT_OPERATIONS = 500;
 
   /**
    * Checks a run with all metrics, and explains its verdict.
