@@ -521,7 +521,7 @@ final class CourseCommandTest {
   @Tag("thorough")
   void a_pass_shows_a_second_reply_to_init_and_the_logged_exceptions() throws IOException {
     String twice =
-        "[ \"$type\" != init ] || printf '{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}\\n' \"$dest\" \"$src\"\ndone\n";
+        "[ \"$type\" != init ] || ! sleep 0.1 || printf '{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}\\n' \"$dest\" \"$src\"\ndone\n";
     Path node = ShellNode.write(repository, ShellNode.echo(LOG_EXCEPTION).replace("done\n", twice));
     assertThat(run("1 " + node + " --time-limit 1").out())
         .containsSubsequence("\nVALID", "replied to init or topology more than once")

@@ -74,7 +74,7 @@ public enum WasmSource {
       requireToolchain(source, builder);
       throw new ProjectException(
           "%s does not compile to WebAssembly. %s%s",
-          source, e.getMessage(), Files.isDirectory(source) ? NATIVE_ADVICE : "");
+          source, e.getMessage(), this == RUST && Files.isDirectory(source) ? NATIVE_ADVICE : "");
     }
     require(
         !modules.isEmpty(),

@@ -14,8 +14,12 @@ public final class ShellWords {
 
   /** The notations in which people write command lines. */
   public enum Syntax {
-    /** A POSIX shell's. A backslash escapes the next character. */
-    SHELL("[|&;`]+|\\d?>+", "'([^']*)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|([^\\s\\h|&;`'\"])"),
+    /**
+     * A POSIX shell's. A backslash escapes the next character, and {@code $(…)} is part of a word.
+     */
+    SHELL(
+        "[|&;`]+|\\d?>+",
+        "'([^']*)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|(\\$\\((?:[^()]++|\\([^()]*+\\))*+\\)|[^\\s\\h|&;`'\"])"),
     /**
      * That of suites and of the choice file, in which bars separate columns, and a backslash is an
      * ordinary character. The curly quotes of word processors count at the start of a word or

@@ -61,4 +61,10 @@ final class ShellWordsTest {
     assertThat(parsed("\\d+ a;b >c l‘a", Syntax.COLUMNS))
         .containsExactly("\\d+", "a;b", ">c", "l‘a");
   }
+
+  @Test
+  void a_command_substitution_stays_in_its_word() {
+    assertThat(parsed("bin/$(basename $(pwd) | cut -c1) x", Syntax.SHELL))
+        .containsExactly("bin/$(basename $(pwd) | cut -c1)", "x");
+  }
 }
