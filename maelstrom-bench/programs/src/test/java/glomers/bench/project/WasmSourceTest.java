@@ -205,6 +205,7 @@ final class WasmSourceTest {
     Path file = Files.writeString(folder.resolve(name), "nonsense");
     var jvm = new ProcessBuilder(TestPrograms.javaCommand(NamedPrograms.class, "echo " + file));
     jvm.environment().put("PATH", tools.toString());
+    jvm.environment().put("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin"); // Linux would trace Go
     assertThat(TestPrograms.output(jvm))
         .contains("To compile " + file + ", install ", toInstall, "no WASI")
         .doesNotContain(" does not compile");
