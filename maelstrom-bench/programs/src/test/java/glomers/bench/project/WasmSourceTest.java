@@ -191,7 +191,7 @@ final class WasmSourceTest {
     assertThatThrownBy(() -> NamedPrograms.simulated(file))
         .isInstanceOf(LaunchException.class)
         .hasMessageContainingAll(
-            name + " does not compile. " + compiler, " failed in ", "nonsense");
+            name + " does not compile", ". " + compiler, " failed in ", "nonsense");
   }
 
   @ParameterizedTest
@@ -205,9 +205,10 @@ final class WasmSourceTest {
     Path file = Files.writeString(folder.resolve(name), "nonsense");
     var jvm = new ProcessBuilder(TestPrograms.javaCommand(NamedPrograms.class, "echo " + file));
     jvm.environment().put("PATH", tools.toString());
+    jvm.environment().put("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin"); // Linux would trace Go
     assertThat(TestPrograms.output(jvm))
         .contains("To compile " + file + ", install ", toInstall, "no WASI")
-        .doesNotContain(" does not compile. ");
+        .doesNotContain(" does not compile");
   }
 
   @Test
