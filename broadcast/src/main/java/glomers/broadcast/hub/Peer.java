@@ -1,6 +1,7 @@
 package glomers.broadcast.hub;
 
 import glomers.core.gossip.VersionVector;
+import java.util.List;
 import java.util.Set;
 
 /** What this node has sent to another node, and what that node has acknowledged. */
@@ -16,7 +17,8 @@ final class Peer {
   private final Replica replica;
 
   private Acknowledgement acknowledged;
-  private Sent lastSent = new Sent(Timing.NEVER, Update.NONE);
+  private Sent lastSent =
+      new Sent(Timing.NEVER, new Update(List.of(), false, 0, new VersionVector()));
   private Received lastReceived = new Received(Timing.NEVER, 0, false);
   private long replyRequestedAt = Timing.NEVER;
 

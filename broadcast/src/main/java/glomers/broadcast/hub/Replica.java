@@ -46,9 +46,7 @@ final class Replica {
     return logs.known();
   }
 
-  /**
-   * Returns the values that a peer with this vector lacks, up to the value that fills a message.
-   */
+  /** Returns the values that a peer with this vector lacks, until a message is full. */
   Update updateFor(VersionVector other) {
     List<Segment<JsonNode>> segments = logs.missingFrom(other, maxMessageBytes);
     long bytes =

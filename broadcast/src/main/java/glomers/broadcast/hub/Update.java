@@ -18,8 +18,6 @@ record Update(
     long transmissionMillis,
     VersionVector known) {
 
-  static final Update NONE = new Update(List.of(), false, 0, new VersionVector());
-
   boolean isChunkAcknowledgedBy(Gossip reply) {
     return isChunk
         && segments.stream().allMatch(segment -> reply.known().get(segment.log()) >= segment.end());
