@@ -172,9 +172,31 @@ public final class Runner {
         while (isAccepted && !isStopped && next.hasNext()) {
           isAccepted = decide(next.next());
         }
+        if (isStopped && tally.failed() == 0) {
+          addWaitingFailure();
+        }
       } catch (Guest.Unsupported e) {
         refusal = e;
         decide(remaining().findFirst().orElseThrow().refused(e));
+      }
+    }
+  }
+
+  /** Keeps a run without a verdict from hiding a bug that a later run has already shown. */
+  private void addWaitingFailure() {
+    List<Finished> ended =
+        waiting.values().stream()
+            .sorted(
+                Comparator.comparingInt((Finished run) -> all.indexOf(run.trial().series()))
+                    .thenComparingInt(run -> run.trial().index()))
+            .toList();
+    for (Finished run : ended) {
+      if (Ruling.after(repeated, run.attempt(), mayUseProcesses())
+              instanceof Ruling.Accept(SeedOutcome outcome)
+          && outcome.validity().isFailure()) {
+        failuresByFinding.clear(); // the run without a verdict no longer explains the result
+        add(run.accepting(outcome));
+        return;
       }
     }
   }

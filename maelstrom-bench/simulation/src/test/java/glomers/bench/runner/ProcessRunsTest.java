@@ -353,8 +353,10 @@ final class ProcessRunsTest {
         .doesNotContain("the same run passes", "time ran out");
   }
 
-  @Test
-  void a_wrong_reply_in_a_later_run_is_not_lost_when_an_earlier_run_is_repeated() {
+  @ParameterizedTest
+  @CsvSource({"0, VALID", "1000, UNKNOWN"})
+  void a_wrong_reply_in_a_later_run_is_not_lost_when_an_earlier_run_is_repeated(
+      int millisAlone, Validity validityAlone) {
     var hasEnded = new CompletableFuture<Void>();
     ProgramSource wrongOnce =
         SmallNode.program(node ->
@@ -363,7 +365,7 @@ final class ProcessRunsTest {
                 request -> request.reply("echo", isAlone.get() ? request.get("echo") : "?")));
     List<Series> stages =
         List.of(
-            Series.of(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO)),
+            Series.of(test(slowEcho(() -> isAlone.get() ? millisAlone : 1_000, ""), BUSY, ECHO)),
             Series.of(test(wrongOnce, BUSY, ECHO)),
             // A run with limits starts only when the others have ended.
             Series.ofSeeds(
@@ -374,7 +376,9 @@ final class ProcessRunsTest {
             Policy.CHECK,
             new Runner.Listener() {
               @Override
-              public void finished(Finished run) {}
+              public void finished(Finished run) {
+                finished.add(run);
+              }
 
               @Override
               public RunObserver observe(Trial trial) {
@@ -390,6 +394,7 @@ final class ProcessRunsTest {
                 isAlone.set(true);
               }
             });
+    assertThat(finished.getFirst().outcome().validity()).isEqualTo(validityAlone);
     assertThat(result.failures().getFirst().trial().series()).isSameAs(stages.get(1));
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
   }

@@ -126,7 +126,7 @@ final class ChallengeRun implements Runner.Listener {
           format(
               "  %-13s %s, %s in %.1f s",
               stage.name(),
-              !last.preventsPass() || validInStage == done
+              !last.preventsPass() || last.outcome().isValid() && validInStage == done
                   ? format("%d of %d valid", validInStage, stage.size())
                   : format("stopped at run %d of %d", done, stage.size()),
               isSimulated() ? "simulated" : "as processes",
