@@ -3,6 +3,7 @@ package glomers.bench.run;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
+import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,12 +19,19 @@ final class SetupTimeouts implements Network.Observer {
   /** Allows 10,000 round trips at the latency of a quick run. */
   static final long MAX_EXTENSION_NANOS = TimeUnit.SECONDS.toNanos(200);
 
+  /**
+   * Only this many messages between nodes extend the timeouts. Otherwise the gossip of hung nodes
+   * could use up the simulation's budget before the hang is reported.
+   */
+  private static final int MAX_PEER_MESSAGES = 20_000;
+
   private static final long MIN_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final EventLoop loop;
   private final Set<Long> inTransit = new HashSet<>();
   private long transitNanos;
   private long lastNanos;
+  private long peerMessages;
   private boolean isActive;
 
   SetupTimeouts(TestRun run) {
@@ -50,7 +58,11 @@ final class SetupTimeouts implements Network.Observer {
     if (isActive && !packet.involvesClient()) {
       advance();
       if (fate == TracedMessage.Fate.PENDING) {
-        inTransit.add(packet.id());
+        boolean involvesService =
+            Services.NAMES.contains(packet.src()) || Services.NAMES.contains(packet.dest());
+        if (involvesService || ++peerMessages <= MAX_PEER_MESSAGES) {
+          inTransit.add(packet.id());
+        }
       } else {
         inTransit.remove(packet.id());
       }

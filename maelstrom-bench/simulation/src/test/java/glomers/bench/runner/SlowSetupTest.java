@@ -3,6 +3,7 @@ package glomers.bench.runner;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.run.SeedTest;
 import glomers.bench.verdict.Validity;
@@ -78,6 +79,30 @@ final class SlowSetupTest {
                 "topology",
                 _ -> node.every(gossipMillis, () -> node.ask("lin-kv", _ -> {}, "read", "key", 1)));
     assertThat(check(true, hung).failures().getFirst().outcome().reason())
+        .contains("did not reply to topology");
+  }
+
+  @Test
+  void a_hang_with_frequent_gossip_is_reported_within_the_budget() {
+    SeedTest hung =
+        test(
+            "broadcast",
+            3,
+            "--latency 10 --recovery-deadline 30",
+            node -> {
+              node.on("gossip", _ -> {});
+              node.on(
+                  "topology",
+                  _ -> node.every(4, () -> node.others.forEach(peer -> node.send(peer, "gossip"))));
+            });
+    Result result =
+        Runner.run(
+            List.of(Series.of(hung)),
+            ToProcesses.after(100_000, new ImitatedProcesses(hung.program(), 0, false)),
+            Runner.Listener.NONE);
+
+    assertThat(result.repeatedAttempts()).isEmpty();
+    assertThat(result.failures().getFirst().outcome().reason())
         .contains("did not reply to topology");
   }
 }
