@@ -14,11 +14,23 @@ import java.util.regex.Pattern;
  */
 final class ExceptionFinder {
 
+  private static final String EXCEPTION =
+      "[\\w.$]*(?:Error|Exception|RequestFailed)(?: \\[\\w+])?(?:: .*)?";
+
   /** Java, JavaScript and Go print the message first, then the stack, innermost frame first. */
   private static final Pattern WHAT =
       Pattern.compile(
           "(?:Exception in thread \".*?\" |Uncaught |failed on .*?: )?"
-              + "([\\w.$]*(?:Error|Exception|RequestFailed)(?: \\[\\w+])?(?:: .*)?|(?:panic|fatal error): .*)");
+              + "("
+              + EXCEPTION
+              + "|(?:panic|fatal error): .*)");
+
+  /** An exception after a logger's prefix. A cause belongs to the preceding exception. */
+  private static final Pattern PREFIXED_WHAT =
+      Pattern.compile("(?!Caused by: )\\S.{0,200}? (" + EXCEPTION + ")");
+
+  /** The heading of the stack that JavaScript's {@code console.trace} prints. */
+  private static final Pattern CONSOLE_TRACE = Pattern.compile("Trace(?:: .*)?");
 
   private static final Pattern AT =
       Pattern.compile(
@@ -79,6 +91,13 @@ final class ExceptionFinder {
 
   private static final int MAX_MESSAGE_CHARS = 500;
 
+  /** A message that is further above a stack trace is an unrelated log line. */
+  private static final int MAX_MESSAGE_LINES = 50;
+
+  /** Matches a frame of Java or JavaScript, including frames in libraries. */
+  private static final Pattern ANY_AT = Pattern.compile("\\s+at .*(?::\\d+|\\))");
+
+  private long linesSinceWhat;
   private String what = "";
   private String place = "";
 
@@ -98,8 +117,9 @@ final class ExceptionFinder {
   private boolean isChained;
 
   synchronized void look(String written) {
-    String function = previous;
+    String above = previous;
     previous = written;
+    linesSinceWhat++;
     isChained |=
         count > 0
             && (written.startsWith("During handling of the above")
@@ -108,6 +128,9 @@ final class ExceptionFinder {
       return;
     }
     String line = PYTHON_GROUP.matcher(written).replaceFirst("");
+    if (!isWhatNext && ANY_AT.matcher(line).matches()) {
+      readHeading(above);
+    }
     Matcher match;
     if (isWhatNext) {
       if ((match = PYTHON_AT.matcher(line)).matches()) {
@@ -119,14 +142,11 @@ final class ExceptionFinder {
       found(what, match.group(1));
     } else if (!what.isEmpty() && LogLine.isStackFrame(line)) {
       hasStack |= !line.isBlank();
-      if ((match = GO_AT.matcher(line)).matches() && isOwnGoFunction(function)) {
+      if ((match = GO_AT.matcher(line)).matches() && isOwnGoFunction(above)) {
         found(what, match.group(1));
       }
-    } else if (hasStack && (match = WHAT.matcher(line)).matches()) {
-      found(what, ""); // the previous exception had only library frames
-      what = match.group(1);
     } else if ((match = WHAT.matcher(line)).matches()) {
-      what = match.group(1);
+      begin(match.group(1));
       if (!place.isEmpty()) {
         found(what, place);
       }
@@ -170,6 +190,28 @@ final class ExceptionFinder {
     return !line.isEmpty()
         && (Character.isWhitespace(line.charAt(0))
             || Character.isDigit(line.charAt(line.length() - 1)));
+  }
+
+  /** Decides from the line above a frame which exception, if any, the frame belongs to. */
+  private void readHeading(String above) {
+    if (WHAT.matcher(above).matches()) {
+      return;
+    }
+    Matcher prefixed = PREFIXED_WHAT.matcher(above);
+    if (prefixed.matches()) {
+      begin(prefixed.group(1));
+    } else if (CONSOLE_TRACE.matcher(above).matches()
+        || !hasStack && linesSinceWhat > MAX_MESSAGE_LINES) {
+      begin("");
+    }
+  }
+
+  private void begin(String message) {
+    if (hasStack) {
+      found(what, ""); // the previous exception had only library frames
+    }
+    what = message;
+    linesSinceWhat = 0;
   }
 
   private void found(String exception, String at) {

@@ -226,4 +226,22 @@ final class ExceptionFinderTest {
   void a_logged_error_before_a_blank_line_is_no_exception() {
     assertThat(find("Error: key not found\n\nretrying\n")).isEmpty();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Error: no peers yet\nhandled 1\n"})
+  void an_exception_is_found_after_the_prefix_of_a_logger(String earlier) {
+    assertThat(find(earlier + "handler failed: TypeError: a\n    at f (/srv/a.js:1:2)"))
+        .contains("TypeError: a at a.js:1");
+    assertThat(find(earlier + "12:00 WARN java.io.IOException: b\n\tat A.f(A.java:1)"))
+        .contains("java.io.IOException: b at A.java:1");
+  }
+
+  @Test
+  void a_logged_error_is_not_joined_to_an_unrelated_stack() {
+    String error = "Error: no peers yet\n";
+    String frame = "    at f (/srv/a.js:1:2)";
+    assertThat(find(error + "Trace: checkpoint\n" + frame)).isEmpty();
+    assertThat(find(error + "handled\n".repeat(100) + frame)).isEmpty();
+    assertThat(find(error + "the rest of the message\n" + frame)).isPresent();
+  }
 }
