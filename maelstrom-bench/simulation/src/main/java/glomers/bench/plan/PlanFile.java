@@ -255,6 +255,11 @@ public final class PlanFile {
       String place = e.getLocation() == null ? "the plan" : "line " + e.getLocation().getLineNr();
       throw new PlanFormatException(place + ": " + Json.flaw(e));
     }
+    for (String list : List.of("arguments", "operations", "faults", "decisions")) {
+      for (int index = 0; index < json.path(list).size(); index++) {
+        require(!json.path(list).path(index).isNull(), "%s[%s] must not be null", list, index);
+      }
+    }
     try {
       Plan plan = plan(MAPPER.treeToValue(json, Content.class));
       PlanWarnings.in(json, plan.options()).forEach(warnings);

@@ -16,8 +16,8 @@ final class PlanWarnings {
   private PlanWarnings() {}
 
   /**
-   * Returns a phrase for each unknown or missing option, and for the first decision about each
-   * unknown node.
+   * Returns a phrase for each unknown or missing option, for each empty decision, and for the first
+   * decision about each unknown node.
    */
   static List<String> in(JsonNode file, TestOptions options) {
     List<String> warnings = new ArrayList<>();
@@ -27,6 +27,10 @@ final class PlanWarnings {
     Set<String> named = new HashSet<>(options.nodes());
     JsonNode decisions = file.path("decisions");
     for (int index = 0; index < decisions.size(); index++) {
+      if (Set.of("about", "number", "isCopy").containsAll(decisions.get(index).propertyNames())) {
+        warnings.add(
+            "decisions[%s] lacks a field such as isLost, so it has no effect".formatted(index));
+      }
       for (String node : nodesIn(decisions.get(index).path("about").asString(""))) {
         if (named.add(node)) {
           warnings.add(

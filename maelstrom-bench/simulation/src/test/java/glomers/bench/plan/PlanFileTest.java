@@ -186,4 +186,18 @@ final class PlanFileTest {
       return e.getMessage();
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"arguments", "operations", "faults", "decisions"})
+  void a_null_in_a_list_is_named(String list) {
+    String plan =
+        text().replaceFirst("\"" + list + "\": \\[", "$0null,").replace("null,]", "null]");
+    assertThat(complaint(plan)).isEqualTo(list + "[0] must not be null");
+  }
+
+  @Test
+  void a_decision_without_a_value_gets_a_warning() {
+    assertThat(warnings(deciding("{\"about\":\"n0>n1\",\"number\":0}")))
+        .containsExactly("decisions[0] lacks a field such as isLost, so it has no effect");
+  }
 }
