@@ -26,7 +26,7 @@ public final class FailureKinds {
         explanations.stream()
             .map(Explanation::topic)
             .filter(topic -> topic != Explanation.Topic.OTHER)
-            .map(topic -> topic.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            .map(FailureKinds::name);
     return Stream.of(storeRace, topics, verdict.decisiveAnomaly().map(Anomaly::type).stream())
         .flatMap(kinds -> kinds)
         .distinct()
@@ -34,9 +34,17 @@ public final class FailureKinds {
   }
 
   private static boolean isStoreRace(Explanation explanation) {
-    return explanation.topic() == Explanation.Topic.RACE
+    return name(explanation.topic()).equals("race")
         && explanation.events().stream()
             .anyMatch(
                 event -> event instanceof Event.Sent sent && sent.message().dest().endsWith("-kv"));
+  }
+
+  private static String name(Explanation.Topic topic) {
+    return switch (topic) {
+      case LOOP, REPETITION -> "storm";
+      case OVERWRITE -> "race";
+      default -> topic.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    };
   }
 }

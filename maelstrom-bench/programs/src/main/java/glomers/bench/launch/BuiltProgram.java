@@ -1,5 +1,6 @@
 package glomers.bench.launch;
 
+import glomers.bench.lockstep.GoBuild;
 import glomers.bench.node.ProgramFile;
 import glomers.bench.program.Launch;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public record BuiltProgram(Path file, Optional<Launch> process, Simulation simul
   public record Scripted(Launch launch) implements Simulation {}
 
   /** A Go executable with the bench's changes to the Go runtime, started by its supervisor. */
-  public record GoLockstep(Launch supervisor) implements Simulation {}
+  public record GoLockstep(GoBuild build) implements Simulation {}
 
   /**
    * A program that is built on {@code maelstrom-core}, and runs inside the bench's JVM.

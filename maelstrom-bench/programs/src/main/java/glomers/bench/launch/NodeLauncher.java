@@ -7,6 +7,7 @@ import glomers.bench.launch.BuiltProgram.InProcess;
 import glomers.bench.launch.BuiltProgram.Scripted;
 import glomers.bench.launch.BuiltProgram.Traced;
 import glomers.bench.launch.BuiltProgram.WebAssembly;
+import glomers.bench.lockstep.GoBuild;
 import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
@@ -67,9 +68,9 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
                 : Tracing.loadAndProbe(launch, arguments, options);
         case Scripted(Launch launch) ->
             new ScriptSimulation(program.file(), launch, arguments, options).load();
-        case GoLockstep(Launch supervisor) ->
+        case GoLockstep(GoBuild build) ->
             new LockstepGoProgram(
-                supervisor, TemporaryFolder.create(), options.keepsFiles(), options.preemption());
+                build, TemporaryFolder.create(), options.keepsFiles(), options.preemption());
         case InProcess classes -> load(classes, loaded);
         case WebAssembly(Path module) -> load(module);
       };

@@ -4,6 +4,7 @@ import glomers.bench.json.Json;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.GoLockstep;
 import glomers.bench.launch.TemporaryFolder;
+import glomers.bench.lockstep.GoBuild;
 import glomers.bench.lockstep.GoOverlay;
 import glomers.bench.node.Guest;
 import glomers.bench.program.Launch;
@@ -22,12 +23,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Builds a Go program with the {@link GoOverlay}, using the toolchain that {@code go build} would
- * use for it. All output goes to the cache.
+ * Builds a Go program with the {@link GoOverlay}, using its {@link GoToolchain}. All output goes to
+ * the cache.
  */
 final class GoLockstepBuild {
 
-  private static final Pattern VERSION = Pattern.compile("go1\\.(\\d+)\\b");
   private static final Pattern TAGS = Pattern.compile("(?:^|\\s)--?tags=(\\S+)");
 
   private static final String CGO_PACKAGES =
@@ -36,22 +36,18 @@ final class GoLockstepBuild {
   private final GoProgram program;
   private final Path name;
   private final Builder builder;
-  private final String version;
-  private final Path installedRoot;
-  private final Path moduleCache;
-  private final String userFlags;
+  private final GoToolchain toolchain;
 
   /** Prepares the build of a program that messages and reproduce lines call by the given name. */
   GoLockstepBuild(GoProgram program, Path name, Builder builder) {
     this.name = name;
     this.program = program;
     this.builder = builder;
-    String lines = program.goEnv(builder, "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS");
-    String[] values = (lines + "\n\n\n").split("\n", -1);
-    version = values[0];
-    installedRoot = Path.of(values[1]);
-    moduleCache = Path.of(values[2]);
-    userFlags = values[3];
+    try {
+      this.toolchain = program.toolchain(builder);
+    } catch (Guest.Unsupported e) {
+      throw refusal(e.reason());
+    }
   }
 
   /**
@@ -61,27 +57,56 @@ final class GoLockstepBuild {
    * @throws Guest.Unsupported if only the ordinary build can succeed
    */
   BuiltProgram build() {
-    var overlay = new GoOverlay(supportedMinor());
-    Path folder = builder.directoryFor(installedRoot + version + overlay.definition());
-    Path executable = Path.of(builder.output(program.path()) + "-lockstep");
     try {
       requireNoCgo();
-      Path root = overlayableRoot(folder);
-      List<String> options =
-          List.of("-tags", tags(), "-overlay", writeOverlay(overlay, root, folder).toString());
-      program.runGo(builder, goBuild(root, executable, options), variables(root));
-      // A later build must not replace the executable while its nodes run.
-      Path copy =
-          Files.copy(executable, TemporaryFolder.create().resolve(executable.getFileName()));
-      List<String> command = List.of(supervisor(root).toString(), copy.toString());
       return BuiltProgram.simulatedOnly(
-          name, new GoLockstep(new Launch(name, command, Optional.empty(), Map.of())));
+          name,
+          new GoLockstep(
+              new GoBuild(compile(false), this::compileWithRaceDetector, toolchain.notice())));
     } catch (IOException | ProjectException e) {
       requireCompiles();
       throw refusal(
           "it does not build with the bench's changes to Go (%s)"
               .formatted(String.join(" ", e.getMessage().lines().limit(3).toList())));
     }
+  }
+
+  private Launch compileWithRaceDetector() {
+    try {
+      return compile(true);
+    } catch (IOException | ProjectException e) {
+      List<String> lines = e.getMessage().lines().filter(line -> !line.startsWith("#")).toList();
+      throw new Guest.Unsupported(
+          "go build -race failed: " + lines.get(Math.min(1, lines.size() - 1)));
+    }
+  }
+
+  private Launch compile(boolean detectsRaces) throws IOException {
+    var overlay = new GoOverlay(toolchain.minor());
+    Path folder =
+        builder.directoryFor(toolchain.root() + toolchain.version() + overlay.definition());
+    Path executable =
+        Path.of(builder.output(program.path()) + (detectsRaces ? "-race" : "-lockstep"));
+    Path root = overlayableRoot(folder);
+    Map<String, String> variables = variables(root);
+    String tags = tags();
+    if (detectsRaces && !toolchain.system().equals("darwin")) {
+      // Only the detector itself may use C code.
+      variables.put("CGO_ENABLED", "1");
+      tags += ",netgo,osusergo";
+    }
+    List<String> options =
+        List.of(
+            "-race=" + detectsRaces,
+            "-tags",
+            tags,
+            "-overlay",
+            writeOverlay(overlay, root, folder).toString());
+    program.runGo(builder, goBuild(root, executable, options), variables);
+    // A later build must not replace the executable while its nodes run.
+    Path copy = Files.copy(executable, TemporaryFolder.create().resolve(executable.getFileName()));
+    return new Launch(
+        name, List.of(supervisor(root).toString(), copy.toString()), Optional.empty(), Map.of());
   }
 
   private Guest.Unsupported refusal(String reason) {
@@ -95,17 +120,6 @@ final class GoLockstepBuild {
     } catch (ProjectException e) {
       throw new ProjectException("%s does not compile. %s", name, e.getMessage());
     }
-  }
-
-  private int supportedMinor() {
-    Matcher number = VERSION.matcher(version);
-    int minor = number.lookingAt() ? Integer.parseInt(number.group(1)) : 0;
-    if (minor < GoOverlay.OLDEST_MINOR || minor > GoOverlay.NEWEST_MINOR) {
-      throw refusal(
-          "that needs Go 1.%d to 1.%d, and this is %s"
-              .formatted(GoOverlay.OLDEST_MINOR, GoOverlay.NEWEST_MINOR, version));
-    }
-    return minor;
   }
 
   /**
@@ -125,12 +139,12 @@ final class GoLockstepBuild {
    * module cache, which is where {@code GOTOOLCHAIN} downloads a toolchain to.
    */
   private Path overlayableRoot(Path folder) throws IOException {
-    if (!installedRoot.startsWith(moduleCache)) {
-      return installedRoot;
+    if (!toolchain.root().startsWith(toolchain.moduleCache())) {
+      return toolchain.root();
     }
     Path link = Files.createDirectories(folder).resolve("goroot");
     try {
-      return Files.createSymbolicLink(link, installedRoot);
+      return Files.createSymbolicLink(link, toolchain.root());
     } catch (FileAlreadyExistsException e) {
       return link;
     }
@@ -138,7 +152,7 @@ final class GoLockstepBuild {
 
   /** Returns the overlay's index, which is written last so that it is never incomplete. */
   private Path writeOverlay(GoOverlay overlay, Path root, Path folder) throws IOException {
-    Path index = folder.resolve(root.equals(installedRoot) ? "overlay.json" : "linked.json");
+    Path index = folder.resolve(root.equals(toolchain.root()) ? "overlay.json" : "linked.json");
     if (Files.exists(index)) {
       return index;
     }
@@ -171,7 +185,7 @@ final class GoLockstepBuild {
   }
 
   private List<String> goBuild(Path root, Path output, List<String> arguments) {
-    String go = root.equals(installedRoot) ? "go" : root.resolve("bin/go").toString();
+    String go = root.equals(toolchain.root()) ? "go" : root.resolve("bin/go").toString();
     // The overlay tells the program's own files from libraries by their absolute paths.
     List<String> start =
         List.of(go, "build", "-buildvcs=false", "-trimpath=false", "-o", output.toString());
@@ -179,8 +193,9 @@ final class GoLockstepBuild {
   }
 
   private Map<String, String> variables(Path root) {
-    Map<String, String> variables = new HashMap<>(Map.of("CGO_ENABLED", "0"));
-    if (!root.equals(installedRoot)) {
+    Map<String, String> variables = new HashMap<>(toolchain.selection());
+    variables.put("CGO_ENABLED", "0");
+    if (!root.equals(toolchain.root())) {
       variables.putAll(Map.of("GOROOT", root.toString(), "GOTOOLCHAIN", "local"));
     }
     return variables;
@@ -188,7 +203,7 @@ final class GoLockstepBuild {
 
   /** Returns the build tags. They include those in {@code GOFLAGS}, which the option overrides. */
   private String tags() {
-    Matcher given = TAGS.matcher(userFlags);
+    Matcher given = TAGS.matcher(toolchain.userFlags());
     return given.find() ? "faketime," + given.group(1) : "faketime";
   }
 

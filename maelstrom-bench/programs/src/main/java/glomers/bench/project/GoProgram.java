@@ -185,10 +185,12 @@ record GoProgram(
     return builder.run(root, words, environment, INSTALLATION);
   }
 
-  /** Returns the values that some of Go's variables have in the program's module, one per line. */
-  String goEnv(Builder builder, String... variables) {
-    List<String> command = new ArrayList<>(List.of("go", "env"));
-    command.addAll(List.of(variables));
-    return builder.run(sources.getFirst().getParent(), command, Map.of(), INSTALLATION);
+  /** Returns the supported toolchain that builds this program. */
+  GoToolchain toolchain(Builder builder) {
+    return GoToolchain.select((environment, arguments) -> {
+      List<String> command = new ArrayList<>(List.of("go"));
+      command.addAll(List.of(arguments));
+      return builder.run(sources.getFirst().getParent(), command, environment, INSTALLATION);
+    });
   }
 }

@@ -19,7 +19,8 @@ const path = require('path');
  */
 exports.compilerOptions = (compiler, file) => {
   const defaults = { target: 'es2022', esModuleInterop: true };
-  const required = { module: 'commonjs', moduleResolution: undefined, verbatimModuleSyntax: false };
+  const sourceMap = { inlineSourceMap: true, sourceMap: false, mapRoot: undefined }; // lets a report name TypeScript's lines
+  const required = { module: 'commonjs', moduleResolution: undefined, verbatimModuleSyntax: false, ...sourceMap };
   const configFile = compiler.findConfigFile(path.dirname(file), compiler.sys.fileExists);
   // Only the options are needed, so the compiler need not search for the project's files.
   const host = { ...compiler.sys, readDirectory: () => [], onUnRecoverableConfigFileDiagnostic: () => {} };

@@ -68,6 +68,7 @@ final class PageData {
           List.of("timeline.html", "the operations, one column per process"),
           List.of("messages.jsonl", "all messages and their delivery status, one per line"),
           List.of("messages.svg", "Maelstrom's diagram of the messages"),
+          List.of("origins.json", "the source lines that sent the messages"),
           List.of("faults.jsonl", "all faults"),
           List.of("logs.jsonl", "the lines that the nodes wrote to STDERR, with timestamps"),
           List.of("jepsen.log", "Maelstrom's log"),
@@ -120,6 +121,7 @@ final class PageData {
       logs.add(Log.read(node.asString(), run.folder().log(node.asString())));
     }
     data.put("logs", logs);
+    data.put("source", SourceData.of(run));
     data.put("logLines", logLines(run.logs(), focusNanos));
     Path folder = run.folder().path();
     data.put(

@@ -74,6 +74,7 @@ public final class PageWriter {
                 "elements",
                 "timeline",
                 "trace",
+                "source",
                 "run",
                 "summary",
                 "anomalies",

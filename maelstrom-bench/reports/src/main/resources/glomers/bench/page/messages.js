@@ -42,7 +42,7 @@ class Messages {
     this.status = element("p", { class: "quiet", role: "status" });
     this.drawing = element("div", {});
     this.section.append(
-      element("p", {}, "Time runs downward. Expand a line to read its message. A red cross marks a dropped message, and dots are lines of STDERR."),
+      element("p", {}, "Time runs downward. Expand a line to read its message and, if it was recorded, the code that sent it. A red cross marks a dropped message, and dots are lines of STDERR."),
       this.filters(),
       this.kinds(),
       this.types(),
@@ -248,7 +248,7 @@ class Messages {
       this.found.length === 0
         ? "No event matches."
         : `${Format.plural(this.found.length, "event")}; showing ${Format.count(this.first + 1)} to ${Format.count(next)}.${this.activeFaults()}`;
-    this.drawing.replaceChildren(new Timeline(lines, matchMedia("(max-width: 40rem)").matches ? 24 : 44).box);
+    this.drawing.replaceChildren(new Timeline(withSource(lines, this.run.source), matchMedia("(max-width: 40rem)").matches ? 24 : 44).box);
     this.onMove();
   }
 
@@ -275,6 +275,7 @@ class Messages {
       who: `c${process}`,
       arrow: "to",
       whom: node,
+      operation: index,
       what: `${item.function}${input === null ? "" : ` ${Format.value(input, 160)}`} → ${result}`,
       fate: `took ${Format.span(completedNanos - nanos)}${amiss ? `, part of the anomaly ${this.run.results.anomalies[0].type}` : ""}`,
       amiss,
@@ -295,6 +296,7 @@ class Messages {
     const last = lines.at(-1);
     if (last?.state === fate && last.who === src && last.what === what && !isCopy && !message.isResent && !last.ways.some(({ to }) => to === dest)) {
       last.ways.push(way);
+      last.messages.push(message.id);
       last.whom += ` ${dest}`;
       last.fate = FATES[fate] ?? "";
       return;
@@ -309,6 +311,7 @@ class Messages {
       amiss: way.isMissed,
       state: message.isResent ? "resent" : fate,
       ways: [way],
+      messages: [message.id],
       body: body || "This report does not include the message body.",
     });
   }

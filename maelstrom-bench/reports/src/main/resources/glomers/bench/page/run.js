@@ -85,5 +85,5 @@ function storyLines(run, story) {
     const first = firstAtLeast(run.messages, "id", id);
     return run.messages.slice(first, first + 2).filter((message) => message.id === id);
   };
-  return traceLines(story.lines, (index) => operationOf(run, index), copiesOf);
+  return withSource(traceLines(story.lines, (index) => operationOf(run, index), copiesOf), run.source);
 }

@@ -117,7 +117,8 @@ final class Pages {
                 false,
                 OptionalInt.of(0),
                 List.of(),
-                Trace.Relevance.RELATED),
+                Trace.Relevance.RELATED,
+                List.of()),
             new Line(
                 MILLI,
                 "n0",
@@ -128,7 +129,8 @@ final class Pages {
                 false,
                 none,
                 List.of(0L),
-                Trace.Relevance.RELATED),
+                Trace.Relevance.RELATED,
+                List.of()),
             new Line(
                 5 * MILLI,
                 "nemesis",
@@ -139,7 +141,8 @@ final class Pages {
                 false,
                 none,
                 List.of(),
-                Trace.Relevance.RELATED),
+                Trace.Relevance.RELATED,
+                List.of()),
             new Line(
                 6 * MILLI,
                 "n1",
@@ -150,7 +153,8 @@ final class Pages {
                 true,
                 none,
                 List.of(1L),
-                Trace.Relevance.RELATED),
+                Trace.Relevance.RELATED,
+                List.of()),
             new Line(
                 7 * MILLI,
                 "n1",
@@ -161,7 +165,8 @@ final class Pages {
                 false,
                 none,
                 List.of(2L, 3L),
-                Trace.Relevance.RELATED)),
+                Trace.Relevance.RELATED,
+                List.of())),
         List.of(text));
   }
 

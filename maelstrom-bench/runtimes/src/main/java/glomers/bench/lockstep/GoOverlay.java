@@ -29,15 +29,22 @@ public final class GoOverlay {
 
   public static final int NEWEST_MINOR = 26;
 
+  /** The toolchain that the bench selects in place of an unsupported one. */
+  public static final String NEWEST_RELEASE = "go1.26.3";
+
   private static final List<String> ADDED_FILES =
       List.of(
           "crypto/rand/seeded_lockstep.go",
+          "encoding/json/lockstep.go",
           "internal/runtime/maps/lockstep.go",
+          "net/lockstep.go",
           "os/lockstep.go",
           "os/signal/lockstep.go",
           "runtime/lockstep_clock.go",
           "runtime/lockstep_connection.go",
           "runtime/lockstep_environment.go",
+          "runtime/lockstep_origins.go",
+          "runtime/lockstep_race.go",
           "runtime/lockstep_random.go",
           "runtime/lockstep_refusals.go",
           "runtime/lockstep_scheduler.go",
@@ -135,7 +142,8 @@ public final class GoOverlay {
             Edit.atStartOf("runtime", "(Gosched|selectnbsend|selectnbrecv)", poll),
             Edit.atStartOf(
                 "runtime", "selectgo", "if block { %s } else { %s }".formatted(yield, poll)),
-            Edit.atStartOf("runtime", "timeSleep", "if ns <= 0 { %s }".formatted(poll)),
+            Edit.atStartOf(
+                "runtime", "timeSleep", "lockstepRecordSleep(); if ns <= 0 { %s }".formatted(poll)),
             Edit.atStartOf("runtime", "growslice", inUpdate),
             Edit.atStartOf("sync", "Mutex.Lock", yield),
             Edit.atStartOf("sync", "Mutex.TryLock", poll),
@@ -164,7 +172,32 @@ public final class GoOverlay {
                 new Edit(
                     "internal/runtime/maps", "m\\.writing \\^= 1(?= // toggle)", "$0; " + inUpdate),
                 Edit.atStartOf("os", "OpenRoot", "name = lockstepPathToChange(name)"));
-    return Stream.concat(common, byRelease).toList();
+    return Stream.of(common, byRelease, originEdits(), raceEdits()).flatMap(some -> some).toList();
+  }
+
+  /** Returns the edits that report the events of goroutines; see {@link TaskTracker}. */
+  private static Stream<Edit> originEdits() {
+    return Stream.of(
+        Edit.atStartOf("encoding/json", "decodeState.init", "lockstepRecordParse(data)"),
+        new Edit(
+            "runtime",
+            "pp\\.goidcache\\+\\+",
+            "$0; lockstepRecordCause(\"start\", newg, callergp)"),
+        Edit.atStartOf("runtime", "ready", "lockstepRecordReady(gp)"),
+        Edit.atStartOf("runtime", "recv", "lockstepRecordReceive(c, sg.g)"),
+        new Edit("runtime", "c\\.qcount--", "$0; lockstepRecordDequeue(c)"));
+  }
+
+  /** Returns the edits that matter only with {@code -race}. */
+  private static Stream<Edit> raceEdits() {
+    return Stream.of(
+        // Go would shuffle its run queue and drop pooled objects at random.
+        new Edit("runtime", "(const randomizeScheduler =) raceenabled", "$1 false"),
+        new Edit("sync", "if \\w*randn\\(4\\) == 0", "if false"),
+        new Edit(
+            "runtime",
+            "racegostart\\(callerpc\\)",
+            "racegostart(lockstepCreationSite(callergp, callerpc))"));
   }
 
   private Stream<Edit> renamings(String addedFile) {

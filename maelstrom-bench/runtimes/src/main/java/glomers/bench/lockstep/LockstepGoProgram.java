@@ -1,10 +1,14 @@
 package glomers.bench.lockstep;
 
 import glomers.bench.linux.PreemptionPolicy;
+import glomers.bench.node.DataRace;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.RaceDetector;
+import glomers.bench.node.RaceFinder;
 import glomers.bench.node.ServerNode;
+import glomers.bench.node.SourceFiles;
 import glomers.bench.plan.Plan;
 import glomers.bench.program.Launch;
 import java.io.IOException;
@@ -17,7 +21,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A Go program that has been built with the {@link GoOverlay}. Thread-safe. */
 public final class LockstepGoProgram implements ProgramSource {
@@ -26,7 +32,10 @@ public final class LockstepGoProgram implements ProgramSource {
    * The scheduler version that marks a plan of this runtime. Earlier releases simulated Go sources
    * as WebAssembly, and their plans replay only that way.
    */
-  private static final long SCHEDULER_VERSION = 3;
+  private static final long SCHEDULER_VERSION = 4;
+
+  /** Marks the plans of releases whose nodes had no network interfaces. */
+  private static final long VERSION_WITHOUT_INTERFACES = 3;
 
   private static final int FIRST_PROCESS = 100;
 
@@ -39,9 +48,11 @@ public final class LockstepGoProgram implements ProgramSource {
 
   private static final Cleaner CLEANER = Cleaner.create();
 
+  private final GoBuild build;
   private final Launch launch;
   private final Path folder;
   private final boolean keepsFiles;
+  private final long loadedMillis = System.currentTimeMillis();
   private final PreemptionPolicy policy;
   private final AtomicInteger started = new AtomicInteger();
   private final Map<List<String>, NodeServer> supervisors = new ConcurrentHashMap<>();
@@ -49,14 +60,13 @@ public final class LockstepGoProgram implements ProgramSource {
   /**
    * Creates the program. Its supervisor starts with the first node.
    *
-   * @param launch starts the supervisor, with the executable as its argument. Its file is the name
-   *     of the program in messages
    * @param folder an empty folder, which is deleted on exit
    * @param keepsFiles whether a node's files survive a kill
    */
   public LockstepGoProgram(
-      Launch launch, Path folder, boolean keepsFiles, PreemptionPolicy policy) {
-    this.launch = launch;
+      GoBuild build, Path folder, boolean keepsFiles, PreemptionPolicy policy) {
+    this.build = build;
+    this.launch = build.supervisor();
     this.folder = folder;
     this.keepsFiles = keepsFiles;
     this.policy = policy;
@@ -66,7 +76,8 @@ public final class LockstepGoProgram implements ProgramSource {
 
   /** Returns whether a plan was recorded with this runtime. */
   public static boolean hasRecorded(Plan plan) {
-    return plan.hasSchedulerVersion(SCHEDULER_VERSION);
+    return plan.hasSchedulerVersion(SCHEDULER_VERSION)
+        || plan.hasSchedulerVersion(VERSION_WITHOUT_INTERFACES);
   }
 
   @Override
@@ -93,12 +104,14 @@ public final class LockstepGoProgram implements ProgramSource {
   private final class Run implements ProgramSource {
     private int nextProcess = FIRST_PROCESS;
     private double preemptionShare;
+    private boolean hasInterfaces = true;
 
     @Override
     public ServerNode.Factory nodes(int count, List<String> arguments) {
       ServerNode.Factory nodes = ProgramSource.super.nodes(count, arguments);
       return (output, chance, decisions) -> {
         preemptionShare = policy.sharePerNode(chance.seed(), count);
+        hasInterfaces = decisions.schedulerVersion() != VERSION_WITHOUT_INTERFACES;
         return nodes.create(output, chance, decisions);
       };
     }
@@ -109,10 +122,11 @@ public final class LockstepGoProgram implements ProgramSource {
       var starts = new AtomicInteger();
       return world -> {
         // As under tracing, later incarnations sample fewer preemption points.
-        var scheduling =
-            new LockstepGuest.Scheduling(false, preemptionShare / starts.incrementAndGet());
+        var machine =
+            new LockstepGuest.Machine(
+                false, preemptionShare / starts.incrementAndGet(), hasInterfaces);
         return new LockstepGuest(
-            supervisor(arguments), launch.file(), files, nextProcess++, scheduling, world);
+            supervisor(arguments), launch.file(), files, nextProcess++, machine, world);
       };
     }
   }
@@ -138,5 +152,60 @@ public final class LockstepGoProgram implements ProgramSource {
         "The program uses something that the bench does not control, such as file timestamps,"
             + " memory addresses or its own memory statistics. "
             + LockstepGuest.ALTERNATIVES);
+  }
+
+  @Override
+  public boolean recordsOrigins() {
+    return true;
+  }
+
+  @Override
+  public List<String> sourceLines(String file) {
+    return SourceFiles.read(file, loadedMillis);
+  }
+
+  @Override
+  public Optional<String> diagnostic() {
+    return build.notice();
+  }
+
+  @Override
+  public Optional<RaceDetector> raceDetector() {
+    return Optional.of(this::detectRaces);
+  }
+
+  /**
+   * Collects the reports in files, because the detector bypasses the simulated STDERR. Preemptions
+   * make handlers overlap.
+   */
+  private List<DataRace> detectRaces(Consumer<ProgramSource> runs) {
+    Launch built = build.withRaceDetector().get();
+    try {
+      Path own = Files.createDirectory(folder.resolve("" + started.incrementAndGet()));
+      Path reports = Files.createDirectory(own.resolve("races"));
+      Map<String, String> options =
+          Map.of("GORACE", "atexit_sleep_ms=0 log_path=\"" + reports.resolve("node") + "\"");
+      var reporting = new Launch(built.file(), built.command(), built.directory(), options);
+      var program =
+          new LockstepGoProgram(
+              new GoBuild(reporting, () -> built, Optional.empty()),
+              own,
+              keepsFiles,
+              PreemptionPolicy.ALWAYS);
+      try {
+        runs.accept(program);
+      } finally {
+        program.supervisors.values().forEach(NodeServer::close);
+      }
+      var finder = new RaceFinder();
+      try (Stream<Path> files = Files.list(reports)) {
+        for (Path file : files.toList()) {
+          Files.readAllLines(file).forEach(finder::look);
+        }
+      }
+      return DataRace.distinct(finder.races());
+    } catch (IOException e) {
+      throw new Guest.Unsupported("cannot read the detector's reports: " + e.getMessage());
+    }
   }
 }

@@ -1,9 +1,13 @@
 package glomers.bench.lockstep;
 
+import glomers.bench.json.Json;
+import glomers.bench.json.JsonSummary;
+import glomers.bench.network.Packet;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.NodeFiles;
+import glomers.bench.node.Origin;
+import glomers.bench.node.OriginLog;
 import glomers.bench.node.StreamGuest;
-import glomers.bench.program.StackFrame;
 import glomers.bench.program.ThreadDecisions;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,13 +20,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One incarnation of a Python, JavaScript or Go node, which runs in another process in lockstep
@@ -35,7 +35,7 @@ final class LockstepGuest extends StreamGuest {
   static final String ALTERNATIVES =
       "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
 
-  private static final String KINDS = "oepiwcsxbtlr";
+  private static final String KINDS = "oepiwcsxbtlra";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
   private static final Pattern PLACE = Pattern.compile("File \"(.*)\", line (\\d+)");
 
@@ -47,12 +47,13 @@ final class LockstepGuest extends StreamGuest {
       Pattern.compile("/(node_modules|site-packages|lockstep)/");
 
   /**
-   * How the bench schedules a node's threads.
+   * The properties of a node's simulated machine that differ between runs.
    *
    * @param backsOff whether the sleeps of an idle polling loop grow
    * @param preemptionShare the fraction of the preemption points at which a thread pauses
+   * @param hasInterfaces whether a Go node can list network interfaces
    */
-  record Scheduling(boolean backsOff, double preemptionShare) {}
+  record Machine(boolean backsOff, double preemptionShare, boolean hasInterfaces) {}
 
   private final NodeServer server;
   private final Path program;
@@ -60,7 +61,9 @@ final class LockstepGuest extends StreamGuest {
   private final int process;
   private final ByteArrayOutputStream input = new ByteArrayOutputStream();
   private final PollingBackoff backoff = new PollingBackoff();
-  private final Scheduling scheduling;
+  private final Machine machine;
+  private final boolean recordsOrigins;
+  private final TaskTracker tasks;
 
   /** Null until the node starts. */
   private SocketChannel channel;
@@ -71,18 +74,15 @@ final class LockstepGuest extends StreamGuest {
   private boolean answersQueries;
 
   LockstepGuest(
-      NodeServer server,
-      Path program,
-      NodeFiles files,
-      int process,
-      Scheduling scheduling,
-      World world) {
+      NodeServer server, Path program, NodeFiles files, int process, Machine machine, World world) {
     super(world);
-    this.scheduling = scheduling;
+    this.machine = machine;
     this.server = server;
     this.program = program;
     this.files = files;
     this.process = process;
+    this.recordsOrigins = world.output().origins().isPresent();
+    this.tasks = new TaskTracker(world.output().origins().orElseGet(OriginLog::new));
   }
 
   /**
@@ -92,7 +92,8 @@ final class LockstepGuest extends StreamGuest {
    */
   static boolean endsForWantOfProcess(SocketChannel socket, Path folder) throws IOException {
     var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(socket)));
-    byte[] surroundings = ("0 0 1 false true " + folder).getBytes(StandardCharsets.UTF_8);
+    byte[] surroundings =
+        ("0 0 1 false true false 1 false " + folder).getBytes(StandardCharsets.UTF_8);
     socket.write(turn(0, 0, surroundings));
     boolean wantsProcess = false;
     int kind;
@@ -129,7 +130,8 @@ final class LockstepGuest extends StreamGuest {
     long seed = world.random().nextLong(Long.MAX_VALUE);
     String surroundings =
         (wallClockOffsetNanos + " " + seed + " " + process + " ")
-            + (files.areKept() + " " + scheduling.backsOff + " " + files.folder());
+            + (files.areKept() + " " + machine.backsOff + " " + recordsOrigins + " ")
+            + (world.clock().wallTickNanos() + " " + machine.hasInterfaces + " " + files.folder());
     input.writeBytes(surroundings.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -163,9 +165,10 @@ final class LockstepGuest extends StreamGuest {
         return death(kind + new String(in.readAllBytes(), StandardCharsets.UTF_8));
       }
       int length = in.readInt();
-      isActive |= kind != 'i' && kind != 'w';
+      isActive |= kind != 'i' && kind != 'w' && kind != 'a';
       switch (kind) {
-        case 'o' -> output.write(in.readNBytes(length), 0, length);
+        case 'o' -> write(in.readNBytes(length));
+        case 'a' -> tasks.accept(readText(length));
         case 'e' -> errors.write(in.readNBytes(length), 0, length);
         case 'p' -> {} // the prelude also raises an error in the node
         case 'i' -> hasPolled = true;
@@ -193,6 +196,29 @@ final class LockstepGuest extends StreamGuest {
     }
   }
 
+  private void write(byte[] data) {
+    if (recordsOrigins) {
+      tasks.writes(data, output.open().length == 0);
+    }
+    output.write(data, 0, data.length);
+  }
+
+  @Override
+  protected void delivers(Packet packet) {
+    if (recordsOrigins) {
+      tasks.delivers(packet);
+    }
+  }
+
+  @Override
+  protected Origin originOf(String dest, byte[] message) {
+    return tasks.sends(
+        dest,
+        dest.isEmpty()
+            ? Json.object()
+            : JsonSummary.body(new String(message, StandardCharsets.UTF_8)));
+  }
+
   private String readText(int length) throws IOException {
     return new String(in.readNBytes(length), StandardCharsets.UTF_8);
   }
@@ -202,7 +228,7 @@ final class LockstepGuest extends StreamGuest {
     return ThreadDecisions.pauseNanos(
         world.decisions().about(" at " + point.substring(1)),
         point.charAt(0) - '0',
-        scheduling.preemptionShare);
+        machine.preemptionShare);
   }
 
   private void answer(long number) throws IOException {
@@ -266,43 +292,14 @@ final class LockstepGuest extends StreamGuest {
     }
     try {
       channel.write(turn(0, 0, new byte[0]).putInt(Long.BYTES, -1));
-      return switch (in.readByte()) {
-        case 'b' -> pythonThreads(readText(in.readInt()));
-        case 'g' -> goroutines(readText(in.readInt()));
-        default -> List.of();
-      };
+      while (in.readByte() == 'a') {
+        tasks.accept(readText(in.readInt()));
+      }
+      in.readInt(); // the length of the closing frame
+      return tasks.takeBlocked();
     } catch (IOException e) {
       return List.of(); // the process has been killed from outside
     }
-  }
-
-  private static List<BlockedThread> pythonThreads(String reply) {
-    return reply
-        .lines()
-        .sorted()
-        .map(line -> List.of(line.split("\t")))
-        .map(fields ->
-            new BlockedThread(
-                BlockedThread.Reason.valueOf(fields.getFirst()),
-                false,
-                fields.subList(1, fields.size())))
-        .toList();
-  }
-
-  private static List<BlockedThread> goroutines(String reply) {
-    Map<String, Optional<BlockedThread>> byStack = new HashMap<>();
-    return Stream.of(reply.split("\n\n"))
-        .flatMap(stack -> byStack.computeIfAbsent(stack, LockstepGuest::goroutine).stream())
-        .toList();
-  }
-
-  private static Optional<BlockedThread> goroutine(String stack) {
-    return StackFrame.classifyGoroutine(
-        stack
-            .lines()
-            .map(line -> line.split("\t", 2))
-            .map(fields -> new StackFrame(fields[0], fields[1]))
-            .toList());
   }
 
   @Override

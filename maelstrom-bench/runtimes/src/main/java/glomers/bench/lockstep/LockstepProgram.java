@@ -4,6 +4,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
+import glomers.bench.node.SourceFiles;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,8 @@ public final class LockstepProgram implements ProgramSource {
           "python/lockstep/clock.py",
           "python/lockstep/files.py",
           "python/lockstep/guard.py",
+          "python/lockstep/origins.py",
+          "python/lockstep/stacks.py",
           "python/lockstep/threads.py",
           "javascript/lockstep.js",
           "javascript/life.js",
@@ -45,8 +48,10 @@ public final class LockstepProgram implements ProgramSource {
           "javascript/clock.js",
           "javascript/files.js",
           "javascript/jobs.js",
+          "javascript/origins.js",
           "javascript/own.js",
           "javascript/pool.js",
+          "javascript/stacks.js",
           "javascript/streams.js",
           "javascript/version.js");
 
@@ -79,6 +84,7 @@ public final class LockstepProgram implements ProgramSource {
   private final Launch launch;
   private final Path folder;
   private final boolean keepsFiles;
+  private final long loadedMillis = System.currentTimeMillis();
 
   private final Map<Start, NodeServer> interpreters = new ConcurrentHashMap<>();
 
@@ -222,9 +228,9 @@ public final class LockstepProgram implements ProgramSource {
         }
         try {
           NodeServer interpreter = interpreter(arguments, firstSalt + started);
-          var scheduling = new LockstepGuest.Scheduling(backsOff, 0);
+          var machine = new LockstepGuest.Machine(backsOff, 0, false);
           return new LockstepGuest(
-              interpreter, launch.file(), files, FIRST_PROCESS + started++, scheduling, world);
+              interpreter, launch.file(), files, FIRST_PROCESS + started++, machine, world);
         } catch (UncheckedIOException e) {
           throw new Guest.Breakdown("could not be started (" + e.getCause().getMessage() + ")");
         }
@@ -253,5 +259,15 @@ public final class LockstepProgram implements ProgramSource {
       twin.hasStarted = hasStarted;
     }
     return twin;
+  }
+
+  @Override
+  public boolean recordsOrigins() {
+    return true;
+  }
+
+  @Override
+  public List<String> sourceLines(String file) {
+    return SourceFiles.read(file, loadedMillis);
   }
 }

@@ -29,7 +29,7 @@
  *   <li>New input for STDIN, which is never closed.
  * </ol>
  *
- * <p>The first input is not a message. It consists of six values separated by spaces:
+ * <p>The first input is not a message. It consists of nine values separated by spaces:
  *
  * <ol>
  *   <li>The offset from virtual time to Unix time, in nanoseconds.
@@ -37,6 +37,9 @@
  *   <li>The process ID.
  *   <li>{@code true} if the node's files survive a kill ({@code --keep-files}).
  *   <li>{@code true} if the node may send {@code i} frames; {@code false} for plans of version 1.
+ *   <li>{@code true} if the node must report the events of its tasks.
+ *   <li>The resolution of the wall clock, in nanoseconds.
+ *   <li>{@code true} if a Go node has network interfaces.
  *   <li>The directory that holds all files that the node changes.
  * </ol>
  *
@@ -56,13 +59,10 @@
  *       bench responds with 0, or with the {@code errno} value of the error to raise (8 bytes).
  *   <li>{@code s}: The node is syncing a file. The payload is the file's inode number (8 bytes).
  *       The bench responds with the time at which the sync completes (8 bytes).
- *   <li>{@code b}: In its first turn, a Python or Go node announces that it can list its blocked
- *       threads. The bench requests that list with an input length of -1, which is not a turn. The
- *       reply is another {@code b} frame, with one line per thread: a reason and source lines,
- *       separated by tabs.
- *   <li>{@code g}: A Go node's reply to that request. It has the stack of each blocked goroutine,
- *       followed by an empty line. A stack has one line per call, innermost first: the function, a
- *       tab, and the source line if it is the program's own.
+ *   <li>{@code a}: An event of a task, as described below.
+ *   <li>{@code b}: In its first turn, a node announces that it can list its blocked tasks. The
+ *       bench requests that list with an input length of -1, which is not a turn. The reply is a
+ *       {@code wait} event for each task, and then another {@code b} frame.
  *   <li>{@code t}: A Go node requests the seed for the order of its goroutines. The bench responds
  *       with 0 for Go's own order (8 bytes).
  *   <li>{@code l}: A goroutine has reached a preemption point for the first time. The payload is a
@@ -76,5 +76,25 @@
  * <p>If a script neither waits nor exits within five seconds, the prelude stops it. The prelude
  * then writes {@code Stopped} and a stack trace, and closes the connection. The trace lists the
  * innermost call first. Each line is two spaces and then {@code File "/app/node.py", line 7}.
+ *
+ * <h2>Events</h2>
+ *
+ * <p>A <em>task</em> is a thread of control, such as a goroutine or a callback, and has a number.
+ * The nodes only report what their tasks do; {@code TaskTracker} derives each {@link
+ * glomers.bench.node.Origin} from that. Tabs separate the fields of an event:
+ *
+ * <ul>
+ *   <li>{@code parse TASK ID}: The task has passed the message with this ID to the standard JSON
+ *       parser. A read would not identify the message, because it can return several.
+ *   <li>{@code start TASK PARENT}: A task has started another one.
+ *   <li>{@code wake TASK WAKER}: A task has resumed another one through a channel, a queue, a
+ *       condition variable or a promise.
+ *   <li>{@code timer TASK}: A timer starts or resumes the task.
+ *   <li>{@code reset TASK}: The task reads STDIN, or takes work from an unknown task.
+ *   <li>{@code call LINE FUNCTION FILE}: One call on the stack of the next {@code write} or {@code
+ *       wait}, innermost first. A library's call has no file.
+ *   <li>{@code write TASK}: The task has written the next {@code o} frame.
+ *   <li>{@code wait TASK REASON}: The task is blocked.
+ * </ul>
  */
 package glomers.bench.lockstep;

@@ -2,6 +2,7 @@ package glomers.bench.program;
 
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.BlockedThread.Reason;
+import glomers.bench.node.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,7 +31,8 @@ public record StackFrame(String function, String line) {
           new Blocker("^sync\\.\\(\\*WaitGroup\\)\\.Wait$", Reason.OTHER_THREADS),
           new Blocker("^sync\\.\\(\\*Cond\\)\\.Wait$", Reason.CONDITION),
           new Blocker("^runtime\\.chansend$", Reason.CHANNEL_SEND),
-          new Blocker("^runtime\\.chanrecv$", Reason.CHANNEL_RECEIVE));
+          new Blocker("^runtime\\.chanrecv$", Reason.CHANNEL_RECEIVE),
+          new Blocker("^runtime\\.(selectgo|block)$", Reason.SELECT));
 
   /** Classifies a goroutine's stack; empty if the stack has none of the program's own lines. */
   public static Optional<BlockedThread> classifyGoroutine(List<StackFrame> stack) {
@@ -57,6 +59,6 @@ public record StackFrame(String function, String line) {
         .filter(
             one -> library.stream().anyMatch(frame -> one.function.matcher(frame.function).find()))
         .findFirst()
-        .map(one -> new BlockedThread(one.reason, isGoroutine, location));
+        .map(one -> new BlockedThread(one.reason, isGoroutine, location, Origin.UNKNOWN));
   }
 }

@@ -64,7 +64,7 @@ public final class TestPrograms {
     return source.getFileName()
         + ":"
         + IntStream.rangeClosed(1, lines.size())
-            .filter(number -> lines.get(number - 1).endsWith("// " + marker))
+            .filter(number -> lines.get(number - 1).matches(".*(//|#) " + marker))
             .findFirst()
             .orElseThrow();
   }

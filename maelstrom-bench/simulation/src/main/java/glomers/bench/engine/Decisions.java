@@ -92,7 +92,15 @@ public interface Decisions {
    * the version 1 scheduler, which wakes idle threads more often than the current one.
    */
   default boolean needFirstScheduler() {
-    return about(ALL_NODES).decide(Kind.SCHEDULER_VERSION, 0, 0, 2, _ -> 2) == 1;
+    return schedulerVersion() == 1;
+  }
+
+  /**
+   * Returns the scheduler version that marks the plan of these decisions, or 2 if there is no such
+   * mark.
+   */
+  default long schedulerVersion() {
+    return about(ALL_NODES).decide(Kind.SCHEDULER_VERSION, 0, 0, 2, _ -> 2);
   }
 
   /** Returns random decisions. Each has its own generator, derived from its name. */

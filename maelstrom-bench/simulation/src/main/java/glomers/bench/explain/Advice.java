@@ -1,21 +1,24 @@
 package glomers.bench.explain;
 
-import static java.util.function.Predicate.not;
-
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
+import glomers.bench.json.JsonSummary;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A general remark on a kind of failure, which makes no claim about the program under test.
+ * A general remark on a kind of failure, which makes no claim about the program under test. A
+ * remark speaks only of events that the trace must show: those of an explanation, or the operations
+ * of the anomaly.
  *
  * @param section the section of a lesson that treats this kind of failure
  */
@@ -73,10 +76,24 @@ public record Advice(String sentence, Section section) {
         .flatMap(Advice::of)
         .or(() ->
             explanations.stream()
-                .filter(one -> one.topic() != Topic.RACE || mayHaveLostUpdate(failed))
+                .filter(Advice::isShown)
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
-        .or(() -> failed.anomaly().flatMap(one -> of(one, workload)));
+        .or(() ->
+            failed
+                .anomaly()
+                .filter(_ -> explanations.stream().allMatch(one -> one.blocked().isEmpty()))
+                .flatMap(one -> of(one, workload)));
+  }
+
+  /**
+   * Returns whether the trace shows what an explanation is about. An absence of messages has no
+   * event to show.
+   */
+  private static boolean isShown(Explanation explanation) {
+    return !explanation.events().isEmpty()
+        || explanation.topic() == Topic.NO_REPLICATION
+        || explanation.topic() == Topic.PROTOCOL;
   }
 
   /** Recognizes two common crashes of Go nodes by the STDERR that the failure quotes. */
@@ -113,10 +130,18 @@ public record Advice(String sentence, Section section) {
           advice(
               "A client commits after each poll, and discards the messages if that commit fails.",
               Section.LOGS);
-      case STORM ->
+      case LOOP ->
           advice(
-              "Messages multiply if nodes forward what they have already seen, reply to replies, or retry without a pause.",
+              "A chain of messages ends only if some node does not react to a message, for example to one that it has seen before.",
               Section.FLOODING);
+      case REPETITION ->
+          advice(
+              "A node should stop sending a message once its receiver has the content.",
+              Section.FLOODING);
+      case FAILED_REQUEST ->
+          advice(
+              "A request that was refused has had no effect, and one without a reply may or may not take effect.",
+              Section.ERRORS);
       case GROWTH ->
           advice(
               "Messages grow if nodes keep duplicates, or resend everything that they have ever sent.",
@@ -152,13 +177,13 @@ public record Advice(String sentence, Section section) {
           advice(
               "A message may arrive after a timeout, and after messages that were sent later.",
               Section.ERRORS);
-      case RACE ->
+      case OVERWRITE ->
           isCounter || workload == WorkloadKind.KAFKA
               ? advice(
                   "Concurrent updates that start from the same state can overwrite each other.",
                   isCounter ? Section.SEQ_KV : Section.LIN_KV)
               : Optional.empty();
-      case OTHER -> Optional.empty();
+      case RACE, OTHER -> Optional.empty();
     };
   }
 
@@ -177,14 +202,15 @@ public record Advice(String sentence, Section section) {
       case G_COUNTER, PN_COUNTER ->
           advice("Every node must count every addition exactly once.", Section.SLOTS);
       case KAFKA ->
-          anomaly.type().equals("lost-commit")
-              ? Optional.empty()
-              : advice(
-                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned."
-                      + (isSkip(anomaly)
-                          ? " It must stop at an offset that is assigned but not yet stored."
-                          : ""),
-                  Section.LOGS);
+          skipsPendingSend(anomaly)
+              ? advice(
+                  "A poll must stop at an offset that is assigned but not yet stored.",
+                  Section.LOGS)
+              : !hasWrongOffset(anomaly)
+                  ? Optional.empty()
+                  : advice(
+                      "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
+                      Section.LOGS);
       case TXN_RW_REGISTER, TXN_LIST_APPEND ->
           anomaly.type().equals("divergence")
               ? advice(
@@ -195,13 +221,44 @@ public record Advice(String sentence, Section section) {
     };
   }
 
-  /** A race that crashes a node, or makes a poll skip an offset, need not overwrite anything. */
-  private static boolean mayHaveLostUpdate(FailedRun failed) {
-    return failed.anomaly().filter(not(Advice::isSkip)).isPresent();
+  /** Returns whether a poll skipped the offset of a send that was still in progress. */
+  private static boolean skipsPendingSend(Anomaly anomaly) {
+    return anomaly.type().endsWith("poll-skip")
+        && shown(anomaly, "poll")
+            .anyMatch(poll ->
+                shown(anomaly, "send")
+                    .anyMatch(send ->
+                        send.invokedNanos() < poll.completedNanos()
+                            && poll.invokedNanos() < send.completedNanos()));
   }
 
-  private static boolean isSkip(Anomaly anomaly) {
-    return anomaly.type().endsWith("poll-skip");
+  /**
+   * Returns whether a poll returned an offset below the requested one, or a message at another
+   * offset than its send did.
+   */
+  private static boolean hasWrongOffset(Anomaly anomaly) {
+    for (Operation poll : shown(anomaly, "poll").toList()) {
+      for (Map.Entry<String, JsonNode> log : poll.output().path("msgs").properties()) {
+        for (JsonNode entry : log.getValue()) {
+          long offset = entry.path(0).asLong(0);
+          boolean isMoved =
+              shown(anomaly, "send")
+                  .filter(send -> JsonSummary.bare(send.input().path("key")).equals(log.getKey()))
+                  .anyMatch(send ->
+                      send.input().path("msg").equals(entry.path(1))
+                          && send.output().path("offset").asLong(0) != offset);
+          if (isMoved || offset < poll.input().path("offsets").path(log.getKey()).asLong(0)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private static Stream<Operation> shown(Anomaly anomaly, String function) {
+    return Tracer.required(anomaly).stream()
+        .filter(one -> one.isOk() && one.function().equals(function));
   }
 
   /** Returns whether an ID is a large number that survives a conversion to a 64-bit float. */

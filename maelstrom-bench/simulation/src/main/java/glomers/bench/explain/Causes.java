@@ -99,7 +99,8 @@ final class Causes {
         fact.topic(),
         fact.sentence() + " " + condition + ", the same run passes.",
         fact.events(),
-        Optional.of(control));
+        Optional.of(control),
+        fact.blocked());
   }
 
   // ---------------------------------------------------------------------------------------- faults
@@ -220,7 +221,10 @@ final class Causes {
   private Optional<Explanation> staleReplies() {
     List<KvAccess> stale = run.kvAccesses().stream().filter(KvAccess::isStaleRead).toList();
     if (stale.size() != 1) {
-      return without(STALENESS, Topic.STALE_READ, "If the service always uses its latest state");
+      // The decisions only allow stale reads, so the trace also shows one that happened.
+      return without(STALENESS, Topic.STALE_READ, "If the service always uses its latest state")
+          .map(cause ->
+              stale.isEmpty() ? cause : cause.showing(stale.getLast().request().event("stale")));
     }
     return passing(plan.without(plan.named(STALENESS)))
         .map(control ->

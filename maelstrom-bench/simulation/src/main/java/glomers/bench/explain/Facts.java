@@ -28,6 +28,8 @@ final class Facts {
   /** Contention alone does not keep a cas from succeeding for this long. */
   private static final long MIN_STUCK_NANOS = 1_000_000_000;
 
+  private static final int KEY_DOES_NOT_EXIST = 20;
+
   private final FailedRun failed;
   private final RecordedRun run;
 
@@ -48,6 +50,8 @@ final class Facts {
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
         .or(facts::overwrite)
+        .or(facts::successAfterFailure)
+        .or(() -> Obstacles.stuckLock(run))
         .or(() -> ProtocolErrors.reusedId(run));
   }
 
@@ -166,12 +170,82 @@ final class Facts {
     Provenance provenance = Provenance.of(run, failed.anomaly().get(), failed.endNanos());
     // A register's value is meant to be replaced, but a message in a log is not.
     boolean isLog = WorkloadKind.of(run.record().options()) == WorkloadKind.KAFKA;
+    Optional<Explanation> replacement = provenance.replacement().filter(_ -> isLog);
+    // Nodes that create a key with the same value usually only initialize it, but not if an entry
+    // is lost next.
+    boolean isEntryLost = replacement.filter(one -> one.topic() == Topic.OVERWRITE).isPresent();
     return run.kvAccesses().stream()
         .filter(one -> one.isOverwrite() && provenance.dependsOn(one.request()))
+        .filter(one -> isEntryLost || !one.repeatsCreation())
         .filter(one -> isWhileClientWaits(one.request(), run.operations()))
         .findFirst()
-        .map(KvAccess::explainOverwrite)
-        .or(() -> provenance.replacement().filter(_ -> isLog));
+        .map(one ->
+            one.explainOverwrite(one.lastWrite().flatMap(run::accessOf).flatMap(KvAccess::ownRead)))
+        .or(() -> replacement);
+  }
+
+  /**
+   * Finds a handler that reported success to its client, although its last request to a server had
+   * failed.
+   */
+  private Optional<Explanation> successAfterFailure() {
+    if (failed.anomaly().isEmpty()
+        || failed.isAboutAvailability()
+        || run.record().origins().byMessage().isEmpty()) {
+      return Optional.empty();
+    }
+    Subjects subjects = Subjects.of(failed.anomaly().get());
+    boolean isSum = WorkloadKind.of(run.record().options()).isCounter();
+    Stream<Operation> writes =
+        run.operations()
+            .filter(one -> one.invokedNanos() <= failed.endNanos())
+            .filter(one ->
+                isSum
+                    ? one.function().equals("add") && one.input().asLong(0) != 0
+                    : subjects.isWrittenBy(one));
+    return Stream.concat(writes, failed.operations().stream())
+        .filter(Operation::isOk)
+        .flatMap(one -> run.requestOf(one).flatMap(this::successAfterFailure).stream())
+        .findFirst();
+  }
+
+  private Optional<Explanation> successAfterFailure(Message request) {
+    Handlers handlers = run.handlers();
+    if (!(request.reply().orElse(null) instanceof Message reply) || !handlers.isRecorded(request)) {
+      return Optional.empty();
+    }
+    List<Message> earlier =
+        handlers.sentFor(request).stream()
+            .takeWhile(one -> one != reply)
+            .filter(Message::isRequest)
+            .toList();
+    if (earlier.isEmpty()) {
+      return Optional.empty();
+    }
+    Message last = earlier.getLast();
+    Optional<Message> result =
+        last.reply().filter(one -> one.hasArrived() && one.arrivedNanos() <= reply.sentNanos());
+    boolean isMissingKey =
+        last.type().equals("read")
+            && result
+                .filter(one -> one.body().path("code").asInt(0) == KEY_DOES_NOT_EXIST)
+                .isPresent();
+    boolean hasFailed =
+        result
+            .map(one -> one.isError() && !isMissingKey)
+            .orElse(handlers.originOf(reply).isAfterTimer());
+    String sentence =
+        format(
+            "%s replied %s to %s, although the handler's last request, %s to %s, had %s.",
+            reply.src(),
+            reply.text(),
+            reply.dest(),
+            last.text(),
+            last.dest(),
+            result.map(one -> "failed with " + one.text()).orElse("no reply yet"));
+    return Optional.of(
+            new Explanation(Topic.FAILED_REQUEST, sentence, List.of(last.event(), request.event())))
+        .filter(_ -> hasFailed);
   }
 
   /** Finds a stale result of a node's last read of a key during the operation that went wrong. */

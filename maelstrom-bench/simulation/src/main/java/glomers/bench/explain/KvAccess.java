@@ -114,16 +114,20 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
 
   /**
    * Returns whether this request is a write that follows a read, and replaces a value that another
-   * node wrote and that the read did not return. Nodes that create a key with the same value do not
-   * count.
+   * node wrote and that the read did not return.
    */
   boolean isOverwrite() {
     return request.type().equals("write")
         && lastWrite.filter(other -> !other.src().equals(request.src())).isPresent()
-        && lastOwnAccess
-            .filter(own -> isRead(own) && !returned(own).equals(latest()))
-            .filter(own -> returned(own).isPresent() || !written(request).equals(latest()))
-            .isPresent();
+        && lastOwnAccess.filter(own -> isRead(own) && !returned(own).equals(latest())).isPresent();
+  }
+
+  /**
+   * Returns whether this write's sender found the key missing, and writes the value that the key
+   * has by now.
+   */
+  boolean repeatsCreation() {
+    return ownRead().flatMap(KvAccess::returned).isEmpty() && written(request).equals(latest());
   }
 
   Explanation explainStaleRead() {
@@ -142,11 +146,12 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
         List.of(request.event("stale"), write.event()));
   }
 
-  Explanation explainOverwrite() {
+  /** Describes this write as a lost update, given the read on which the other write was based. */
+  Explanation explainOverwrite(Optional<Message> otherRead) {
     Message other = lastWrite.orElseThrow();
     Message read = lastOwnAccess.orElseThrow();
     return new Explanation(
-        Topic.RACE,
+        Topic.OVERWRITE,
         format(
             "%s wrote %s to %s%s, after %s had written %s%s. %s's last read of that key,%s, had returned %s.",
             request.src(),
@@ -159,7 +164,9 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
             request.src(),
             read.when(),
             text(returned(read))),
-        List.of(request.event(), other.event(), read.event()));
+        Stream.concat(Stream.of(request, other, read), otherRead.stream())
+            .map(Message::event)
+            .toList());
   }
 
   /**
@@ -178,7 +185,7 @@ record KvAccess(Message request, Optional<Message> lastWrite, Optional<Message> 
             .distinct()
             .count();
     return new Explanation(
-        logs > 1 ? Topic.SHARED_KEY : Topic.RACE,
+        logs > 1 ? Topic.SHARED_KEY : Topic.OVERWRITE,
         format(
             "%s wrote %s to %s%s, which replaced the %s that %s had written there%s.",
             request.src(),

@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.explain.Trace.Relevance;
 import glomers.bench.history.Operation;
+import glomers.bench.node.Origin;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.WrongReplies;
 import java.util.ArrayDeque;
@@ -25,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Follows a wrong reply backwards through the messages and key-value writes that it depends on, to
  * the operations that its data came from (Buneman et al., "Why and Where: A Characterization of
- * Data Provenance", 2001). It uses only the record of a run, so it works for processes too.
+ * Data Provenance", 2001). It follows the recorded {@link Handlers}. Where those are unknown, it
+ * selects what a node exchanged between a request and its reply.
  *
  * <p>A value that nodes copy is followed by its {@link ValuePath}. A value that they compute, such
  * as a sum, appears in no earlier message, so every update that a node received is a source of it.
@@ -47,8 +49,8 @@ final class Provenance {
   /** A long path keeps this many messages at each end, where it began and where it went wrong. */
   private static final int MAX_AT_EACH_END = 12;
 
-  /** A node has reacted to a message within this time. */
-  private static final long REACTION_NANOS = 50_000_000;
+  /** The time from a request to its reply. An imported history may lack the request itself. */
+  private record Span(Optional<Message> request, String node, long fromNanos, long toNanos) {}
 
   private final RecordedRun run;
   private final Subjects subjects;
@@ -68,6 +70,9 @@ final class Provenance {
 
   /** The writes that a stale read did not return. */
   private final Set<Message> missedWrites = new HashSet<>();
+
+  /** The updates without a value that a node received after that value, which it then lacked. */
+  private final Set<Message> displacing = new LinkedHashSet<>();
 
   private final List<KvAccess> replacements = new ArrayList<>();
   private final Set<Message> carriers = new LinkedHashSet<>();
@@ -135,12 +140,7 @@ final class Provenance {
         .filter(one -> one.request().type().equals("write"))
         .findFirst()
         .map(one ->
-            one.explainReplacement(
-                promptOf(one.request()), one.lastWrite().flatMap(this::promptOf)));
-  }
-
-  private Optional<Message> promptOf(Message write) {
-    return prompt(write, write.sentNanos());
+            one.explainReplacement(handled(one.request()), one.lastWrite().flatMap(this::handled)));
   }
 
   private void followValue(Subjects version, List<Operation> operations) {
@@ -151,12 +151,17 @@ final class Provenance {
         .ifPresent(path ->
             operations.stream()
                 .filter(not(version::isWrittenBy))
-                .forEach(one -> carriers.addAll(path.to(one.node()))));
+                .forEach(one -> {
+                  carriers.addAll(path.to(one.node()));
+                  if (version.isMissingFrom(one)) {
+                    path.firstUpdateWithout(one).ifPresent(displacing::add);
+                  }
+                }));
   }
 
   /** Adds the requests that stored a value, and the write that replaced it. */
   private void startAtWrite(Operation write) {
-    List<Message> requests = requests(write.node(), write.invokedNanos(), write.completedNanos());
+    List<Message> requests = requests(span(write));
     for (Message request : requests) {
       reach(request.reply().orElse(request), 0);
     }
@@ -188,8 +193,15 @@ final class Provenance {
   }
 
   private void startAtReply(Operation operation) {
-    inputs(operation.node(), operation.invokedNanos(), operation.completedNanos(), operation.isOk())
-        .forEach(one -> reach(one, 0));
+    inputs(span(operation), operation.isOk()).forEach(one -> reach(one, 0));
+  }
+
+  private Span span(Operation operation) {
+    return new Span(
+        run.requestOf(operation),
+        operation.node(),
+        operation.invokedNanos(),
+        operation.completedNanos());
   }
 
   private void reach(Message message, int distance) {
@@ -227,15 +239,20 @@ final class Provenance {
         .limit(MAX_AT_EACH_END)
         .forEach(
             one -> selected.put(one, one.hasArrived() ? Relevance.REACTION : Relevance.RELATED));
+    displacing.forEach(one -> selected.put(one, Relevance.RELATED));
     return selected;
   }
 
   /**
-   * Returns whether a source is an operation, a drop, a stale read, or an access to the wrong data.
+   * Returns whether a source is an operation, a drop, a refused update, a stale read, or an access
+   * to the wrong data.
    */
   private boolean isDecisive(Message source) {
     return !source.hasArrived()
         || source.isFromClient()
+        || source.isError()
+            && source.request().filter(one -> !one.type().equals("read")).isPresent()
+            && steps.get(source) == 0
         || isAtLocation(source.request().orElse(source))
         || missedWrites.contains(source)
         || isComputed && steps.get(source) == 0 && (missedWrites.isEmpty() || isStale(source));
@@ -261,7 +278,10 @@ final class Provenance {
     if (message.request().orElse(null) instanceof Message request) {
       return request.isToService()
           ? run.accessOf(request).map(this::sourcesOfResult).orElse(List.of())
-          : inputs(message.src(), request.arrivedNanos(), message.sentNanos(), hasData(message));
+          : inputs(
+              new Span(
+                  Optional.of(request), message.src(), request.arrivedNanos(), message.sentNanos()),
+              hasData(message));
     }
     return sourcesOfUpdate(message);
   }
@@ -300,7 +320,10 @@ final class Provenance {
     }
     Optional<Message> read = access.ownRead();
     List<Message> sources = new ArrayList<>();
-    prompt(write, read.orElse(write).sentNanos()).ifPresent(sources::add);
+    handled(write).ifPresent(sources::add);
+    if (sources.isEmpty() && isComputed) {
+      sources.addAll(updates(write.src(), write.sentNanos()));
+    }
     if (sources.isEmpty() && access.lastWrite().isEmpty()) {
       links.add(write); // it only initializes the key
     }
@@ -321,64 +344,71 @@ final class Provenance {
   /** Returns the sources of a message that a node sent to a peer without being asked for it. */
   private List<Message> sourcesOfUpdate(Message update) {
     if (!isComputed) {
-      return prompt(update, update.sentNanos()).filter(subjects::hasValueIn).stream().toList();
+      return handled(update).filter(subjects::hasValueIn).stream().toList();
     }
     Optional<Message> read =
-        run.receivedUntil(update.src(), update.sentNanos()).stream()
-            .takeWhile(one -> update.sentNanos() - one.arrivedNanos() < REACTION_NANOS)
+        run.handlers()
+            .trigger(update)
             .filter(
-                one -> one.request().flatMap(run::accessOf).filter(KvAccess::isRead).isPresent())
-            .findFirst();
+                one -> one.request().flatMap(run::accessOf).filter(KvAccess::isRead).isPresent());
     read.filter(not(this::isStale)).ifPresent(links::add);
     return read.map(List::of).orElseGet(() -> updates(update.src(), update.sentNanos()));
   }
 
   /**
-   * Returns the request or update that a node was handling when it sent a message. That is the
-   * latest one with a value of the message or, failing that, the latest one.
-   *
-   * @param sinceNanos when the node's work on the message had begun
+   * Returns the update whose handler sent a message. If that was not recorded, selects an update
+   * that was waiting for its reply, preferably one with the value that the message writes.
    */
-  private Optional<Message> prompt(Message sent, long sinceNanos) {
-    List<Message> candidates =
-        run.receivedUntil(sent.src(), sinceNanos).stream()
-            .limit(MAX_LOOK_BACK)
-            .filter(one -> !one.isReply() && !one.isSetup() && hasData(one))
-            .toList();
-    List<Message> pending =
-        candidates.stream()
-            .filter(one ->
-                one.reply().filter(reply -> reply.sentNanos() >= sent.sentNanos()).isPresent())
-            .toList();
+  private Optional<Message> handled(Message sent) {
+    Predicate<Message> isUpdate = one -> !one.isReply() && !one.isSetup() && hasData(one);
+    Origin origin = run.handlers().originOf(sent);
+    if (origin.input().isPresent() || origin.isAfterTimer()) {
+      return run.handlers().handled(sent).filter(isUpdate);
+    }
     Optional<JsonNode> value = KvAccess.written(sent).filter(_ -> !isComputed);
-    return Stream.of(
-            pending.stream()
-                .filter(one ->
-                    value.isPresent() && one.payload().valueStream().anyMatch(value.get()::equals)),
-            pending.stream(),
-            candidates.stream())
-        .flatMap(some -> some)
-        .findFirst();
+    return run.receivedUntil(sent.src(), sent.sentNanos()).stream()
+        .limit(MAX_LOOK_BACK)
+        .filter(
+            one -> one.reply().filter(reply -> reply.sentNanos() >= sent.sentNanos()).isPresent())
+        .filter(isUpdate)
+        .min(
+            Comparator.comparing(one ->
+                value.isEmpty() || one.payload().valueStream().noneMatch(value.get()::equals)));
   }
 
   /**
    * Returns what a node received for a reply: the results of its own requests or, if it made none
    * and computes its reply from memory, the latest updates.
    */
-  private List<Message> inputs(String node, long fromNanos, long toNanos, boolean hasResult) {
-    List<Message> results =
-        requests(node, fromNanos, toNanos).stream().map(one -> one.reply().orElse(one)).toList();
-    return results.isEmpty() && isComputed && hasResult ? updates(node, toNanos) : results;
+  private List<Message> inputs(Span span, boolean hasResult) {
+    List<Message> results = requests(span).stream().map(one -> one.reply().orElse(one)).toList();
+    List<Message> inputs =
+        new ArrayList<>(
+            results.isEmpty() && isComputed && hasResult
+                ? updates(span.node, span.toNanos)
+                : results);
+    if (span.request.filter(run.handlers()::isRecorded).isEmpty()) {
+      run.receivedBetween(span.node, span.fromNanos, span.toNanos).stream()
+          .filter(one -> !one.isReply())
+          .limit(MAX_REQUESTS)
+          .forEach(inputs::add);
+    }
+    return inputs;
   }
 
   /**
-   * Returns the last requests of a node within a period, latest first, and prefers those about the
-   * anomaly's data.
+   * Returns the last requests of a handler or, if it was not recorded, of its whole node. The
+   * latest comes first, and those about the anomaly's data are preferred.
    */
-  private List<Message> requests(String node, long fromNanos, long toNanos) {
+  private List<Message> requests(Span span) {
     List<Message> all =
-        run.sentUntil(node, toNanos).stream()
-            .takeWhile(one -> one.sentNanos() >= fromNanos)
+        span
+            .request
+            .filter(run.handlers()::isRecorded)
+            .map(request -> run.handlers().sentFor(request).reversed())
+            .orElseGet(() -> run.sentUntil(span.node, span.toNanos))
+            .stream()
+            .takeWhile(one -> one.sentNanos() >= span.fromNanos)
             .filter(one -> !one.traced().involvesClient() && !one.isReply())
             .filter(one -> one.isToService() || one.isRequest())
             .toList();

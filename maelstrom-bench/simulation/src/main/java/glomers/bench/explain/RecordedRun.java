@@ -2,7 +2,7 @@ package glomers.bench.explain;
 
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.node.BlockedThread;
+import glomers.bench.node.Origin;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import java.util.Comparator;
@@ -33,6 +33,8 @@ final class RecordedRun {
   private Set<String> answeredRequests;
   private Set<Message> retries;
   private Long firstRecoveryNanos;
+  private Handlers handlers;
+  private SendSites sendSites;
 
   RecordedRun(RunRecord result) {
     this.result = result;
@@ -185,24 +187,37 @@ final class RecordedRun {
     return result.failure().filter(failure -> failure.ended().equals(node)).isPresent();
   }
 
-  /**
-   * Describes what may keep a node from replying: its first exception, and its blocked threads.
-   *
-   * @param isSilent whether the node has stopped sending entirely. If it has not, a single thread
-   *     that waits for a channel or a condition is assumed to be idle and is not reported
-   */
-  List<String> obstacles(String node, boolean isSilent) {
-    List<BlockedThread> threads = result.blockedThreads().getOrDefault(node, List.of());
-    Map<BlockedThread, Long> counts =
-        threads.stream().collect(Collectors.groupingBy(thread -> thread, Collectors.counting()));
-    List<BlockedThread> suspects =
-        threads.stream()
-            .filter(one -> isSilent || !one.reason().isNormalWhenIdle() || counts.get(one) > 1)
-            .toList();
-    return Stream.concat(
-            Optional.ofNullable(result.exceptions().get(node)).stream()
-                .map("It logged an exception: "::concat),
-            BlockedThread.describe(suspects).stream())
+  Handlers handlers() {
+    if (handlers == null) {
+      handlers = new Handlers(this);
+    }
+    return handlers;
+  }
+
+  SendSites sendSites() {
+    if (sendSites == null) {
+      sendSites = new SendSites(result.messages(), result.origins());
+    }
+    return sendSites;
+  }
+
+  /** Returns the line that sent a message, as in {@code main.go:42}. */
+  Optional<String> placeOf(Message sent) {
+    return sendSites().of(result.origins().of(sent.traced().id())).map(Origin.Frame::place);
+  }
+
+  /** Returns the first request of an operation that reached a node. */
+  Optional<Message> requestOf(Operation operation) {
+    return sentBy("c" + operation.process()).stream()
+        .filter(one -> one.hasArrived() && isDuring(operation, one.sentNanos()))
+        .findFirst();
+  }
+
+  /** Returns the messages from other servers that a node received within a period, latest first. */
+  List<Message> receivedBetween(String node, long fromNanos, long toNanos) {
+    return receivedUntil(node, toNanos).stream()
+        .takeWhile(one -> one.arrivedNanos() >= fromNanos)
+        .filter(one -> !one.isFromClient())
         .toList();
   }
 

@@ -5,7 +5,6 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Event;
-import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,11 +75,8 @@ final class Silence {
 
   private Onset describe(List<Silence> others) {
     Optional<Message> trigger = lastSent.map(_ -> ignored.getFirst()).filter(Message::isRequest);
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        trigger.map(this::afterRequest).orElseGet(this::afterLastMessage) + otherNodes(others));
-    lines.addAll(run.obstacles(node, true));
-
+    String sentence =
+        trigger.map(this::afterRequest).orElseGet(this::afterLastMessage) + otherNodes(others);
     List<Event> events = new ArrayList<>();
     trigger.ifPresent(request -> events.add(request.event()));
     lastSent
@@ -92,7 +88,10 @@ final class Silence {
         .limit(MAX_SHOWN_TYPES)
         .forEach(one -> events.add(one.event()));
     return new Onset(
-        startNanos(), node, new Explanation(Topic.NO_REPLY, Onset.text(lines), events), true);
+        startNanos(),
+        node,
+        Obstacles.at(run, node, true).explain(Topic.NO_REPLY, sentence, events),
+        true);
   }
 
   private String afterRequest(Message request) {

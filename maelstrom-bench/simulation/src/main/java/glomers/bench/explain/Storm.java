@@ -36,12 +36,6 @@ final class Storm {
   /** A loop is searched from this many messages, which are spread over the run. */
   private static final int SAMPLES = 8;
 
-  /** The cause of a message is among this many messages that its sender received before it. */
-  private static final int MAX_CAUSES = 64;
-
-  /** A node reacts within this time for each node that competes for the processors. */
-  private static final long REACTION_NANOS_PER_NODE = 1_000_000;
-
   private static final int MIN_LATE_RESENDS = 5;
   private static final int MAX_NAMED_NODES = 4;
 
@@ -79,7 +73,16 @@ final class Storm {
    * Finds a long chain of messages, each of which its sender sent on receiving the previous one.
    */
   private static Optional<Explanation> loop(RecordedRun run) {
-    List<Message> messages = run.serverMessages().toList();
+    // Without recorded triggers, only a chain of replies to replies can be followed.
+    List<Message> triggers =
+        run.serverMessages()
+            .filter(not(Message::isReply))
+            .flatMap(one -> run.handlers().trigger(one).stream())
+            .toList();
+    return loop(triggers, run).or(() -> loop(run.serverMessages().toList(), run));
+  }
+
+  private static Optional<Explanation> loop(List<Message> messages, RecordedRun run) {
     return IntStream.range(0, messages.isEmpty() ? 0 : SAMPLES)
         .mapToObj(
             sample -> messages.get((int) ((messages.size() - 1L) * (SAMPLES - sample) / SAMPLES)))
@@ -98,55 +101,12 @@ final class Storm {
   }
 
   /**
-   * Returns the message to which a message was an immediate reaction. A busy node has several
-   * candidates, and a node with a timer has only coincidences. A candidate must therefore have the
-   * same payload. In a runaway run, the same type or the latest arrival is enough.
+   * Returns the request that a message promptly answers, or else the message's recorded trigger.
    */
   private static Optional<Message> cause(Message effect, RecordedRun run) {
-    if (effect.isFromClient() || effect.request().isPresent()) {
-      return effect
-          .request()
-          .filter(one -> effect.sentNanos() - one.arrivedNanos() < MIN_PAUSE_NANOS);
-    }
-    long maxNanos = REACTION_NANOS_PER_NODE * (run.record().options().nodes().size() + 1);
-    List<Message> recent =
-        run.receivedUntil(effect.src(), effect.sentNanos()).stream()
-            .limit(MAX_CAUSES)
-            .takeWhile(one -> effect.sentNanos() - one.arrivedNanos() < maxNanos)
-            .filter(one -> one.traced().id() < effect.traced().id())
-            .toList();
-    List<Message> alike = recent.stream().filter(one -> one.type().equals(effect.type())).toList();
-    JsonNode payload = effect.payload();
-    Stream<Message> others =
-        Stream.concat(alike.stream(), recent.stream().limit(1))
-            .filter(_ -> run.record().isRunaway());
-    Stream<Message> equal =
-        alike.stream()
-            .filter(one -> one.payload().equals(payload))
-            .limit(1)
-            .filter(one -> !followsIgnoredCopy(one, run));
-    return Stream.concat(equal, others).findFirst();
-  }
-
-  /**
-   * Returns whether a message's receiver had not reacted to an equal message before it. What that
-   * node sends next was then prompted by something else, such as a timer.
-   */
-  private static boolean followsIgnoredCopy(Message message, RecordedRun run) {
-    long lastSentNanos =
-        run.sentUntil(message.dest(), message.arrivedNanos() - 1).stream()
-            .limit(MAX_CAUSES)
-            .filter(one -> one.type().equals(message.type()))
-            .mapToLong(Message::sentNanos)
-            .findFirst()
-            .orElse(Long.MIN_VALUE);
-    JsonNode payload = message.payload();
-    return run
-        .receivedUntil(message.dest(), message.arrivedNanos() - REACTION_NANOS_PER_NODE)
-        .stream()
-        .limit(MAX_CAUSES)
-        .takeWhile(one -> one.arrivedNanos() > lastSentNanos)
-        .anyMatch(one -> one.type().equals(message.type()) && one.payload().equals(payload));
+    return effect.request().isPresent()
+        ? effect.request().filter(one -> effect.sentNanos() - one.arrivedNanos() < MIN_PAUSE_NANOS)
+        : run.handlers().trigger(effect);
   }
 
   /**
@@ -163,7 +123,11 @@ final class Storm {
       return Optional.empty();
     }
     List<String> kinds =
-        chain.stream().map(one -> recurs ? linkAndPayload(one) : one.link() + one.type()).toList();
+        chain.stream()
+            .map(one ->
+                (recurs ? linkAndPayload(one) : one.link() + one.type())
+                    + run.placeOf(one).orElse(""))
+            .toList();
     int last = chain.size() - 1;
     int previous = kinds.subList(0, last).lastIndexOf(kinds.get(last));
     if (previous < 0) {
@@ -203,15 +167,15 @@ final class Storm {
                 ? "With that"
                 : "After " + count(lap.size() - 1 - shown.size(), "more step"),
             chain.size()));
-    List<Event> events = new ArrayList<>();
+    List<Event> events = new ArrayList<>(shown.stream().map(Message::event).toList());
     List<Message> before = chain.subList(0, chain.indexOf(first));
     Stream.concat(before.stream().limit(1), before.reversed().stream().limit(2))
         .distinct()
         .map(Message::event)
         .forEach(events::add);
-    shown.stream().map(Message::event).forEach(events::add);
+
     events.add(lap.getLast().event("the loop begins again"));
-    return new Explanation(Topic.STORM, sentence.toString(), events);
+    return new Explanation(Topic.LOOP, sentence.toString(), events);
   }
 
   /** Describes the size of a storm, of which a full journal has recorded only the beginning. */
@@ -274,10 +238,16 @@ final class Storm {
                 : format(" %s sent the same body.", PlainText.list(others, MAX_NAMED_NODES)));
     return Optional.of(
         new Explanation(
-            Topic.STORM,
+            Topic.REPETITION,
             sentence,
             Stream.concat(
-                    Stream.of(first),
+                    Stream.concat(
+                        copies.stream()
+                            .filter(one ->
+                                run.placeOf(one).isPresent()
+                                    && !run.placeOf(one).equals(run.placeOf(first)))
+                            .limit(1),
+                        Stream.of(first)),
                     equal.stream().filter(one -> !one.src().equals(first.src())).limit(2))
                 .map(Message::event)
                 .toList()));

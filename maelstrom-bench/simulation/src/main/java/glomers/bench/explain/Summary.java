@@ -86,7 +86,13 @@ public final class Summary {
             .stream()
             .toList();
     unlistedAnomalies(verdict)
-        .filter(_ -> lines.size() + model.size() + trace.minLength() + advice.size() < maxLines)
+        .filter(_ ->
+            lines.size()
+                    + model.size()
+                    + trace.minLength()
+                    + advice.size()
+                    + Snippet.MIN_LINES * trace.snippets().size()
+                < maxLines)
         .ifPresent(lines::add);
     lines.addAll(model);
     int maxReasonLines = Math.max(maxLines - advice.size() - trace.minLength(), MIN_REASON_LINES);
@@ -96,15 +102,18 @@ public final class Summary {
       lines.add(format("  … and %,d more lines", omitted));
     }
 
-    int room = maxLines - advice.size() - lines.size();
+    List<String> source = source(trace, maxLines - advice.size() - lines.size());
+    int room = maxLines - advice.size() - lines.size() - source.size();
     // If the required events alone fill the screen, the reader also needs the messages between
     // them.
     int length =
         Tracer.isOutlined(record) || trace.minLength() >= MAX_FINDING_LINES
             ? MAX_LONG_TRACE_LINES
             : traceLength(trace, verdict, room);
+    traceIndex = Math.min(traceIndex, lines.size());
+    lines.addAll(traceIndex, source);
     lines.addAll(
-        Math.min(traceIndex, lines.size()),
+        traceIndex,
         table(verdict).filter(table -> table.size() <= room).orElse(trace.text(length)).stream()
             .map("    "::concat)
             .toList());
@@ -116,6 +125,22 @@ public final class Summary {
         .forEach(warning -> lines.add("  - " + warning));
     lines.addAll(advice);
     return lines;
+  }
+
+  /**
+   * Quotes the source of a trace's decisive events. The first line takes precedence over optional
+   * events, a second line over indirect sources, and their context only over the background.
+   */
+  private static List<String> source(Trace trace, int room) {
+    boolean isLongAnyway = trace.minLength() > room;
+    int wanted =
+        isLongAnyway || room - trace.length(Trace.Relevance.RELATED) >= 2 * Snippet.MIN_LINES
+            ? 2
+            : room - trace.minLength() >= Snippet.MIN_LINES ? 1 : 0;
+    List<Snippet> shown = trace.snippets().stream().limit(wanted).toList();
+    int share = Math.min(room - trace.preferredLength(), 2 * room / 3) / Math.max(1, shown.size());
+    int length = Math.clamp(share, Snippet.MIN_LINES, Snippet.MAX_LINES);
+    return shown.stream().flatMap(one -> one.lines(length).stream()).toList();
   }
 
   /**

@@ -15,8 +15,9 @@ import java.util.stream.IntStream;
  * @param title the description of the anomaly
  * @param lines the events; empty if none were selected
  * @param notes sentences about what has no line
+ * @param snippets the source text of the decisive events
  */
-public record Trace(String title, List<Line> lines, List<String> notes) {
+public record Trace(String title, List<Line> lines, List<String> notes, List<Snippet> snippets) {
 
   /** The minimum and maximum width, in characters, of the column that precedes the fate. */
   private static final int MIN_COLUMN = 16;
@@ -26,6 +27,11 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
   public Trace {
     lines = List.copyOf(lines);
     notes = List.copyOf(notes);
+  }
+
+  /** Creates a trace without source text. */
+  public Trace(String title, List<Line> lines, List<String> notes) {
+    this(title, lines, notes, List.of());
   }
 
   /** How much a line matters. A trace that is too long loses its least relevant lines. */
@@ -56,6 +62,7 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
    * @param isAnomalous whether the outcome is part of the anomaly
    * @param operation the {@link glomers.bench.history.Operation#index} of the operation
    * @param messages the {@link glomers.bench.network.TracedMessage#id}s of the messages
+   * @param places the source lines that sent the message and its reply, as far as they are known
    */
   public record Line(
       long timeNanos,
@@ -67,7 +74,8 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
       boolean isAnomalous,
       OptionalInt operation,
       List<Long> messages,
-      Relevance relevance) {
+      Relevance relevance,
+      List<String> places) {
 
     /** Returns a copy for the same time and route. */
     Line with(
@@ -82,7 +90,13 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
           isAnomalous,
           operation,
           otherMessages,
-          otherRelevance);
+          otherRelevance,
+          places);
+    }
+
+    /** Returns the last column: the fate, and the source lines. */
+    private String annotation() {
+      return places.isEmpty() ? fate : (fate + "  [" + String.join(" → ", places) + "]").strip();
     }
 
     /** Returns the sender and the receivers, for example {@code c1 → n1}. */
@@ -111,14 +125,20 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
 
   /** Returns the smallest number of lines that {@link #text} needs. */
   int minLength() {
-    int required = (int) lines.stream().filter(one -> one.relevance == Relevance.REQUIRED).count();
-    return required + notes.size() + (required < lines.size() ? 1 : 0);
+    return length(Relevance.REQUIRED);
   }
 
   /** Returns the number of lines that {@link #text} needs to show everything but the background. */
   int preferredLength() {
-    int relevant =
-        (int) lines.stream().filter(one -> one.relevance != Relevance.BACKGROUND).count();
+    return length(Relevance.REACTION);
+  }
+
+  /**
+   * Returns the number of lines that {@link #text} needs to show the events of at least some
+   * relevance.
+   */
+  int length(Relevance least) {
+    int relevant = (int) lines.stream().filter(one -> one.relevance.compareTo(least) <= 0).count();
     return relevant + notes.size() + (relevant < lines.size() ? 1 : 0);
   }
 
@@ -167,14 +187,15 @@ public record Trace(String title, List<Line> lines, List<String> notes) {
     int ends = lines.stream().mapToInt(line -> line.ends().length()).max().orElse(1);
     int what =
         lines.stream()
-            .filter(line -> !line.fate().isEmpty())
+            .filter(line -> !line.annotation().isEmpty())
             .mapToInt(line -> line.what().length())
             .max()
             .orElse(0);
     String format = "%9s  %-" + ends + "s  %-" + Math.clamp(what, MIN_COLUMN, MAX_COLUMN) + "s  %s";
     return lines.stream()
         .map(line ->
-            PlainText.format(format, time(line.timeNanos()), line.ends(), line.what(), line.fate())
+            PlainText.format(
+                    format, time(line.timeNanos()), line.ends(), line.what(), line.annotation())
                 .stripTrailing())
         .toList();
   }

@@ -154,7 +154,9 @@ final class TraceBuilder {
             !flaw.isEmpty(),
             OptionalInt.of(operation.index()),
             List.of(),
-            relevance);
+            relevance,
+            run.requestOf(operation).flatMap(Message::reply).flatMap(run::placeOf).stream()
+                .toList());
     return new Timed(
         line, operation.isOk() ? operation.completedNanos() : operation.invokedNanos());
   }
@@ -177,7 +179,8 @@ final class TraceBuilder {
             false,
             OptionalInt.empty(),
             List.of(),
-            relevance),
+            relevance,
+            List.of()),
         nanos);
   }
 
@@ -200,7 +203,8 @@ final class TraceBuilder {
       Optional<Message> reply = message.reply().filter(this::sharesLineOfRequest);
       reply.ifPresent(merged::add);
       Timed timed = line(message, reply, resends.contains(traced.id()));
-      Object kind = List.of(timed.line.ends(), message.type(), timed.line.fate());
+      Object kind =
+          List.of(timed.line.ends(), message.type(), timed.line.fate(), timed.line.places());
       Object key = named.contains(traced) && similar.containsKey(kind) ? traced : kind;
       similar.computeIfAbsent(key, _ -> new ArrayList<>()).add(timed);
     }
@@ -270,7 +274,10 @@ final class TraceBuilder {
             Stream.concat(equal.stream(), reply.map(Message::traced).stream())
                 .map(TracedMessage::id)
                 .toList(),
-            relevance);
+            relevance,
+            Stream.concat(Stream.of(message), reply.stream())
+                .flatMap(one -> run.placeOf(one).stream())
+                .toList());
     return new Timed(line, fate.isEmpty() ? traced.endNanos() : line.timeNanos());
   }
 
@@ -286,7 +293,10 @@ final class TraceBuilder {
 
   private String text(Message message) {
     String phase = run.isRecovery(message) ? "recovery: " : "";
-    return phase + MessageText.of(message.body(), subjects::isIn);
+    return phase
+        + (message.type().isEmpty()
+            ? message.text()
+            : MessageText.of(message.body(), subjects::isIn));
   }
 
   /** Folds many equal messages, and many similar ones of the same relevance. */

@@ -54,6 +54,9 @@ public final class Tracer {
   private final Subjects subjects;
   private final TraceBuilder builder;
 
+  /** The messages whose source lines say most about the anomaly, in that order. */
+  private final List<Message> decisive = new ArrayList<>();
+
   /** When the anomaly had occurred. Later events cannot have caused it. */
   private final long endNanos;
 
@@ -150,7 +153,11 @@ public final class Tracer {
         evidence.notes().isEmpty()
             ? List.of()
             : List.of("(In this run, " + PlainText.list(evidence.notes(), MAX_MESSAGES) + ".)");
-    return new Trace(anomaly.description(), builder.lines(), notes);
+    return new Trace(
+        anomaly.description(),
+        builder.lines(),
+        notes,
+        Snippets.select(run, evidence.explanations(), decisive));
   }
 
   // ------------------------------------------------------------------------------------ operations
@@ -159,13 +166,8 @@ public final class Tracer {
    * Adds the anomaly's own operations, the writes of its values, and other reads that lack them.
    */
   private List<Operation> addOperations() {
-    List<Operation> own =
-        WrongReplies.evidence(anomaly).stream().filter(not(subjects::isWriteOfAnother)).toList();
-    List<Operation> required =
-        own.stream().noneMatch(Operation::isOk)
-            ? own.stream().limit(MAX_FAILED_OPERATIONS).toList()
-            : Stream.concat(own.stream().limit(MAX_REQUIRED_OPERATIONS - 1), last(own, 1).stream())
-                .toList();
+    List<Operation> own = own(anomaly);
+    List<Operation> required = required(anomaly);
     required.forEach(one -> builder.add(one, Relevance.REQUIRED));
 
     Map<String, Operation> lacking = new LinkedHashMap<>();
@@ -190,6 +192,21 @@ public final class Tracer {
             .toList();
     all.forEach(one -> builder.add(one, Relevance.RELATED));
     return all;
+  }
+
+  private static List<Operation> own(Anomaly anomaly) {
+    return WrongReplies.evidence(anomaly).stream()
+        .filter(not(Subjects.of(anomaly)::isWriteOfAnother))
+        .toList();
+  }
+
+  /** Returns the operations that every trace of an anomaly shows. */
+  static List<Operation> required(Anomaly anomaly) {
+    List<Operation> own = own(anomaly);
+    return own.stream().noneMatch(Operation::isOk)
+        ? own.stream().limit(MAX_FAILED_OPERATIONS).toList()
+        : Stream.concat(own.stream().limit(MAX_REQUIRED_OPERATIONS - 1), last(own, 1).stream())
+            .toList();
   }
 
   /** Returns whether a read lacks the anomaly's element, or is a poll for its unseen message. */
@@ -233,6 +250,7 @@ public final class Tracer {
   private void addLastReceived(String node) {
     for (Message message : last(run.unansweredTail(node), MAX_MESSAGES)) {
       builder.add(message.traced(), Relevance.RELATED);
+      decisive.add(message);
       message.request().ifPresent(request -> builder.add(request.traced(), Relevance.RELATED));
     }
   }
@@ -245,6 +263,19 @@ public final class Tracer {
       builder.add(message.traced(), relevance);
       message.request().ifPresent(request -> builder.add(request.traced(), relevance));
     });
+    List<Message> replies =
+        WrongReplies.evidence(anomaly).reversed().stream()
+            .limit(MAX_REQUIRED_OPERATIONS)
+            .flatMap(one -> run.requestOf(one).flatMap(Message::reply).stream())
+            .toList();
+    replies.stream().limit(1).forEach(decisive::add);
+    sources.keySet().stream()
+        .sorted(
+            Comparator.comparing((Message one) -> sources.get(one))
+                .thenComparing(Message::isFromClient))
+        .map(one -> one.isFromClient() ? one.reply().orElse(one) : one.request().orElse(one))
+        .forEach(decisive::add);
+    decisive.addAll(replies);
     return List.copyOf(sources.keySet());
   }
 

@@ -22,7 +22,7 @@ final class UnansweredRequest {
   /** How long clients usually wait for a reply. */
   private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
-  /** A message counts as a node's reaction to a request only if it is sent within this time. */
+  /** A malformed reply is searched for this long after its request. */
   private static final long MAX_REACTION_NANOS = 100_000_000;
 
   /** A request that is pending for this long before the first fault was not stalled by a fault. */
@@ -123,7 +123,7 @@ final class UnansweredRequest {
   }
 
   private Onset describe() {
-    List<String> lines = new ArrayList<>();
+
     List<Event> events = new ArrayList<>(List.of(request.event()));
     String outcome =
         request
@@ -132,8 +132,8 @@ final class UnansweredRequest {
                 format(
                     "replied only %s later, with %s", Seconds.of(delayNanos(reply)), reply.text()))
             .orElse("sent no matching reply before the run ended");
-    lines.add(
-        format("%s received %s, and %s.", node, request.asReceived(), outcome) + laterRequests());
+    String sentence =
+        format("%s received %s, and %s.", node, request.asReceived(), outcome) + laterRequests();
 
     Optional<Message> unmatched = unmatchedReply();
     if (unmatched.isPresent()) {
@@ -147,21 +147,23 @@ final class UnansweredRequest {
                   : format(
                       "with in_reply_to %s; %s's request had msg_id %s",
                       sent.inReplyTo(), request.src(), request.id());
-      lines.add(format("%s, %s.", sent.asSent(), flaw));
-
-    } else {
-      lines.addAll(run.obstacles(node, false));
-      reaction()
-          .ifPresent(next ->
-              events.add(
-                  next.event(
-                      next.isRequest() && next.hasArrived() && next.reply().isEmpty()
-                          ? "no reply"
-                          : "")));
+      String text = Onset.text(List.of(sentence, format("%s, %s.", sent.asSent(), flaw)));
+      return new Onset(
+          request.arrivedNanos(), node, new Explanation(Topic.PROTOCOL, text, events), true);
     }
-    Topic topic = unmatched.isPresent() ? Topic.PROTOCOL : Topic.NO_REPLY;
-    var explanation = new Explanation(topic, Onset.text(lines), events);
-    return new Onset(request.arrivedNanos(), node, explanation, unmatched.isPresent());
+    lastRequestOfHandler()
+        .ifPresent(last ->
+            events.add(
+                last.event(
+                    last.isRequest() && last.hasArrived() && last.reply().isEmpty()
+                        ? "no reply"
+                        : "")));
+    Topic topic = request.reply().isPresent() ? Topic.OTHER : Topic.NO_REPLY;
+    return new Onset(
+        request.arrivedNanos(),
+        node,
+        Obstacles.at(run, node, false).explain(topic, sentence, events),
+        false);
   }
 
   private String laterRequests() {
@@ -188,12 +190,15 @@ final class UnansweredRequest {
         .filter(one -> one.sentNanos() <= request.arrivedNanos() + MAX_REACTION_NANOS);
   }
 
-  /** Returns the first message that the node sent to a server after the request. */
-  private Optional<Message> reaction() {
-    return sentSoonAfter()
-        .filter(
-            one -> request.reply().isEmpty() && !one.traced().involvesClient() && !one.isReply())
-        .findFirst();
+  /**
+   * Returns the last message that the request's handler sent to a server while the client waited,
+   * preferring one without a reply.
+   */
+  private Optional<Message> lastRequestOfHandler() {
+    return run.handlers().sentFor(request).reversed().stream()
+        .filter(one -> !one.traced().involvesClient() && !one.isReply())
+        .filter(one -> one.sentNanos() < request.arrivedNanos() + TIMEOUT_NANOS)
+        .min(Comparator.comparing(one -> one.reply().filter(Message::hasArrived).isPresent()));
   }
 
   /**

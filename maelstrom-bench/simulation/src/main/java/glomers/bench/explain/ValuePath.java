@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The messages between nodes that carried one value from the operation that wrote it. A node
@@ -21,6 +23,7 @@ final class ValuePath {
 
   private final RecordedRun run;
   private final Operation write;
+  private final Subjects version;
 
   /** The message that brought the value to each node, in the order of sending. */
   private final Map<String, Message> arrivals = new LinkedHashMap<>();
@@ -37,6 +40,7 @@ final class ValuePath {
   ValuePath(RecordedRun run, Subjects version, Operation write, long endNanos) {
     this.run = run;
     this.write = write;
+    this.version = version;
     for (Message message : sinceWrite().filter(one -> one.sentNanos() <= endNanos).toList()) {
       if (holds(message.src(), message.sentNanos())
           && !holds(message.dest(), message.arrivedNanos())
@@ -76,6 +80,30 @@ final class ValuePath {
         .flatMap(end -> Stream.iterate(end, Objects::nonNull, one -> arrivals.get(one.src())))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns the first update without the value that a reader's node received after it last showed
+   * the value.
+   */
+  Optional<Message> firstUpdateWithout(Operation read) {
+    String node = read.node();
+    if (!holds(node, read.invokedNanos())) {
+      return Optional.empty();
+    }
+    long gainedNanos =
+        node.equals(write.node()) ? write.invokedNanos() : arrivals.get(node).arrivedNanos();
+    long shownNanos =
+        run.sentUntil(node, read.invokedNanos()).stream()
+            .takeWhile(one -> one.sentNanos() >= gainedNanos)
+            .filter(version::hasValueIn)
+            .findFirst()
+            .map(Message::sentNanos)
+            .orElse(gainedNanos);
+    return run.receivedBetween(node, shownNanos, read.completedNanos()).reversed().stream()
+        .filter(one ->
+            one.payload().valueStream().anyMatch(JsonNode::isContainer) && !version.hasValueIn(one))
+        .findFirst();
   }
 
   /** Prefers the drops on the way to the node, then other drops, then the last deliveries. */

@@ -249,6 +249,11 @@ public final class Network {
     send(src, dest, json);
   }
 
+  /** Returns the ID that the next message will get. */
+  public long nextMessageId() {
+    return nextId;
+  }
+
   /** Sends a message from a client or a service. */
   public void send(String src, String dest, ObjectNode body) {
     ObjectNode message = Json.object().put("src", src).put("dest", dest);

@@ -13,14 +13,28 @@ import java.util.stream.Collectors;
  *
  * @param location the innermost lines of the program's own source, such as {@code node.go:41};
  *     empty if the program has no debug information
+ * @param origin what the runtime has recorded about the thread
  */
-public record BlockedThread(Reason reason, boolean isGoroutine, List<String> location) {
+public record BlockedThread(
+    Reason reason, boolean isGoroutine, List<String> location, Origin origin) {
 
   /** The number of stack frames in a location: the line that waits, and its caller. */
   public static final int MAX_FRAMES = 2;
 
   private static final int MAX_REASONS = 3;
   private static final int MAX_LOCATIONS = 3;
+
+  /** Accepts the records of earlier releases, which have no origin. */
+  public BlockedThread {
+    origin = origin == null ? Origin.UNKNOWN : origin;
+  }
+
+  /** Creates a thread that waits at the top of its origin's stack. */
+  public static BlockedThread at(Origin origin, Reason reason, boolean isGoroutine) {
+    List<String> location =
+        origin.stack().stream().map(Origin.Frame::place).distinct().limit(MAX_FRAMES).toList();
+    return new BlockedThread(reason, isGoroutine, location, origin);
+  }
 
   /** What a thread waits for, ordered by how likely the wait is to be part of a deadlock. */
   public enum Reason {
@@ -31,7 +45,9 @@ public record BlockedThread(Reason reason, boolean isGoroutine, List<String> loc
     RPC_REPLY("for the reply to an RPC"),
     OTHER_THREADS("for other threads to finish"),
     CONDITION("on a condition variable"),
-    CHANNEL_RECEIVE("to receive from a channel");
+    CHANNEL_RECEIVE("to receive from a channel"),
+    SELECT("in a select statement"),
+    AWAIT("in an await");
 
     private final String phrase;
 
@@ -41,7 +57,16 @@ public record BlockedThread(Reason reason, boolean isGoroutine, List<String> loc
 
     /** Returns whether idle workers and timers wait in this way too. */
     public boolean isNormalWhenIdle() {
-      return this == CONDITION || this == CHANNEL_RECEIVE;
+      return this == CONDITION || this == CHANNEL_RECEIVE || this == SELECT || this == AWAIT;
+    }
+
+    public boolean isLock() {
+      return this == STDOUT_LOCK || this == MUTEX || this == READ_WRITE_LOCK;
+    }
+
+    /** Returns the words that follow "waiting", such as "for a mutex". */
+    public String phrase() {
+      return phrase;
     }
   }
 
@@ -81,7 +106,7 @@ public record BlockedThread(Reason reason, boolean isGoroutine, List<String> loc
     return format(
         "%,d %s%s waiting %s%s.",
         threads.size(),
-        any.isGoroutine ? "goroutine" : "thread",
+        any.noun(),
         threads.size() == 1 ? " was" : "s were",
         any.reason.phrase,
         places.isEmpty()
@@ -91,7 +116,13 @@ public record BlockedThread(Reason reason, boolean isGoroutine, List<String> loc
                 + (places.size() > MAX_LOCATIONS ? ", …" : ""));
   }
 
-  private String place() {
+  /** Returns the name that the program's language has for this kind of thread. */
+  public String noun() {
+    return isGoroutine ? "goroutine" : reason == Reason.AWAIT ? "task" : "thread";
+  }
+
+  /** Names the line that waits, and its caller. The location must not be empty. */
+  public String place() {
     return location.getFirst()
         + (location.size() > 1 ? " (called from " + location.get(1) + ")" : "");
   }

@@ -138,6 +138,14 @@ final class ExceptionFinder {
     }
   }
 
+  /**
+   * Returns whether a frame of a Go program is neither in the standard library nor in a dependency.
+   */
+  static boolean isOwnGoCode(Origin.Frame frame) {
+    return isOwnGoFunction(frame.function())
+        && GO_AT.matcher("\t" + frame.file() + ":" + frame.line()).matches();
+  }
+
   private static boolean isOwnGoFunction(String line) {
     Matcher function = GO_FUNCTION.matcher(line);
     return function.matches() && !GO_LIBRARY_FUNCTION.matcher(function.group(1)).lookingAt();

@@ -9,6 +9,7 @@ import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.text.Seconds;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,7 @@ public final class NodeOutput {
   private final FailureListener listener;
   private Invariants invariants = new Invariants();
   private long originNanos;
+  private Optional<OriginLog> origins = Optional.empty();
 
   /** Receives a node's fatal failure. */
   @FunctionalInterface
@@ -72,6 +74,16 @@ public final class NodeOutput {
    */
   public void share(Invariants ofCluster) {
     invariants = ofCluster;
+  }
+
+  /** Makes the node record the origins of its messages. Call it before the node starts. */
+  public void recordOrigins(OriginLog ofCluster) {
+    origins = Optional.of(ofCluster);
+  }
+
+  /** Returns the log of origins; empty unless this run records them. */
+  public Optional<OriginLog> origins() {
+    return origins;
   }
 
   public LogRecorder logRecorder() {
@@ -140,6 +152,11 @@ public final class NodeOutput {
    * @param lastOutput supplies the node's recent output for an error message
    */
   public void take(byte[] line, Supplier<String> lastOutput) {
+    take(line, _ -> Origin.UNKNOWN, lastOutput);
+  }
+
+  /** Handles a line of STDOUT, given a function from the message's receiver to its origin. */
+  void take(byte[] line, Function<String, Origin> origin, Supplier<String> lastOutput) {
     Envelope envelope;
     try {
       envelope = Envelope.read(line);
@@ -147,12 +164,14 @@ public final class NodeOutput {
       listener.failed(false, quote(e.getMessage(), line) + lastOutput.get());
       return;
     } catch (IllegalArgumentException e) {
+      recordOrigin(OriginLog.REJECTED_LINE, () -> origin.apply(""));
       misbehaved(e.getMessage(), line, lastOutput);
       return;
     }
     // As in Maelstrom, a node may forward a request under the client's name.
     boolean isSenderKnown = network.knows(envelope.src());
     if (!isSenderKnown || !network.knows(envelope.dest())) {
+      recordOrigin(OriginLog.REJECTED_LINE, () -> origin.apply(""));
       String stranger = isSenderKnown ? "to '" + envelope.dest() : "as '" + envelope.src();
       misbehaved("sent a message " + stranger + "', but there is no such node", line, lastOutput);
       return;
@@ -161,8 +180,13 @@ public final class NodeOutput {
       String rest = OutputLines.shown(envelope.rest(), MAX_SHOWN_CHARS);
       network.statistics().countError(ProtocolError.Kind.UNREAD, name, rest);
     }
+    recordOrigin(network.nextMessageId(), () -> origin.apply(envelope.dest()));
     network.sendFromProgram(
         envelope.src(), envelope.dest(), envelope.isPlain() ? line : Envelope.plain(line));
+  }
+
+  private void recordOrigin(long messageId, Supplier<Origin> origin) {
+    origins.ifPresent(all -> all.add(messageId, origin.get()));
   }
 
   /** Handles an unterminated line of STDOUT whose newline will never come. */

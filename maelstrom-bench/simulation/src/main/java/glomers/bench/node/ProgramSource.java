@@ -116,6 +116,23 @@ public interface ProgramSource {
     return OptionalLong.empty();
   }
 
+  /** Returns whether the nodes can record the {@link Origin} of their messages. */
+  default boolean recordsOrigins() {
+    return false;
+  }
+
+  /**
+   * Returns the lines of a file that an {@link Origin} names; nothing if they are not available.
+   */
+  default List<String> sourceLines(String file) {
+    return List.of();
+  }
+
+  /** Returns the race detector of the program's toolchain, if it can run in this simulation. */
+  default Optional<RaceDetector> raceDetector() {
+    return Optional.empty();
+  }
+
   /** Returns a source whose nodes all share one program object. */
   static ProgramSource of(NodeProgram<?, ?> program) {
     MessageCodec codec = NodeHost.codecFor(program);

@@ -14,6 +14,7 @@ public final class SimulatedClock {
 
   private final EventLoop loop;
   private double rate = 1;
+  private long wallTickNanos = 1;
 
   /** The loop's time and the monotonic time when the clock error last changed. */
   private long changedAtNanos;
@@ -53,5 +54,17 @@ public final class SimulatedClock {
     long span = monotonicNanos - monotonicAtChangeNanos;
     return changedAtNanos
         + (rate == 1 ? span : (long) Math.min(Long.MAX_VALUE / 2.0, span / rate + 2));
+  }
+
+  /**
+   * Returns the resolution of the wall clock. A runtime rounds each reading down to a multiple of
+   * it.
+   */
+  public long wallTickNanos() {
+    return wallTickNanos;
+  }
+
+  void setWallTickNanos(long nanos) {
+    wallTickNanos = nanos;
   }
 }

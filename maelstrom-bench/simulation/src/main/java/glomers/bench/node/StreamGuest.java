@@ -29,6 +29,7 @@ public abstract class StreamGuest implements Guest {
   /** The deadline for that line's newline, on {@link World#nanoTime}'s clock. */
   private long newlineDueNanos = Long.MAX_VALUE;
 
+  @SuppressWarnings("this-escape") // the program writes nothing before it is started
   protected StreamGuest(World world) {
     this.world = world;
     OutputLines log =
@@ -38,7 +39,7 @@ public abstract class StreamGuest implements Guest {
         new OutputLines(
             "STDOUT",
             line -> {
-              world.output().take(line, log::paragraph);
+              world.output().take(line, dest -> originOf(dest, line), log::paragraph);
               if (line.length > OutputLines.MAX_LINE_BYTES) {
                 // The overlong line has failed the run. Stop the node, which might otherwise write
                 // forever.
@@ -49,6 +50,19 @@ public abstract class StreamGuest implements Guest {
 
   /** Appends a line to the program's STDIN. */
   protected abstract void addInput(byte[] line);
+
+  /** Announces the message whose line is appended to STDIN next. */
+  protected void delivers(Packet packet) {}
+
+  /**
+   * Returns the origin of the message that the program has just written. Called only if origins are
+   * recorded.
+   *
+   * @param dest the receiver; empty if the line is no valid message
+   */
+  protected Origin originOf(String dest, byte[] message) {
+    return Origin.UNKNOWN;
+  }
 
   /**
    * Runs the program until it blocks.
@@ -100,6 +114,7 @@ public abstract class StreamGuest implements Guest {
       return; // already read with an earlier message
     }
     while (!pipe.isEmpty()) {
+      delivers(pipe.element());
       addInput(pipe.remove().toLine());
     }
     if (wantsInput) {

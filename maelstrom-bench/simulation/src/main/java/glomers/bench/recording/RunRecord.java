@@ -53,6 +53,8 @@ import tools.jackson.databind.deser.std.NullifyingDeserializer;
  * @param blockedThreads the threads of each simulated node that were waiting when the run ended, by
  *     node name. They are recorded only if a request got no reply
  * @param unresolved the operation that a client retried without success until the recovery deadline
+ * @param origins where the nodes sent their messages from. Only the replay of a failure records
+ *     that
  */
 public record RunRecord(
     TestOptions options,
@@ -74,11 +76,13 @@ public record RunRecord(
     NodeLogs logs,
     List<Violation> violations,
     Map<String, List<BlockedThread>> blockedThreads,
-    Optional<Unresolved> unresolved) {
+    Optional<Unresolved> unresolved,
+    @JsonIgnore Origins origins) {
 
-  /** Accepts the records of earlier releases, which have no blocked threads. */
+  /** Accepts the records of earlier releases, which have no blocked threads and no origins. */
   public RunRecord {
     blockedThreads = blockedThreads == null ? Map.of() : blockedThreads;
+    origins = origins == null ? Origins.NONE : origins;
   }
 
   /**
@@ -122,7 +126,8 @@ public record RunRecord(
         NodeLogs.NONE,
         List.of(),
         Map.of(),
-        Optional.empty());
+        Optional.empty(),
+        Origins.NONE);
   }
 
   /** Returns a copy with new values for the components that are stored in separate files. */
@@ -152,7 +157,35 @@ public record RunRecord(
         new NodeLogs(otherLines, logs.count(), logs.conflicts()),
         violations,
         blockedThreads,
-        unresolved);
+        unresolved,
+        origins);
+  }
+
+  /** Returns a copy with the facts that a replay has recorded. */
+  public RunRecord withOrigins(
+      Origins otherOrigins, Map<String, List<BlockedThread>> otherThreads) {
+    return new RunRecord(
+        options,
+        history,
+        faults,
+        messages,
+        omittedMessages,
+        majorities,
+        sides,
+        memoryLosses,
+        waiting,
+        network,
+        failure,
+        beganNanos,
+        elapsedNanos,
+        exceptions,
+        busyPart,
+        plan,
+        logs,
+        violations,
+        otherThreads,
+        unresolved,
+        otherOrigins);
   }
 
   public RunRecord withPlan(Plan other) {
@@ -193,7 +226,8 @@ public record RunRecord(
         logs,
         otherViolations,
         blockedThreads,
-        unresolved);
+        unresolved,
+        origins);
   }
 
   /** Returns whether the run had a fault or lost a message. */

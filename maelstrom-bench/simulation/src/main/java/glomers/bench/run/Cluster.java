@@ -11,6 +11,7 @@ import glomers.bench.nemesis.NodeFault;
 import glomers.bench.node.Invariants;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.NodeOutput.FailureListener;
+import glomers.bench.node.OriginLog;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.NodeLogs;
@@ -71,6 +72,10 @@ final class Cluster {
       incarnationsByNode.put(name, 0);
       run.network.attach(name, node);
     }
+  }
+
+  void recordOrigins(OriginLog log) {
+    outputs.forEach(output -> output.recordOrigins(log));
   }
 
   /** Starts all nodes at once, and calls back when each has replied to all setup requests. */

@@ -14,10 +14,13 @@ import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Network;
 import glomers.bench.network.Services;
 import glomers.bench.node.BlockedThread;
+import glomers.bench.node.Origin;
+import glomers.bench.node.OriginLog;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.FinalPhase;
@@ -34,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One run of a test on one event loop, from starting the nodes to stopping them. It is independent
@@ -66,6 +70,7 @@ public final class TestRun {
   /** Describes each operation in progress as it would end if the run were aborted, by index. */
   private final Map<Integer, Supplier<Operation>> open = new HashMap<>();
 
+  private Optional<OriginLog> origins = Optional.empty();
   private Optional<AdaptiveNemesis> adaptive = Optional.empty();
   Map<String, String> waiting = Map.of();
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
@@ -149,7 +154,10 @@ public final class TestRun {
         open.forEach((index, operation) -> operations.set(index, operation.get()));
       }
       exceptions = cluster.ask(ServerNode::exception);
-      blockedThreads = mayBeDeadlocked() ? cluster.ask(ServerNode::blockedThreads) : Map.of();
+      blockedThreads =
+          origins.isPresent() || mayBeDeadlocked()
+              ? cluster.ask(ServerNode::blockedThreads)
+              : Map.of();
     } finally {
       cluster.stop();
     }
@@ -175,7 +183,20 @@ public final class TestRun {
         cluster.logs(beganNanos),
         List.copyOf(violations),
         blockedThreads,
-        unresolved);
+        unresolved,
+        origins.map(log -> quote(log, blockedThreads)).orElse(Origins.NONE));
+  }
+
+  /** Makes the nodes record origins. Call it before they start. */
+  void recordOrigins() {
+    origins = Optional.of(new OriginLog());
+    cluster.recordOrigins(origins.get());
+  }
+
+  private Origins quote(OriginLog log, Map<String, List<BlockedThread>> blockedThreads) {
+    Stream<Origin> waits =
+        blockedThreads.values().stream().flatMap(List::stream).map(BlockedThread::origin);
+    return Origins.quoting(log.byMessage(), waits, test.program()::sourceLines);
   }
 
   private static OptionalDouble higher(OptionalDouble one, OptionalDouble other) {

@@ -10,6 +10,8 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.OriginReplay;
+import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk.Extent;
 import glomers.bench.verdict.RunChecker;
@@ -189,7 +191,10 @@ public final class Shrinker {
       boolean isMinimal,
       Optional<Replays> replays,
       long endNanos) {
-    RunRecord record = attempts.withMessages(smallest);
+    RunRecord record =
+        OriginReplay.addOrigins(
+            attempts.withMessages(smallest),
+            SeedTest.of(smallest.record().plan().orElseThrow(), attempts.program));
     SeedRun checked = new SeedRun(record, RunChecker.check(record));
     RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
     boolean isReliable = isSimulated || replays.filter(Replays::areReliable).isPresent();

@@ -1,9 +1,11 @@
 package glomers.bench.verdict;
 
+import glomers.bench.node.BlockedThread;
 import glomers.bench.plan.Plan;
 import glomers.bench.text.PlainText;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A statement about a failed run, and the events that the statement is about. The trace shows all
@@ -16,9 +18,14 @@ import java.util.Optional;
  * @param sentence the statement. Further lines give details
  * @param control for a cause, the same run without that cause, which was simulated and passed.
  *     Empty if the sentence states only what the run recorded
+ * @param blocked the blocked thread whose line a report quotes, if the statement is about one
  */
 public record Explanation(
-    Topic topic, String sentence, List<Event> events, Optional<Plan> control) {
+    Topic topic,
+    String sentence,
+    List<Event> events,
+    Optional<Plan> control,
+    Optional<BlockedThread> blocked) {
 
   /** The kind of event that an explanation is about. It selects the advice. */
   public enum Topic {
@@ -26,7 +33,8 @@ public record Explanation(
     LONG_LINE,
     NO_REPLY,
     REFUSED_COMMIT,
-    STORM,
+    LOOP,
+    REPETITION,
     GROWTH,
     NO_REPLICATION,
     LOSS,
@@ -34,6 +42,8 @@ public record Explanation(
     RESTART,
     STALE_READ,
     RACE,
+    OVERWRITE,
+    FAILED_REQUEST,
     SHARED_KEY,
     DELAY,
     OTHER
@@ -47,7 +57,17 @@ public record Explanation(
 
   /** Creates an explanation that states what the run recorded. */
   public Explanation(Topic topic, String sentence, List<Event> events) {
-    this(topic, sentence, events, Optional.empty());
+    this(topic, sentence, events, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns a copy that is also about another event. */
+  public Explanation showing(Event event) {
+    return new Explanation(
+        topic,
+        sentence,
+        Stream.concat(events.stream(), Stream.of(event)).toList(),
+        control,
+        blocked);
   }
 
   /** Returns the sentence as the remark that a run's folder stores. */

@@ -7,6 +7,7 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
@@ -31,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param faults the nemesis's actions
  * @param messages the messages, in the order of sending
  * @param logs the nodes' STDERR with timestamps; empty for runs that did not record them
+ * @param origins the code that sent the messages
  */
 public record FinishedRun(
     RunFolder folder,
@@ -38,12 +40,24 @@ public record FinishedRun(
     List<Operation> history,
     List<FaultEvent> faults,
     List<TracedMessage> messages,
-    List<LogLine> logs) {
+    List<LogLine> logs,
+    Origins origins) {
 
   public static final String MAELSTROMS = "results.edn";
 
   /** Maelstrom's key for the result that the bench calls {@code valid}. */
   private static final String MAELSTROMS_VALID = "valid?";
+
+  /** Creates a run without origins. */
+  public FinishedRun(
+      RunFolder folder,
+      ObjectNode results,
+      List<Operation> history,
+      List<FaultEvent> faults,
+      List<TracedMessage> messages,
+      List<LogLine> logs) {
+    this(folder, results, history, faults, messages, logs, Origins.NONE);
+  }
 
   /**
    * Reads a run's folder.
@@ -60,7 +74,13 @@ public record FinishedRun(
       throw new IllegalArgumentException("it contains no verdicts; run the test again");
     }
     return new FinishedRun(
-        files, results, files.history(), files.faults(), files.messages(), files.logs());
+        files,
+        results,
+        files.history(),
+        files.faults(),
+        files.messages(),
+        files.logs(),
+        files.origins());
   }
 
   /**

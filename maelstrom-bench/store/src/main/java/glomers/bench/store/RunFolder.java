@@ -11,6 +11,7 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
 import glomers.bench.recording.HistoryWriter;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.runner.Limits;
 import java.io.BufferedOutputStream;
@@ -63,6 +64,7 @@ public record RunFolder(Path path) {
   static final String FAULTS = "faults.jsonl";
   static final String MESSAGES = "messages.jsonl";
   private static final String TIMED_LOGS = "logs.jsonl";
+  private static final String ORIGINS = "origins.json";
   private static final String LIMITS = "limits.json";
   private static final String LOGS = "node-logs";
 
@@ -180,7 +182,23 @@ public record RunFolder(Path path) {
     write(FAULTS, out -> HistoryWriter.writeFaults(run.faults(), out));
     write(MESSAGES, out -> HistoryWriter.writeMessages(run.messages(), out));
     write(TIMED_LOGS, out -> HistoryWriter.writeLogs(run.logs().lines(), out));
+    if (run.origins().equals(Origins.NONE)) {
+      Files.deleteIfExists(path.resolve(ORIGINS)); // the folder may have held another run
+    } else {
+      write(ORIGINS, out -> out.write(Json.bytes(StoredOrigins.of(run.origins()))));
+    }
     return hash[0];
+  }
+
+  Origins origins() throws IOException {
+    Path file = path.resolve(ORIGINS);
+    try {
+      return Files.exists(file)
+          ? Json.convert(Json.parse(Files.readAllBytes(file)), StoredOrigins.class).toOrigins()
+          : Origins.NONE;
+    } catch (RuntimeException e) {
+      throw new IOException(file + " is corrupt. Delete it, or run the test again.", e);
+    }
   }
 
   public void writeText(String name, String text) throws IOException {

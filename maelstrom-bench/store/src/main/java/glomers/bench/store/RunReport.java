@@ -73,7 +73,8 @@ public record RunReport(
         result.history(),
         result.faults(),
         result.messages(),
-        result.logs().lines());
+        result.logs().lines(),
+        result.origins());
   }
 
   /**
@@ -193,6 +194,9 @@ public record RunReport(
     json.put("what", line.what()).put("fate", line.fate()).put("amiss", line.isAnomalous());
     json.put("relevance", label(line.relevance()));
     line.operation().ifPresent(operation -> json.put("operation", operation));
+    if (!line.places().isEmpty()) {
+      line.places().forEach(json.putArray("places")::add);
+    }
     if (!line.messages().isEmpty()) {
       line.messages().forEach(json.putArray("messages")::add);
     }
@@ -224,6 +228,7 @@ public record RunReport(
             ? OptionalInt.of(json.path("operation").asInt())
             : OptionalInt.empty(),
         json.path("messages").valueStream().map(JsonNode::asLong).toList(),
-        constant(Trace.Relevance.class, json.path("relevance").asString(usual)));
+        constant(Trace.Relevance.class, json.path("relevance").asString(usual)),
+        json.path("places").valueStream().map(JsonNode::asString).toList());
   }
 }

@@ -20,9 +20,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stores a {@link RunRecord} in {@code results.json}. The events and the plan are excluded, because
- * they have their own files. All other components are serialized automatically, including any that
- * are added later.
+ * Stores a {@link RunRecord} in {@code results.json}. The events, their origins and the plan are
+ * excluded, because they have their own files. All other components are serialized automatically,
+ * including any that are added later.
  */
 final class StoredRecords {
 
@@ -75,7 +75,9 @@ final class StoredRecords {
     ObjectNode json =
         isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
     json.set("options", Json.tree(options));
-    return Json.convert(json, RunRecord.class)
+    RunRecord record = Json.convert(json, RunRecord.class);
+    return record
+        .withOrigins(run.origins(), record.blockedThreads())
         .withEvents(run.history(), run.faults(), run.messages(), run.logs(), Optional.empty());
   }
 

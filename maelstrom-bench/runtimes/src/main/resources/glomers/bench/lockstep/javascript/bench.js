@@ -11,6 +11,7 @@ const bench = (module.exports = {
   now: 0, // in nanoseconds, on a clock that only the bench sets
   looks: 0, // how often the program has looked at the clock since it last heard anything
   unread: [], // what can be read from STDIN
+  origins: undefined, // the recorder of origins, if the bench wants them
   begin,
   say,
   flush,
@@ -47,6 +48,12 @@ function listen() {
   steps[1] = 0;
   const have = receive(HEAD_BYTES);
   if (!have) return false;
+  if (answer.readInt32BE(8) < 0) {
+    bench.origins.reportWaits();
+    say('b', '');
+    flush();
+    return listen();
+  }
   steps[0]++;
   steps[1] = 1;
   bench.now = Number(answer.readBigInt64BE());
@@ -64,6 +71,7 @@ function listen() {
 
 /** Says a text or bytes, at the latest when the program next waits. */
 function say(kind, content) {
+  if (kind === 'o') bench.origins?.reportWrite();
   const start = saidBytes + 5, most = start + 3 * content.length;
   if (most > said.length) said = Buffer.concat([said], most + said.length);
   const size = typeof content === 'string' ? said.write(content, start) : content.copy(said, start);

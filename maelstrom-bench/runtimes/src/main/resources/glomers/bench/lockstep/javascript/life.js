@@ -14,6 +14,7 @@ const chance = require('./chance');
 const pool = require('./pool');
 const files = require('./files');
 const streams = require('./streams');
+const { Recorder } = require('./origins');
 const { own, instead } = require('./own');
 require('./jobs').replace(process.binding('fs'), pool.answer);
 
@@ -76,12 +77,16 @@ const untouched = [globalThis, process, process.env, console, JSON, Math, ...kin
 ]);
 
 parentPort.on('message', descriptor => {
-  const [offset, seed, pid, keepsFiles, , ...folder] = bench.begin(descriptor).split(' ');
+  const [offset, seed, pid, keepsFiles, , recordsOrigins, , , ...folder] = bench.begin(descriptor).split(' ');
   own(process, { pid: Number(pid), ppid: 1, argv: [process.execPath, program, ...argv] });
   clock.begin(Number(offset));
   chance.begin(BigInt(seed));
   files.begin(folder.join(' '), keepsFiles === 'true');
   streams.begin();
+  if (recordsOrigins === 'true') {
+    bench.origins = new Recorder(bench.say);
+    bench.say('b', '');
+  }
   process.on('exit', bench.flush);
   realImmediate(turn);
   Module.runMain(program);
@@ -109,6 +114,7 @@ function end() {
 /** Does one thing, and the ticks and promises that come of it. The event loop would take longer, and report an error twice. */
 function run(next) {
   try {
+    bench.origins?.beginStep(next?.nanos > 0);
     next?.run();
     process._tickCallback();
   } catch (error) {
@@ -119,7 +125,7 @@ function run(next) {
 
 /** The node was killed: forgets it. If that cannot be done, the thread ends with it. */
 function rest() {
-  if (hasEsModules || !require.cache[program]) process.reallyExit(0);
+  if (hasEsModules || bench.origins || !require.cache[program]) process.reallyExit(0);
   for (const name of Object.keys(require.cache)) {
     if (!usual.includes(name)) delete require.cache[name];
   }

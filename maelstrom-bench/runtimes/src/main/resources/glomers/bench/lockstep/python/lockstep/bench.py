@@ -11,7 +11,7 @@ import select
 import struct
 from types import MethodType
 
-from lockstep import blocked
+from lockstep import blocked, origins
 
 NEVER = (1 << 63) - 1
 MAX_STEP_SECONDS = 5
@@ -24,6 +24,7 @@ is_waiting = False  # for the next turn
 looks = 0  # how often the program has looked at the clock since it last heard anything
 polls = 0  # how often the program has polled for input in vain in this turn; each poll also counts as a look
 wall_offset = 0  # what has to be added for the nanoseconds since 1970
+wall_tick = 1  # the wall clock shows multiples of this many nanoseconds
 seed = 0
 number = 0  # that of the process, once it is a node
 keeps_files = False
@@ -66,7 +67,7 @@ def refuse(what):
 
 def begin():
     """Stops the program where it first asks something of the world. From there it goes on in every node."""
-    global _channel, wall_offset, seed, number, keeps_files, folder, _reports_polling
+    global _channel, wall_offset, seed, number, keeps_files, folder, _reports_polling, wall_tick
     if number:
         return
     _setitimer(_signal.ITIMER_PROF, 0)
@@ -78,13 +79,16 @@ def begin():
     direct.update({0: b"", 1: b"o", 2: b"e"})
     faulthandler.enable(_channel)
     faulthandler.register(_signal.SIGPROF, _channel, chain=True)
-    words = _listen().decode().split(" ", 5)
-    wall_offset, seed, number, keeps_files, folder = *map(int, words[:3]), words[3] == "true", words[5]
+    words = _listen().decode().split(" ", 8)
+    wall_offset, seed, number, keeps_files, folder = *map(int, words[:3]), words[3] == "true", words[8]
     _reports_polling = words[4] == "true"
+    wall_tick = int(words[6])
     _setitimer(_signal.ITIMER_PROF, MAX_STEP_SECONDS)
     say(b"b", b"")
     for action in at_begin:
         action()
+    if words[5] == "true":
+        origins.begin()
 
 
 def _connect(*standards):
@@ -166,7 +170,7 @@ def _listen():
     """Waits until the bench lets the program go on; returns what comes on STDIN."""
     global now, wall_offset, turns, is_waiting
     is_waiting = True
-    turn = blocked.skip_queries(lambda: _receive(TURN.size), lambda text: (say(b"b", text), flush()))
+    turn = blocked.skip_queries(lambda: _receive(TURN.size), lambda: (say(b"b", b""), flush()))
     now, size, wall_offset = TURN.unpack_from(turn)
     turns += 1
     is_waiting = False

@@ -15,6 +15,9 @@ const (
 
 var lockstepWallOffsetNanos int64
 
+// The wall clock shows multiples of this duration.
+var lockstepWallTickNanos int64 = 1
+
 func lockstepSetClock(nowNanos, wallOffsetNanos int64) {
 	faketime = max(faketime, lockstepClockOrigin+nowNanos)
 	lockstepWallOffsetNanos = wallOffsetNanos
@@ -25,6 +28,7 @@ func time_now() (seconds int64, nanos int32, monotonicNanos int64) {
 	lockstepYieldAfter(lockstepClockReadNanos)
 	faketime += lockstepClockReadNanos
 	wallNanos := faketime - lockstepClockOrigin + lockstepWallOffsetNanos
+	wallNanos -= wallNanos % lockstepWallTickNanos
 	return wallNanos / 1e9, int32(wallNanos % 1e9), faketime
 }
 
@@ -32,5 +36,5 @@ func time_now() (seconds int64, nanos int32, monotonicNanos int64) {
 //
 //go:linkname lockstepSleepUntil
 func lockstepSleepUntil(nanos int64) {
-	timeSleep(lockstepClockOrigin + nanos - faketime)
+	lockstepPause(lockstepClockOrigin + nanos - faketime)
 }

@@ -21,6 +21,18 @@ func lockstepBeginFrame(kind byte, payloadBytes int) {
 	lockstepSendNumber(int64(payloadBytes), 4)
 }
 
+// lockstepSendParts sends a frame whose payload is the concatenation of some strings.
+func lockstepSendParts(kind byte, parts []string) {
+	size := 0
+	for _, part := range parts {
+		size += len(part)
+	}
+	lockstepBeginFrame(kind, size)
+	for _, part := range parts {
+		lockstepSend(part)
+	}
+}
+
 func lockstepSendNumber(number int64, bytes int) {
 	var encoded [8]byte
 	for i := range encoded {

@@ -41,14 +41,7 @@ func lockstepRefuseAt(reason string, line lockstepLine) {
 	if line.file == "" {
 		parts = parts[:1]
 	}
-	size := 0
-	for _, part := range parts {
-		size += len(part)
-	}
-	lockstepBeginFrame('r', size)
-	for _, part := range parts {
-		lockstepSend(part)
-	}
+	lockstepSendParts('r', parts)
 	lockstepFlush()
 	exit(0)
 }

@@ -81,26 +81,33 @@ func lockstepFirstOwnLine(stack *unwinder) lockstepLine {
 	return lockstepLine{}
 }
 
-// lockstepSendStacks sends the stacks of all blocked goroutines in a g frame.
-func lockstepSendStacks() {
-	var text []byte
-	var addresses [32]uintptr
-	for _, goroutine := range allgs {
-		if readgstatus(goroutine) != _Gwaiting || isSystemGoroutine(goroutine, false) {
+// The buffer for a stack. On a goroutine's own stack, it could make that stack grow.
+var lockstepAddresses [48]uintptr
+
+// lockstepSendCalls sends a call event for each return address. Each inlined call has an address of
+// its own.
+func lockstepSendCalls(addresses []uintptr, includesLibraries bool) {
+	for _, address := range addresses {
+		if !findfunc(address).valid() {
 			continue
 		}
-		for _, address := range addresses[:gcallers(goroutine, 0, addresses[:])] {
-			// gcallers gives each inlined call an address of its own.
-			unwinder, frame := newInlineUnwinder(findfunc(address), address-1)
-			function := unwinder.srcFunc(frame).name()
-			var line lockstepLine
-			if file, _ := unwinder.fileLine(frame); lockstepIsOwn(function, file) {
-				line = lockstepOwnLine(findfunc(address), address-1)
-			}
-			text = append(text, function+"\t"+line.String()+"\n"...)
+		unwinder, frame := newInlineUnwinder(findfunc(address), address-1)
+		function := unwinder.srcFunc(frame).name()
+		if file, line := unwinder.fileLine(frame); lockstepIsOwn(function, file) {
+			lockstepSendEvent("call", uint64(line), function, file)
+		} else if includesLibraries {
+			lockstepSendEvent("call", 0, function, "")
 		}
-		text = append(text, '\n')
 	}
-	lockstepBeginFrame('g', len(text))
-	lockstepSend(string(text))
+}
+
+// lockstepSendStacks replies to the bench's query for the blocked goroutines.
+func lockstepSendStacks() {
+	for _, goroutine := range allgs {
+		if readgstatus(goroutine) == _Gwaiting && !isSystemGoroutine(goroutine, false) {
+			lockstepSendCalls(lockstepAddresses[:gcallers(goroutine, 0, lockstepAddresses[:])], true)
+			lockstepSendEvent("wait", goroutine.goid, "", "")
+		}
+	}
+	lockstepBeginFrame('b', 0)
 }

@@ -29,7 +29,7 @@ var lockstepStdin struct {
 	readers gList
 }
 
-// The node's process ID and its files, as the bench describes them in the first turn.
+// The node's process ID, its files and its machine, as the bench describes them in the first turn.
 var (
 	//go:linkname lockstepProcess
 	lockstepProcess int
@@ -39,6 +39,8 @@ var (
 
 	//go:linkname lockstepFolder
 	lockstepFolder string
+	//go:linkname lockstepHasInterfaces
+	lockstepHasInterfaces bool
 )
 
 // The first input is not on the heap, where its varying length would shift all other objects.
@@ -64,6 +66,9 @@ func init() {
 	lockstepProcess = int(lockstepDecimal(field()))
 	lockstepKeepsFiles = field() == "true"
 	field() // Go nodes send no i frames
+	lockstepRecordsOrigins = field() == "true"
+	lockstepWallTickNanos = int64(lockstepDecimal(field()))
+	lockstepHasInterfaces = field() == "true"
 	lockstepFolder = rest
 
 	lockstepOrderState = uint64(lockstepRequest('t', ""))
@@ -172,6 +177,7 @@ func bgscavenge(started chan int) {
 //
 //go:linkname lockstepReadStdin
 func lockstepReadStdin(target []byte) int {
+	lockstepRecord("reset")
 	stdin := &lockstepStdin
 	for len(target) > 0 && stdin.unread == len(stdin.data) {
 		stdin.readers.push(getg())
@@ -187,5 +193,8 @@ func lockstepReadStdin(target []byte) int {
 //go:linkname lockstepWriteStream
 func lockstepWriteStream(descriptor int, data []byte) {
 	lockstepYieldAfter(lockstepWriteNanos)
+	if descriptor == 1 {
+		lockstepRecordWrite(data)
+	}
 	lockstepOutput(descriptor, data)
 }

@@ -82,7 +82,7 @@ func lockstepYieldAfter(workNanos int64) {
 	}
 	if lockstepWorkNanos += workNanos; lockstepWorkNanos > lockstepMaxWorkNanos {
 		lockstepWorkNanos = 0
-		timeSleep(lockstepMaxWorkNanos)
+		lockstepPause(lockstepMaxWorkNanos)
 	}
 	lockstepPreempt(lockstepAtOperation)
 }
@@ -100,14 +100,16 @@ func lockstepYieldInUpdate() {
 // lockstepPreempt pauses the goroutine if the innermost line of its own source is due for that.
 func lockstepPreempt(kind int) {
 	lockstepYields.isEnabled = false // the search itself writes to maps
+	raceContext := lockstepEnterOverlay()
 	point := lockstepCurrentPoint(kind)
+	getg().racectx = raceContext
 	lockstepYields.isEnabled = true
 	if point != nil && point.pauseNanos > 0 &&
 		point.preemptions < lockstepMaxPreemptions && point.dueNanos <= faketime {
 		point.preemptions++
 		point.intervalNanos = point.intervalNanos * 5 / 2
 		point.dueNanos = faketime + point.intervalNanos
-		timeSleep(point.pauseNanos)
+		lockstepPause(point.pauseNanos)
 	}
 }
 

@@ -2,7 +2,10 @@
 
 package syscall
 
-import _ "unsafe" // for go:linkname
+import (
+	"internal/race"
+	"unsafe"
+)
 
 //go:linkname lockstepKeepsFiles runtime.lockstepKeepsFiles
 var lockstepKeepsFiles bool
@@ -102,7 +105,10 @@ func SetNonblock(descriptor int, isNonblocking bool) error {
 func Read(descriptor int, data []byte) (int, error) {
 	switch lockstepTargets[descriptor] {
 	case lockstepStdin:
-		return lockstepReadStdin(data), nil
+		count := lockstepReadStdin(data)
+		// As in Go's own Read, the race detector must know that input can result from earlier output.
+		race.Acquire(unsafe.Pointer(&ioSync))
+		return count, nil
 	case lockstepRandomDevice:
 		lockstepReadRandom(data)
 		return len(data), nil
@@ -115,6 +121,7 @@ func Write(descriptor int, data []byte) (int, error) {
 	switch lockstepTargets[descriptor] {
 	case lockstepStdout:
 		lockstepWriteStream(1, data)
+		race.ReleaseMerge(unsafe.Pointer(&ioSync))
 	case lockstepStderr:
 		lockstepWriteStream(2, data)
 	default:

@@ -35,7 +35,10 @@ func Kill(process int, signal Signal) error {
 }
 
 //lockstep:replace
-func forkExec(string, []string, *ProcAttr) (int, error) {
+func forkExec(program string, _ []string, _ *ProcAttr) (int, error) {
+	if program == "/usr/sbin/ioreg" {
+		return 0, ENOENT // an ID library that cannot get a Mac's UUID uses the host name instead
+	}
 	lockstepRefuse("starts another process")
 	return 0, nil
 }
@@ -46,8 +49,7 @@ func Exec(string, []string, []string) error {
 	return nil
 }
 
-// Socket fails for the socket with which a UUID library lists the network interfaces. Those
-// libraries then use a random address.
+// Socket fails for the sockets with which a library queries the kernel's network configuration.
 //
 //lockstep:replace
 func Socket(domain, kind, protocol int) (int, error) {

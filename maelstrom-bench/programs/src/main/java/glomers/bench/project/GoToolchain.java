@@ -1,0 +1,146 @@
+package glomers.bench.project;
+
+import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.node.Guest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A release of Go that the {@link GoOverlay} supports.
+ *
+ * @param version the release's name, such as {@code go1.23.5}
+ * @param system the value of {@code GOOS}
+ * @param userFlags the value of {@code GOFLAGS}
+ * @param selection the environment variables that make {@code go} use this release
+ * @param notice says that the bench has selected another release than the user's
+ */
+record GoToolchain(
+    String version,
+    Path root,
+    Path moduleCache,
+    String system,
+    String userFlags,
+    Map<String, String> selection,
+    Optional<String> notice) {
+
+  private static final Pattern VERSION = Pattern.compile("(?:go)?1\\.(\\d+)(?:\\.(\\d+))?");
+
+  /** The first release that can switch to another toolchain. */
+  private static final int FIRST_SWITCHING_MINOR = 21;
+
+  /** Runs {@code go} in the program's module. */
+  @FunctionalInterface
+  interface Go {
+
+    /**
+     * Returns the command's output.
+     *
+     * @throws ProjectException if the command fails
+     */
+    String run(Map<String, String> environment, String... arguments);
+  }
+
+  /**
+   * Returns the toolchain that {@code go build} uses, if it is supported. Otherwise selects the
+   * newest supported release, which Go downloads once.
+   *
+   * @throws Guest.Unsupported with the change that helps, if {@code go.mod}, the user's own {@code
+   *     GOTOOLCHAIN} or the network prevents that
+   */
+  static GoToolchain select(Go go) {
+    GoToolchain installed = query(go, Map.of(), Optional.empty());
+    if (installed.isSupported()) {
+      return installed;
+    }
+    if (installed.minor() < FIRST_SWITCHING_MINOR) {
+      throw installed.refusal(
+          "install %s from %s".formatted(GoOverlay.NEWEST_RELEASE, GoProgram.INSTALLATION));
+    }
+    String required = requiredByModule(go);
+    boolean needsLaterPatch =
+        number(required, 1) == GoOverlay.NEWEST_MINOR
+            && number(required, 2) > number(GoOverlay.NEWEST_RELEASE, 2);
+    String wanted = needsLaterPatch ? "go" + required : GoOverlay.NEWEST_RELEASE;
+    String setting = go.run(Map.of(), "env", "GOTOOLCHAIN");
+    List<String> changes = new ArrayList<>();
+    if (number(required, 1) > GoOverlay.NEWEST_MINOR) {
+      changes.add(
+          "change \"go %s\" to \"go 1.%d.0\" in go.mod"
+              .formatted(required, GoOverlay.NEWEST_MINOR));
+    }
+    if (!Set.of("auto", "local+auto").contains(setting)) {
+      changes.add("set GOTOOLCHAIN=%s in place of \"%s\"".formatted(wanted, setting));
+    }
+    if (!changes.isEmpty()) {
+      throw installed.refusal(String.join(", and ", changes));
+    }
+    String notice =
+        "The bench cannot simulate %s, so it builds with GOTOOLCHAIN=%s."
+            .formatted(installed.version, wanted);
+    Guest.Unsupported unavailable =
+        installed.refusal(
+            "download a supported release when you are online, with \"GOTOOLCHAIN=%s go version\""
+                .formatted(wanted));
+    try {
+      return Optional.of(query(go, Map.of("GOTOOLCHAIN", wanted), Optional.of(notice)))
+          .filter(GoToolchain::isSupported)
+          .orElseThrow(() -> unavailable);
+    } catch (ProjectException e) {
+      throw unavailable;
+    }
+  }
+
+  private static GoToolchain query(Go go, Map<String, String> selection, Optional<String> notice) {
+    String[] values =
+        (go.run(selection, "env", "GOVERSION", "GOROOT", "GOMODCACHE", "GOOS", "GOFLAGS")
+                + "\n\n\n\n")
+            .split("\n", -1);
+    return new GoToolchain(
+        values[0], Path.of(values[1]), Path.of(values[2]), values[3], values[4], selection, notice);
+  }
+
+  /**
+   * Returns the highest version that a module of the workspace requires; an empty string outside a
+   * module.
+   */
+  private static String requiredByModule(Go go) {
+    if (!go.run(Map.of(), "env", "GOMOD").endsWith("go.mod")) {
+      return "";
+    }
+    return go.run(Map.of(), "list", "-m", "-f", "{{.GoVersion}}")
+        .lines()
+        .max(
+            Comparator.comparingInt((String one) -> number(one, 1))
+                .thenComparingInt(one -> number(one, 2)))
+        .orElse("");
+  }
+
+  /** Returns a version's minor (1) or patch (2) number, or 0 if it has none. */
+  private static int number(String version, int index) {
+    Matcher numbers = VERSION.matcher(version);
+    return numbers.lookingAt() && numbers.group(index) != null
+        ? Integer.parseInt(numbers.group(index))
+        : 0;
+  }
+
+  int minor() {
+    return number(version, 1);
+  }
+
+  private boolean isSupported() {
+    return minor() >= GoOverlay.OLDEST_MINOR && minor() <= GoOverlay.NEWEST_MINOR;
+  }
+
+  private Guest.Unsupported refusal(String change) {
+    return new Guest.Unsupported(
+        "that needs Go 1.%d to 1.%d, and this is %s (to fix that, %s)"
+            .formatted(GoOverlay.OLDEST_MINOR, GoOverlay.NEWEST_MINOR, version, change));
+  }
+}

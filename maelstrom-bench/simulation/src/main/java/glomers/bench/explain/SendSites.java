@@ -1,0 +1,95 @@
+package glomers.bench.explain;
+
+import static java.util.function.Predicate.not;
+
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage;
+import glomers.bench.node.Origin;
+import glomers.bench.node.Origin.Frame;
+import glomers.bench.recording.Origins;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Selects the line that stands for a message's stack. That is the innermost line outside the
+ * author's own helpers for sending, through which messages of every type pass.
+ */
+public final class SendSites {
+
+  /** Recognizes a helper that a short run has used for only one type of message. */
+  private static final Pattern HELPER_NAME =
+      Pattern.compile(
+          "_*(a?sync_?)?(send|reply|respond|rpc)_?(to|msg|message|reply|response|json)?|<lambda>",
+          Pattern.CASE_INSENSITIVE);
+
+  private final Map<Frame, Set<String>> typesByFrame = new HashMap<>();
+  private final Map<Frame, Set<Frame>> callersByFrame = new HashMap<>();
+
+  /** The types of the clients' requests. The handler of {@code send} may have a helper's name. */
+  private final Set<String> requestTypes = new HashSet<>();
+
+  public SendSites(List<TracedMessage> messages, Origins origins) {
+    for (TracedMessage message :
+        origins.byMessage().isEmpty() ? List.<TracedMessage>of() : messages) {
+      String type = new Message(message).type();
+      if (Packet.isClient(message.src())) {
+        requestTypes.add(type);
+      }
+      List<Frame> stack = origins.of(message.id()).stack();
+      for (int depth = 0; depth < stack.size(); depth++) {
+        typesByFrame.computeIfAbsent(stack.get(depth), _ -> new HashSet<>()).add(type);
+        callersByFrame
+            .computeIfAbsent(stack.get(depth), _ -> new HashSet<>())
+            .add(stack.get(Math.min(depth + 1, stack.size() - 1)));
+      }
+    }
+  }
+
+  /**
+   * Returns the line that sent a message; empty if only a library or a shared writer is on its
+   * stack.
+   */
+  public Optional<Frame> of(Origin origin) {
+    List<Frame> callers = origin.stack().stream().filter(not(this::isSurelyHelper)).toList();
+    boolean isInHandler = origin.input().isPresent() || origin.isAfterTimer();
+    return Stream.of(
+            callers.stream().filter(this::sendsOneType),
+            origin.stack().stream().filter(this::sendsOneType),
+            callers.stream()
+                .filter(frame -> isInHandler && !hasHelperName(frame))
+                .sorted(byNumberOf(typesByFrame).thenComparing(byNumberOf(callersByFrame))))
+        .flatMap(some -> some)
+        .findFirst();
+  }
+
+  private static <T> Comparator<Frame> byNumberOf(Map<Frame, Set<T>> sets) {
+    return Comparator.comparingInt(frame -> sets.getOrDefault(frame, Set.of()).size());
+  }
+
+  private boolean sendsOneType(Frame frame) {
+    return typesByFrame.getOrDefault(frame, Set.of()).size() <= 1;
+  }
+
+  private boolean isSurelyHelper(Frame frame) {
+    return hasHelperName(frame) && !requestTypes.contains(name(frame));
+  }
+
+  private static boolean hasHelperName(Frame frame) {
+    return HELPER_NAME.matcher(name(frame)).matches();
+  }
+
+  private static String name(Frame frame) {
+    return frame
+        .function()
+        .substring(frame.function().lastIndexOf('.') + 1)
+        .toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,52 @@
+package glomers.bench.node;
+
+import glomers.bench.node.Origin.Frame;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** Collects the origins of a run's messages. Confined to the event loop's thread. */
+public final class OriginLog {
+
+  /**
+   * Stands for the ID of the line of STDOUT that aborted a run, because it was no valid message.
+   */
+  public static final long REJECTED_LINE = -1;
+
+  private final Map<Long, Origin> origins = new HashMap<>();
+
+  /** Lets the many messages that have equal stacks share one list. */
+  private final Map<List<Frame>, List<Frame>> stacks = new HashMap<>();
+
+  private boolean areInputsReliable = true;
+
+  void add(long messageId, Origin origin) {
+    if (!origin.equals(Origin.UNKNOWN)) {
+      origins.putIfAbsent(
+          messageId, origin.at(stacks.computeIfAbsent(origin.stack(), stack -> stack)));
+    }
+  }
+
+  /**
+   * Discards all inputs, because the runtime cannot tell which message this program is handling.
+   */
+  public void distrustInputs() {
+    areInputsReliable = false;
+  }
+
+  /** Returns an origin without the facts that have proved unreliable. */
+  public Origin reliablePart(Origin origin) {
+    return areInputsReliable
+        ? origin
+        : new Origin(origin.stack(), OptionalLong.empty(), origin.isAfterTimer());
+  }
+
+  /** Returns the origins by message ID. */
+  public Map<Long, Origin> byMessage() {
+    Map<Long, Origin> reliable = new TreeMap<>();
+    origins.forEach((id, origin) -> reliable.put(id, reliablePart(origin)));
+    return reliable;
+  }
+}

@@ -1,0 +1,71 @@
+package glomers.bench.recording;
+
+import glomers.bench.json.JsonSummary;
+import glomers.bench.node.Origin;
+import glomers.bench.node.Origin.Frame;
+import glomers.bench.text.PlainText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The origins of a run's messages, with the source text that the nodes ran.
+ *
+ * @param byMessage the known origins, by message ID
+ * @param text the lines around every recorded frame, by file and line number
+ */
+public record Origins(Map<Long, Origin> byMessage, Map<String, Map<Integer, String>> text) {
+
+  public static final Origins NONE = new Origins(Map.of(), Map.of());
+
+  /** The code that computes a message usually precedes the line that sends it. */
+  private static final int LINES_BEFORE = 8;
+
+  private static final int LINES_AFTER = 4;
+  private static final int MAX_LINE_CHARS = 200;
+
+  /**
+   * Copies the source text of some origins.
+   *
+   * @param others further origins whose text is needed, such as those of blocked threads
+   * @param reader returns the lines of a file
+   */
+  public static Origins quoting(
+      Map<Long, Origin> byMessage, Stream<Origin> others, Function<String, List<String>> reader) {
+    Map<String, List<String>> files = new HashMap<>();
+    Map<String, Map<Integer, String>> text = new TreeMap<>();
+    List<Frame> frames =
+        Stream.concat(byMessage.values().stream(), others)
+            .flatMap(one -> one.stack().stream())
+            .distinct()
+            .toList();
+    for (Frame frame : frames) {
+      List<String> lines = files.computeIfAbsent(frame.file(), reader);
+      int last = Math.min(lines.size(), frame.line() + LINES_AFTER);
+      for (int number = Math.max(1, frame.line() - LINES_BEFORE); number <= last; number++) {
+        String line = lines.get(number - 1).replace("\t", "    ").stripTrailing();
+        text.computeIfAbsent(frame.file(), _ -> new TreeMap<>())
+            .put(number, PlainText.line(JsonSummary.cut(line, MAX_LINE_CHARS)));
+      }
+    }
+    return new Origins(byMessage, text);
+  }
+
+  public Origin of(long messageId) {
+    return byMessage.getOrDefault(messageId, Origin.UNKNOWN);
+  }
+
+  /** Returns the lines around a frame, by number; nothing if its file could not be read. */
+  public SortedMap<Integer, String> around(Frame frame) {
+    SortedMap<Integer, String> lines = new TreeMap<>(text.getOrDefault(frame.file(), Map.of()));
+    lines
+        .keySet()
+        .removeIf(
+            number -> number < frame.line() - LINES_BEFORE || number > frame.line() + LINES_AFTER);
+    return lines;
+  }
+}

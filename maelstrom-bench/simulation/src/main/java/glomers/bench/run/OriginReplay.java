@@ -1,0 +1,88 @@
+package glomers.bench.run;
+
+import glomers.bench.engine.EventLoop;
+import glomers.bench.network.MessageJournal;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.Guest;
+import glomers.bench.recording.Origins;
+import glomers.bench.recording.RunRecord;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/**
+ * Replays a failed run to record the origins of its messages. Recording slows the nodes down, so no
+ * other run does it. The origins count only if the replay has the same messages at the same times.
+ */
+public final class OriginReplay implements RunObserver {
+
+  /** The replay of a longer run ends early, so that it delays the report by seconds at most. */
+  private static final int MAX_MESSAGES = 50_000;
+
+  /** A message storm repeats itself, so its beginning is enough. */
+  private static final int MAX_RUNAWAY_MESSAGES = 10_000;
+
+  private final int maxMessages;
+  private EventLoop loop;
+  private boolean hasStopped;
+
+  private OriginReplay(int maxMessages) {
+    this.maxMessages = maxMessages;
+  }
+
+  /**
+   * Returns a record with its origins and its blocked threads, if the program's runtime records
+   * them.
+   *
+   * @param test the test that produced the record
+   */
+  public static RunRecord addOrigins(RunRecord record, SeedTest test) {
+    if (!test.program().recordsOrigins()
+        || record.messages().isEmpty()
+        || !record.origins().equals(Origins.NONE)) {
+      return record;
+    }
+    var observer = new OriginReplay(record.isRunaway() ? MAX_RUNAWAY_MESSAGES : MAX_MESSAGES);
+    try {
+      RunRecord replay = test.run(observer, new MessageJournal());
+      return observer.matches(record, replay)
+          ? record.withOrigins(
+              replay.origins(), (observer.hasStopped ? record : replay).blockedThreads())
+          : record;
+    } catch (Guest.Unsupported | CancellationException e) {
+      return record; // the failure can be explained without origins
+    }
+  }
+
+  private boolean matches(RunRecord record, RunRecord replay) {
+    return hasStopped
+        ? firstSends(record).equals(firstSends(replay))
+        : record.messages().equals(replay.messages());
+  }
+
+  /**
+   * Lists what was sent and when. The fates differ for the messages that an early end leaves in
+   * flight.
+   */
+  private List<String> firstSends(RunRecord record) {
+    return record.messages().stream()
+        .filter(one -> !one.isCopy())
+        .limit(maxMessages)
+        .map(one -> (record.beganNanos() + one.sentNanos()) + " " + one.json().hashCode())
+        .toList();
+  }
+
+  @Override
+  public void starts(TestRun run) {
+    loop = run.loop();
+    run.recordOrigins();
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {
+    if (packet.id() >= maxMessages) {
+      hasStopped = true;
+      loop.stop();
+    }
+  }
+}
