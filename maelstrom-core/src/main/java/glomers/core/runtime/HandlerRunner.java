@@ -82,7 +82,8 @@ final class HandlerRunner {
   /** Schedules an action that belongs to a client request, or to none if the request is null. */
   Context.Timer setTimer(long delayNanos, OpenRequest request, Runnable action) {
     return timers.add(
-        platform.nanoTime() + delayNanos, () -> run(() -> "a timer", request, action));
+        platform.nanoTime() + delayNanos,
+        platform.timerAction(() -> run(() -> "a timer", request, action)));
   }
 
   /**

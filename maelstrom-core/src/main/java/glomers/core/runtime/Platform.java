@@ -37,6 +37,14 @@ public interface Platform {
     throw new UnsupportedOperationException("this platform has no disk");
   }
 
+  /**
+   * Returns the action of a timer that the running handler sets. A simulation wraps it to record
+   * which handler the timer continues.
+   */
+  default Runnable timerAction(Runnable action) {
+    return action;
+  }
+
   /** Writes a line to the node's log. */
   void log(String line);
 }

@@ -1,6 +1,7 @@
 package glomers.bench.course;
 
 import static glomers.bench.options.Setting.AVAILABILITY;
+import static glomers.bench.options.Setting.CLOCK_TICK;
 import static glomers.bench.options.Setting.CONCURRENCY;
 import static glomers.bench.options.Setting.DUPLICATE;
 import static glomers.bench.options.Setting.GENERATOR;
@@ -119,6 +120,28 @@ public record Challenge(
 
   private static final int UNEVEN_LATENCY_SEEDS = 4;
 
+  /**
+   * Has the wall clock of macOS, which counts microseconds. At this rate, two nodes read the same
+   * time about four times, and in the course's scenario on a Mac about twenty times.
+   */
+  private static final Settings MICROSECOND_CLOCK =
+      PROTOCOL
+          .with(RATE, 2_500)
+          .with(CONCURRENCY, Setting.Count.perNode(4))
+          .with(CLOCK_TICK, 1_000)
+          .with(NEMESIS, Set.of());
+
+  /**
+   * Makes handlers overlap, because a race detector sees no race between a reply and a later
+   * request.
+   */
+  private static final Settings OVERLAP =
+      PROTOCOL
+          .with(RATE, 2_000)
+          .with(CONCURRENCY, Setting.Count.perNode(8))
+          .with(LATENCY, 0)
+          .with(NEMESIS, Set.of());
+
   /** The additional runs of processes of one kind have about this many nodes in total. */
   private static final int AIMED_NODES = 30;
 
@@ -184,6 +207,9 @@ public record Challenge(
       // Only a second run preempts threads, and a peer's message can overlap a client's request.
       runs.add(shortened(given, CONTENTION));
     }
+    if (kind == WorkloadKind.UNIQUE_IDS) {
+      runs.add(shortened(given, MICROSECOND_CLOCK));
+    }
     if (kind == WorkloadKind.KAFKA) {
       runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));
     }
@@ -230,6 +256,11 @@ public record Challenge(
     return scenario
         .overriddenBy(change)
         .withDefault(RECOVERY_DEADLINE, load.timeLimitSeconds() + load.recoverySeconds());
+  }
+
+  /** Returns the run for a race detector. */
+  public Settings raceRun(Settings given) {
+    return shortened(given, OVERLAP);
   }
 
   /** Returns the options that restrict a search to the challenge's requirements. */

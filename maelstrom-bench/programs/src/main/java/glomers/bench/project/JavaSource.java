@@ -114,6 +114,10 @@ record JavaSource(Path classes, String className) {
       files.setLocationFromPaths(CLASS_OUTPUT, List.of(classes));
       files.setLocationFromPaths(
           SOURCE_PATH, usesCore(source) ? List.of() : List.of(sourceRoot(source)));
+      if (usesCore(source)) { // a report quotes this copy
+        Path folder = Files.createDirectories(classes.resolve(JvmProgram.packagePath(source)));
+        Files.write(folder.resolve(source.getFileName()), Files.readAllBytes(source));
+      }
       var sources = files.getJavaFileObjects(source);
       boolean isCompiled = compiler.getTask(messages, files, null, options, null, sources).call();
       require(

@@ -6,6 +6,7 @@ import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.launch.Tracing;
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.lockstep.GoBuild;
 import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
@@ -223,6 +224,9 @@ public final class Runtimes implements Policy.Fallback {
 
   private NodeLauncher build(Target target) {
     BuiltProgram built = builds.computeIfAbsent(target, build);
+    if (built.simulation() instanceof BuiltProgram.GoLockstep(GoBuild go)) {
+      go.notice().ifPresent(notices);
+    }
     boolean needsOption = target == Target.TRACING && NamedFile.isGoSource(built.file());
     var plain = new NodeLauncher(built, arguments, needsOption ? node.tracing() : node);
     launcher = keepsFiles ? plain.keepingFiles() : plain;

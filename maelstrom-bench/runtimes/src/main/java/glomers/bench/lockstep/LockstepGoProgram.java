@@ -165,11 +165,6 @@ public final class LockstepGoProgram implements ProgramSource {
   }
 
   @Override
-  public Optional<String> diagnostic() {
-    return build.notice();
-  }
-
-  @Override
   public Optional<RaceDetector> raceDetector() {
     return Optional.of(this::detectRaces);
   }

@@ -239,7 +239,9 @@ final class HostCalls {
       return INVALID;
     }
     lookAtClock();
-    memory.writeLong((int) args[2], clock.nanoTime() + offsetNanos(args[0]));
+    long nanos = clock.nanoTime() + offsetNanos(args[0]);
+    memory.writeLong(
+        (int) args[2], args[0] == CLOCK_REALTIME ? world.clock().rounded(nanos) : nanos);
     return SUCCESS;
   }
 

@@ -1,5 +1,7 @@
 package glomers.bench.explain;
 
+import static glomers.bench.text.PlainText.format;
+
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
@@ -11,6 +13,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -74,6 +77,7 @@ public record Advice(String sentence, Section section) {
     return record
         .failure()
         .flatMap(Advice::of)
+        .or(() -> failed.anomaly().flatMap(one -> ofCoarseClock(one, record)))
         .or(() ->
             explanations.stream()
                 .filter(Advice::isShown)
@@ -94,6 +98,27 @@ public record Advice(String sentence, Section section) {
     return !explanation.events().isEmpty()
         || explanation.topic() == Topic.NO_REPLICATION
         || explanation.topic() == Topic.PROTOCOL;
+  }
+
+  /** Points out the clock's resolution if two requests that overlapped got the same ID. */
+  private static Optional<Advice> ofCoarseClock(Anomaly anomaly, RunRecord record) {
+    OptionalInt tickNanos = record.options().adversity().clockTickNanos();
+    List<Operation> requests = shown(anomaly, "generate").toList();
+    if (tickNanos.isEmpty()
+        || requests.size() < 2
+        || !overlap(requests.getFirst(), requests.getLast())) {
+      return Optional.empty();
+    }
+    return advice(
+        format(
+            "Concurrent requests can read the same time. The wall clock of this run ticks every %,d ns, and that of macOS every microsecond.",
+            tickNanos.getAsInt()),
+        Section.IDS);
+  }
+
+  private static boolean overlap(Operation one, Operation other) {
+    return one.invokedNanos() < other.completedNanos()
+        && other.invokedNanos() < one.completedNanos();
   }
 
   /** Recognizes two common crashes of Go nodes by the STDERR that the failure quotes. */
@@ -225,11 +250,7 @@ public record Advice(String sentence, Section section) {
   private static boolean skipsPendingSend(Anomaly anomaly) {
     return anomaly.type().endsWith("poll-skip")
         && shown(anomaly, "poll")
-            .anyMatch(poll ->
-                shown(anomaly, "send")
-                    .anyMatch(send ->
-                        send.invokedNanos() < poll.completedNanos()
-                            && poll.invokedNanos() < send.completedNanos()));
+            .anyMatch(poll -> shown(anomaly, "send").anyMatch(send -> overlap(send, poll)));
   }
 
   /**

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 public record Snippet(String place, int line, String label, SortedMap<Integer, String> text) {
 
   /** The heading and the line itself. */
-  static final int MIN_LINES = 2;
+  public static final int MIN_LINES = 2;
 
   static final int MAX_LINES = 5;
 

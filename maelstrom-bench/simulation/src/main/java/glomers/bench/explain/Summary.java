@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.txn.TxnTable;
 import glomers.bench.history.Operation;
+import glomers.bench.node.DataRace;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
@@ -63,8 +64,11 @@ public final class Summary {
         verdict.sentences(Diagnostic.Kind.ADVICE).stream().map("  hint          "::concat).toList();
 
     // For a failed run, omit warnings and undecided checks, because they do not explain the
-    // failure.
-    List<String> warnings = isFailure ? verdict.sentences(Diagnostic.Kind.WARNING) : List.of();
+    // failure. A data race may explain it.
+    List<String> warnings =
+        isFailure
+            ? verdict.withoutWarning(DataRace.WARNING).sentences(Diagnostic.Kind.WARNING)
+            : List.of();
     List<String> undecided = isFailure ? verdict.sentences(Diagnostic.Kind.UNDECIDED) : List.of();
     List<String> traced =
         Stream.concat(

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  */
 public record DataRace(Access earlier, Access later, boolean isWithSetup) {
 
+  /** The type of the warning about a race in a node's log. */
+  public static final String WARNING = "data-race";
+
   /**
    * A read or a write.
    *

@@ -174,8 +174,8 @@ public interface Guest {
     }
 
     /** Sends a message once all journal writes are durable; see {@link NodeOutput#send}. */
-    void send(String src, String dest, byte[] json) {
-      whenSafe.accept(() -> output.send(src, dest, json));
+    void send(String src, String dest, byte[] json, Origin origin) {
+      whenSafe.accept(() -> output.send(src, dest, json, origin));
     }
 
     /** Logs a line with a timestamp. */

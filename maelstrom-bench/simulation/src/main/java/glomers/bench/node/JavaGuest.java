@@ -28,17 +28,24 @@ public class JavaGuest implements Guest, Platform {
   private final MessageEncoder encoder;
   private final NodeHost host;
 
+  /** Null unless the run records origins, which keeps other runs fast. */
+  private final JavaOrigins origins;
+
   @SuppressWarnings("this-escape") // the host only stores its platform until init arrives
   public JavaGuest(
       NodeProgram<?, ?> program, MessageCodec codec, List<String> arguments, World world) {
     this.world = world;
     this.codec = codec;
+    this.origins = world.output().origins().isPresent() ? new JavaOrigins() : null;
     this.encoder = new MessageEncoder(codec, encoded);
     this.host = new NodeHost(program, Options.parse(arguments), this);
   }
 
   @Override
   public void receive(Packet packet) {
+    if (origins != null) {
+      origins.receives(packet, host.node().isPresent());
+    }
     LineDecoder.decode(codec, packet.json()).forEach(host::receive);
     host.runTimers();
   }
@@ -83,11 +90,17 @@ public class JavaGuest implements Guest, Platform {
     encoded.reset();
     encoder.write(message);
     encoder.flush();
-    send(message.src(), message.dest(), encoded.toByteArray());
+    Origin origin = origins == null ? Origin.UNKNOWN : origins.here(message.msgId().isPresent());
+    send(message.src(), message.dest(), encoded.toByteArray(), origin);
   }
 
-  void send(String src, String dest, byte[] json) {
-    world.send(src, dest, json);
+  void send(String src, String dest, byte[] json, Origin origin) {
+    world.send(src, dest, json, origin);
+  }
+
+  @Override
+  public Runnable timerAction(Runnable action) {
+    return origins == null ? action : origins.continuing(action);
   }
 
   @Override

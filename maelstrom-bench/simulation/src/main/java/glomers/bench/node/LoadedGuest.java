@@ -61,11 +61,11 @@ final class LoadedGuest extends JavaGuest {
   }
 
   @Override
-  void send(String src, String dest, byte[] json) {
+  void send(String src, String dest, byte[] json, Origin origin) {
     if (isAwake()) {
-      super.send(src, dest, json);
+      super.send(src, dest, json, origin);
     } else {
-      unsent.add(() -> super.send(src, dest, json));
+      unsent.add(() -> super.send(src, dest, json, origin));
     }
   }
 

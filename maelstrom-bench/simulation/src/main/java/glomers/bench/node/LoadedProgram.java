@@ -172,12 +172,26 @@ public final class LoadedProgram implements ProgramSource {
             + " is a mutable static field, so the program's classes are reloaded whenever a node starts, which is slower.");
   }
 
+  @Override
+  public boolean recordsOrigins() {
+    return true;
+  }
+
+  @Override
+  public List<String> sourceLines(String file) {
+    Class<?> main = classes.main.getDeclaringClass();
+    URL classFile = main.getClassLoader().getResource(main.getName().replace('.', '/') + ".class");
+    return classFile == null ? List.of() : SourceFiles.readJava(file, classFile);
+  }
+
   /** Ignores {@code arguments}: guests use the command line that the program was loaded with. */
   @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
     return world -> {
       Classes own = changingField.isPresent() ? classes.again() : classes;
-      var environment = new JavaEnvironment(world::nanoTime, world::wallClockNanos, world::log);
+      var environment =
+          new JavaEnvironment(
+              world::nanoTime, () -> world.clock().rounded(world.wallClockNanos()), world::log);
       NodeProgram<?, ?> program = newProgram(own, environment);
       return new LoadedGuest(program, own.codecFor(program), arguments, world, environment);
     };

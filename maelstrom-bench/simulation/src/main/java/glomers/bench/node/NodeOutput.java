@@ -8,6 +8,7 @@ import glomers.bench.network.Network;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.text.Seconds;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,6 +27,7 @@ public final class NodeOutput {
   private final Network network;
   private final LogSink log;
   private final ExceptionFinder exceptions = new ExceptionFinder();
+  private final RaceFinder races = new RaceFinder();
   private final LogRecorder logRecorder;
   private final FailureListener listener;
   private Invariants invariants = new Invariants();
@@ -91,6 +93,11 @@ public final class NodeOutput {
     return logRecorder;
   }
 
+  /** Returns the data races that the node's STDERR reports. */
+  public List<DataRace> races() {
+    return races.races();
+  }
+
   public String name() {
     return name;
   }
@@ -107,6 +114,7 @@ public final class NodeOutput {
     if (firstExceptionNanos == Long.MAX_VALUE && exceptions.count() > 0) {
       firstExceptionNanos = loop.nowNanos();
     }
+    races.look(line);
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);
     log.line(logged);
@@ -142,8 +150,9 @@ public final class NodeOutput {
   }
 
   /** Sends a message that has already been validated. */
-  void send(String src, String dest, byte[] json) {
+  void send(String src, String dest, byte[] json, Origin origin) {
     if (!network.knows(dest)) {
+      recordOrigin(OriginLog.REJECTED_LINE, () -> origin);
       misbehaved("sent a message to '" + dest + "', but there is no such node", json, () -> "");
     } else if (json.length > MAX_LINE_BYTES) {
       String what =
@@ -152,6 +161,7 @@ public final class NodeOutput {
               dest, json.length, MAX_LINE_BYTES);
       misbehaved(what, json, () -> "");
     } else {
+      recordOrigin(network.nextMessageId(), () -> origin);
       network.send(src, dest, json);
     }
   }
@@ -167,7 +177,7 @@ public final class NodeOutput {
   }
 
   /** Handles a line of STDOUT, given a function from the message's receiver to its origin. */
-  void take(byte[] line, Function<String, Origin> origin, Supplier<String> lastOutput) {
+  public void take(byte[] line, Function<String, Origin> origin, Supplier<String> lastOutput) {
     Envelope envelope;
     try {
       envelope = Envelope.read(line);
@@ -197,7 +207,9 @@ public final class NodeOutput {
   }
 
   private void recordOrigin(long messageId, Supplier<Origin> origin) {
-    origins.ifPresent(all -> all.add(messageId, origin.get()));
+    if (origins.isPresent()) {
+      origins.get().add(messageId, origin.get());
+    }
   }
 
   /** Handles an unterminated line of STDOUT whose newline will never come. */

@@ -139,6 +139,11 @@ public final class ServerNode implements Receiver {
     }
   }
 
+  /** Sets the resolution of the node's simulated wall clock. Call it before the node starts. */
+  public void setWallTickNanos(long nanos) {
+    clock.setWallTickNanos(nanos);
+  }
+
   /** Pauses the node until {@link #resume}. */
   public void pause() {
     isPaused = true;

@@ -67,4 +67,9 @@ public final class SimulatedClock {
   void setWallTickNanos(long nanos) {
     wallTickNanos = nanos;
   }
+
+  /** Rounds a reading of the wall clock down to its resolution. */
+  public long rounded(long wallNanos) {
+    return wallNanos - wallNanos % wallTickNanos;
+  }
 }

@@ -47,6 +47,7 @@ public record Setting<T>(String name) {
   public static final Setting<NemesisTiming> NEMESIS_TIMING = new Setting<>("--nemesis-timing");
   public static final Setting<Count> MAX_DOWN = new Setting<>("--max-down");
   public static final Setting<List<String>> NEVER_KILL = new Setting<>("--never-kill");
+  public static final Setting<Number> CLOCK_TICK = new Setting<>("--clock-tick");
   public static final Setting<Durability> DURABILITY = new Setting<>("--durability");
 
   public static final Setting<String> TOPOLOGY = new Setting<>("--topology");

@@ -86,6 +86,7 @@ public record TestOptions(
    * @param neverKilled the nodes that no fault may crash
    * @param lateRetries how often a client may retry a request after the cluster has recovered,
    *     before it must have a definite reply; 0 if clients do not retry then
+   * @param clockTickNanos the resolution of the simulated wall clock; one nanosecond if empty
    */
   public record Adversity(
       Latency latency,
@@ -99,10 +100,40 @@ public record TestOptions(
       @Flag(value = "--durability", label = "SCOPE", preset = "cluster") Durability durability,
       @Flag(value = "--nemesis-timing", label = "TIMING", preset = "random") NemesisTiming timing,
       @Flag(value = "--never-kill", label = "LIST") List<String> neverKilled,
-      @Flag(value = "--late-retries", label = "NUM", preset = "0") int lateRetries) {
+      @Flag(value = "--late-retries", label = "NUM", preset = "0") int lateRetries,
+      @Flag(value = "--clock-tick", label = "NANOS", isPositive = true)
+          OptionalInt clockTickNanos) {
 
     /** No latency and no faults. */
     public static final Adversity NONE = Flags.build(Adversity.class, Map.of());
+
+    /** Creates faults for nodes whose clocks count nanoseconds. */
+    public Adversity(
+        Latency latency,
+        LinkFaults linkFaults,
+        Set<NemesisKind> nemeses,
+        double nemesisIntervalSeconds,
+        double nemesisDelaySeconds,
+        OptionalDouble nemesisEndSeconds,
+        OptionalInt maxDown,
+        Durability durability,
+        NemesisTiming timing,
+        List<String> neverKilled,
+        int lateRetries) {
+      this(
+          latency,
+          linkFaults,
+          nemeses,
+          nemesisIntervalSeconds,
+          nemesisDelaySeconds,
+          nemesisEndSeconds,
+          maxDown,
+          durability,
+          timing,
+          neverKilled,
+          lateRetries,
+          OptionalInt.empty());
+    }
 
     /** Creates faults that may crash any node, without late retries. */
     public Adversity(

@@ -1,6 +1,7 @@
 package glomers.bench.recording;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import glomers.bench.node.DataRace;
 import glomers.bench.node.Invariants;
 import glomers.bench.node.LogLine;
 import glomers.bench.node.LogRecorder;
@@ -17,15 +18,21 @@ import java.util.Optional;
  * @param count how many lines were written, including those that were not kept
  * @param conflicts the invariant reports among them that contradict each other
  * @param exceptions empty if none was logged, or if an earlier release stored the run
+ * @param races the data races that a race detector reported among them
  */
 public record NodeLogs(
     List<LogLine> lines,
     long count,
     List<Invariants.Conflict> conflicts,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataRace> races) {
+
+  public NodeLogs {
+    races = races == null ? List.of() : races;
+  }
 
   public NodeLogs(List<LogLine> lines, long count) {
-    this(lines, count, List.of(), Optional.empty());
+    this(lines, count, List.of(), Optional.empty(), List.of());
   }
 
   public static final NodeLogs NONE = new NodeLogs(List.of(), 0);
@@ -45,6 +52,7 @@ public record NodeLogs(
         outputs.stream()
             .flatMap(output -> output.loggedExceptions().stream())
             .sorted(Comparator.comparingLong(LoggedExceptions::firstNanos))
-            .reduce(LoggedExceptions::followedBy));
+            .reduce(LoggedExceptions::followedBy),
+        DataRace.distinct(outputs.stream().flatMap(output -> output.races().stream()).toList()));
   }
 }

@@ -154,7 +154,7 @@ public record RunRecord(
         exceptions,
         busyPart,
         otherPlan,
-        new NodeLogs(otherLines, logs.count(), logs.conflicts(), logs.exceptions()),
+        new NodeLogs(otherLines, logs.count(), logs.conflicts(), logs.exceptions(), logs.races()),
         violations,
         blockedThreads,
         unresolved,

@@ -69,6 +69,7 @@ final class Cluster {
       output.share(invariants);
       outputs.add(output);
       ServerNode node = factory.create(output, run.chance, run.decisions);
+      run.options.adversity().clockTickNanos().ifPresent(node::setWallTickNanos);
       node.observeSyncs(() -> run.syncBegins(name));
       nodes.put(name, node);
       incarnationsByNode.put(name, 0);

@@ -15,6 +15,8 @@ import java.util.OptionalLong;
 /** The verdict of a {@link Runner}'s runs, and the runs that explain it. */
 public final class Result {
 
+  private static final int MAX_QUICKLY_REPLAYED_MESSAGES = 5_000;
+
   private final Tally tally;
   private final List<RunAttempt> repeatedAttempts;
   private final List<Failure> failures;
@@ -96,7 +98,7 @@ public final class Result {
      * repeated already or is costly.
      */
     public Optional<SeedRun> run() {
-      explained = explained.or(() -> finished.run().map(this::explain));
+      explained = explained.or(() -> finished.run().map(this::explain).map(this::locate));
       return explained;
     }
 
@@ -117,6 +119,16 @@ public final class Result {
 
     private OptionalInt shrinkSeconds() {
       return policy.shrinkSeconds().apply(trial().test().program().clock());
+    }
+
+    /** Adds the source lines, unless that is slow and the shrunk run will have them. */
+    private SeedRun locate(SeedRun run) {
+      RunRecord record = run.record();
+      boolean willShrink = shrinkSeconds().isPresent() && record.haveClientsBegun();
+      return !record.isRepeatable()
+              || willShrink && record.messages().size() > MAX_QUICKLY_REPLAYED_MESSAGES
+          ? run
+          : run.withOrigins(trial().test());
     }
 
     private SeedRun explain(SeedRun run) {

@@ -11,6 +11,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
@@ -65,7 +66,15 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
 
   /** Runs a test once, and keeps its messages and its plan, which reports and the shrinker need. */
   public static SeedRun recorded(SeedTest test) {
-    return check(test.record(RunObserver.NONE, new MessageJournal()), _ -> {});
+    return check(
+        OriginReplay.addOrigins(test.record(RunObserver.NONE, new MessageJournal()), test),
+        _ -> {});
+  }
+
+  /** Returns this failed run of a test, explained anew with the origins that a replay records. */
+  public SeedRun withOrigins(SeedTest test) {
+    RunRecord located = OriginReplay.addOrigins(record, test);
+    return located == record ? this : check(located, _ -> {});
   }
 
   /**

@@ -30,6 +30,7 @@ import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.network.Traffic;
+import glomers.bench.node.DataRace;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -96,6 +97,7 @@ public final class RunChecker {
     Predicate<Operation> isMaelstroms = this::isMaelstroms;
     results.put("net", networkMetrics((int) history.stream().filter(isMaelstroms).count()));
     reportProtocolErrors();
+    reportDataRaces();
     check("performance", new PerformanceChecker());
     if (run.network().all().sendCount() == 0) {
       check("content", new ContentChecker()); // an imported history may have nothing to check
@@ -333,6 +335,18 @@ public final class RunChecker {
 
   private void diagnostic(Diagnostic.Kind kind, String sentence) {
     diagnostics.add(new Diagnostic(kind, sentence));
+  }
+
+  private void reportDataRaces() {
+    List<DataRace> races = run.logs().races();
+    if (!races.isEmpty()) {
+      String others = races.size() == 1 ? "" : " (and " + (races.size() - 1) + " more)";
+      // A race of the setup has its own type, so that it cannot stand for the races of other runs.
+      diagnostics.add(
+          Diagnostic.warning(
+              races.getFirst().isWithSetup() ? "setup-race" : DataRace.WARNING,
+              "a node's log reports a data race between " + races.getFirst().describe() + others));
+    }
   }
 
   /** Adds remarks on protocol errors that fail a run on Maelstrom but not on this bench. */

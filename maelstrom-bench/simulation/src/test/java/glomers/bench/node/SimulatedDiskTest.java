@@ -117,9 +117,9 @@ final class SimulatedDiskTest {
       byte[] json = message.set("body", reply).toString().getBytes(StandardCharsets.UTF_8);
       if (flaw == Flaw.ANSWERS_BEFORE_THE_SYNC
           || flaw == Flaw.DOES_NOT_SYNC_SNAPSHOTS && isSnapshot) {
-        world.output().send(packet.dest(), packet.src(), json);
+        world.output().send(packet.dest(), packet.src(), json, Origin.UNKNOWN);
       } else {
-        world.send(packet.dest(), packet.src(), json);
+        world.send(packet.dest(), packet.src(), json, Origin.UNKNOWN);
       }
     }
 

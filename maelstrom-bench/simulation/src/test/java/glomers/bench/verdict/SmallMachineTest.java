@@ -10,6 +10,7 @@ import glomers.bench.network.Traffic;
 import glomers.bench.node.LogLine;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.NodeLogs;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,8 @@ final class SmallMachineTest {
             NodeLogs.NONE,
             List.of(),
             Map.of(),
-            Optional.empty());
+            Optional.empty(),
+            Origins.NONE);
     return SmallMachine.diagnostic(nodes, run).map(Diagnostic::sentence);
   }
 
@@ -110,7 +112,8 @@ final class SmallMachineTest {
         new NodeLogs(log, log.size()),
         List.of(),
         Map.of(),
-        Optional.empty());
+        Optional.empty(),
+        Origins.NONE);
   }
 
   private static Optional<String> diagnosticOfTimedOutSetup(List<LogLine> log) {

@@ -136,6 +136,11 @@ final class ChallengeRun implements Runner.Listener {
     }
   }
 
+  /** Returns the test of the last run, whose program has the runtime that the check ended with. */
+  SeedTest lastTest() {
+    return last.trial().test();
+  }
+
   boolean isSimulated() {
     return last.trial().test().isSimulated();
   }

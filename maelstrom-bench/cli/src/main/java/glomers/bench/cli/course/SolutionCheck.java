@@ -26,6 +26,7 @@ import glomers.bench.node.LogLine;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
+import glomers.bench.options.TestOptions;
 import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.MissingModule;
@@ -134,11 +135,26 @@ final class SolutionCheck {
     if (result.validity() != Validity.VALID) {
       return result.validity().exitStatus();
     }
+    checkRaces(challenge, solution, run, true);
     if (command.deep) {
       return search(challenge, solution);
     }
     terminal.println("  next          " + nextSteps(challenge, run.isSimulated()));
     return Validity.VALID.exitStatus();
+  }
+
+  /** Follows a pass, so that the detector's slow first build never delays a verdict. */
+  private void checkRaces(
+      Challenge challenge, Solution solution, ChallengeRun run, boolean quotesSource) {
+    if (run.isSimulated() && !command.noQuick) {
+      SeedTest last = run.lastTest();
+      TestOptions options =
+          TestFlags.resolve(challenge.raceRun(solution.given), true)
+              .withSeed(last.options().seed());
+      RaceCheck.perform(
+              new SeedTest(options, last.program(), last.arguments()), terminal, quotesSource)
+          .forEach(terminal::println);
+    }
   }
 
   private void explain(
@@ -331,6 +347,9 @@ final class SolutionCheck {
       terminal.println(
           "  stricter      " + stricter.outcome().reason().lines().findFirst().orElse(""));
       verdict += run.isOverLimit() ? "" : ", but not by our rules";
+    }
+    if (result.validity() == Validity.VALID) {
+      checkRaces(challenge, solution, run, false);
     }
     Limits limits = result.failures().isEmpty() ? challenge.limits() : Limits.NONE;
     return new SuiteTable.Row(
