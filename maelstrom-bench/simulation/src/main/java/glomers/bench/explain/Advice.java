@@ -157,7 +157,7 @@ public record Advice(String sentence, Section section) {
               Section.LOGS);
       case LOOP ->
           advice(
-              "A chain of messages ends only if some node does not react to a message, for example to one that it has seen before.",
+              "A loop never ends if nodes forward what they have already seen, or reply to replies.",
               Section.FLOODING);
       case REPETITION ->
           advice(
@@ -231,7 +231,7 @@ public record Advice(String sentence, Section section) {
               ? advice(
                   "A poll must stop at an offset that is assigned but not yet stored.",
                   Section.LOGS)
-              : !hasWrongOffset(anomaly)
+              : !hasWrongOffset(anomaly) && !skipsOwnSend(anomaly)
                   ? Optional.empty()
                   : advice(
                       "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
@@ -275,6 +275,24 @@ public record Advice(String sentence, Section section) {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether a poll began after the requested offset, at which the same node had
+   * acknowledged a send.
+   */
+  private static boolean skipsOwnSend(Anomaly anomaly) {
+    return shown(anomaly, "send")
+        .anyMatch(send -> {
+          String key = JsonSummary.bare(send.input().path("key"));
+          long offset = send.output().path("offset").asLong(0);
+          return shown(anomaly, "poll")
+              .filter(poll ->
+                  poll.node().equals(send.node())
+                      && poll.input().path("offsets").path(key).asLong(-1) == offset)
+              .anyMatch(poll ->
+                  poll.output().path("msgs").path(key).path(0).path(0).asLong(offset) > offset);
+        });
   }
 
   private static Stream<Operation> shown(Anomaly anomaly, String function) {

@@ -6,7 +6,7 @@ const { promiseHooks } = require('v8');
 const { ownCalls } = require('./stacks');
 
 /** @typedef {import('./stacks').Call} Call */
-/** @typedef {{ task: number, calls: Call[], awaited: Promise<unknown> | undefined }} Continuation */
+/** @typedef {{ task: number, calls: Call[], awaited: Promise<unknown> }} Continuation */
 
 // The bench starts each line of input with the message's ID.
 const MESSAGE = /^\s*\{"id":(\d+),.*"dest"/;
@@ -19,6 +19,8 @@ exports.Recorder = class {
   #outer = [];
   /** @type {WeakMap<object, number>} a copy of the task that scheduled a callback or settled a promise */
   #senders = new WeakMap();
+  /** @type {WeakMap<object, number>} a copy of the task that created a promise, which its callback continues */
+  #creators = new WeakMap();
   /** @type {Map<Promise<unknown>, Continuation>} the continuations that have not run yet */
   #waiting = new Map();
   #send;
@@ -88,9 +90,9 @@ exports.Recorder = class {
   #observePromises() {
     promiseHooks.createHook({
       init: (promise, parent) => {
-        if (!parent) return;
-        const awaited = this.#senders.has(parent) ? undefined : parent;
-        this.#waiting.set(promise, { task: this.#copy(this.#current), calls: awaited ? ownCalls() : [], awaited });
+        const task = this.#copy(this.#current);
+        this.#creators.set(promise, task);
+        if (parent && !this.#senders.has(parent)) this.#waiting.set(promise, { task, calls: ownCalls(), awaited: parent });
       },
       settled: (promise) => {
         this.#waiting.delete(promise);
@@ -99,9 +101,8 @@ exports.Recorder = class {
       before: (promise) => {
         const continuation = this.#waiting.get(promise);
         this.#waiting.delete(promise);
-        // Without a continuation, the promise is adopting another promise, with which it was resolved.
-        this.#enter(continuation?.task ?? this.#senders.get(promise) ?? ++this.#taskCount);
-        const waker = continuation?.awaited && this.#senders.get(continuation.awaited);
+        this.#enter(this.#creators.get(promise) ?? ++this.#taskCount);
+        const waker = continuation && this.#senders.get(continuation.awaited);
         if (waker) this.#report('wake', this.#current, waker);
       },
       after: () => this.#leave(),

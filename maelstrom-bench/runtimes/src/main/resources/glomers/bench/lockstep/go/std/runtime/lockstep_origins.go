@@ -51,7 +51,12 @@ func lockstepRecordReady(goroutine *g) {
 // lockstepRecordDequeue reports a receive from a channel's buffer, whose sender is not known. An
 // empty element, such as a semaphore's, carries no work.
 func lockstepRecordDequeue(channel *hchan) {
-	if channel.elemsize > 0 {
+	if !lockstepRecordsOrigins {
+		return
+	}
+	if toRType(channel.elemtype).string() == "time.Time" {
+		lockstepRecord("timer") // it has fired before the goroutine began to wait
+	} else if channel.elemsize > 0 {
 		lockstepRecord("reset")
 	}
 }
