@@ -16,7 +16,11 @@ concurrency:
 
 jobs:
   examples:
-    name: Go in lockstep, Rust as processes
+    name: Go ${{ matrix.go }} in lockstep, Rust as processes
+    strategy:
+      fail-fast: false
+      matrix:
+        go: [1.22.12, 1.26.3] # the oldest and the newest release that GoOverlay supports
     runs-on: macos-15
     timeout-minutes: 30
     steps:
@@ -29,10 +33,16 @@ jobs:
           java-version: 25
           cache: maven
       - name: Install Go
-        run: brew install go@1.26 && echo "$(brew --prefix go@1.26)/bin" >> "$GITHUB_PATH"
+        env:
+          RELEASE: go${{ matrix.go }}
+        run: |
+          brew install go
+          cp -R "$(GOTOOLCHAIN=$RELEASE go env GOROOT)" "$RUNNER_TEMP/go"
+          chmod -R u+w "$RUNNER_TEMP/go"
+          echo "$RUNNER_TEMP/go/bin" >> "$GITHUB_PATH"
       - run: make build
       - run: .ci/without-tracing
       - name: Run the tests of Go in lockstep
         run: >-
           mvn --batch-mode --no-transfer-progress test --projects maelstrom-bench/cli --also-make
-          -Dtest=GoLockstepTest,GoOverlayTest,GoCommandsTest -Dsurefire.failIfNoSpecifiedTests=false
+          -Dtest=GoLockstepTest,GoOverlayTest,GoCommandsTest,GoRacesTest,OriginsTest -Dsurefire.failIfNoSpecifiedTests=false

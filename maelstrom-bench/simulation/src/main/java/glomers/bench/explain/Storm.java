@@ -73,13 +73,13 @@ final class Storm {
    * Finds a long chain of messages, each of which its sender sent on receiving the previous one.
    */
   private static Optional<Explanation> loop(RecordedRun run) {
-    // Without recorded triggers, only a chain of replies to replies can be followed.
+    // The samples of all messages may all be dead ends, or follow the last recorded origin.
     List<Message> triggers =
         run.serverMessages()
             .filter(not(Message::isReply))
             .flatMap(one -> run.handlers().trigger(one).stream())
             .toList();
-    return loop(triggers, run).or(() -> loop(run.serverMessages().toList(), run));
+    return loop(run.serverMessages().toList(), run).or(() -> loop(triggers, run));
   }
 
   private static Optional<Explanation> loop(List<Message> messages, RecordedRun run) {

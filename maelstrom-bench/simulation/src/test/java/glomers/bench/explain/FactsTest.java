@@ -115,11 +115,13 @@ final class FactsTest {
   }
 
   @Test
-  void the_trace_of_an_unanswered_request_shows_the_rpc_that_followed_it() {
+  void the_trace_of_an_unanswered_request_shows_the_rpc_of_its_handler_only_if_that_was_recorded() {
     scenes.unanswered(1, 0, "n0", "add", "1").amongOthers();
     sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
     sent(2, "n0", "n1", "{'type':'tell','delta':1,'msg_id':1}");
-    assertThat(scenes.report()).contains("0.002 s n0 → n1 tell 1 no reply");
+    assertThat(scenes.report()).doesNotContain("tell 1 no reply");
+    assertThat(scenes.after(0, 12).report())
+        .contains("0.002 s n0 → n1 tell 1 no reply [node.py:12]");
   }
 
   @Test
@@ -184,11 +186,62 @@ final class FactsTest {
   void a_storm_shows_the_loop_in_which_a_body_circulates() {
     for (int hop = 0; hop < 120; hop++) {
       sent(hop, "n" + hop % 3, "n" + (hop + 1) % 3, "{'type':'gossip','message':7}");
+      scenes.after(hop - 1, 5);
     }
     assertThat(scenes.warnings().getFirst())
         .contains(
             "n0 sent “gossip 7” to n1 at 0 s, which then sent “gossip 7” to n2, which then sent “gossip 7” to n0.",
             "chain of 120 messages");
+  }
+
+  @Test
+  void a_loop_is_not_inferred_from_timing() {
+    for (int hop = 0; hop < 120; hop++) {
+      sent(hop, "n" + hop % 3, "n" + (hop + 1) % 3, "{'type':'gossip','message':7}");
+    }
+    assertThat(scenes.warnings().getFirst())
+        .startsWith("Message storm")
+        .doesNotContain("which then sent", "loop");
+  }
+
+  @Test
+  void a_loop_leaves_out_the_messages_that_trigger_nothing() {
+    for (int hop = 0; hop < 120; hop++) {
+      for (String type : List.of("gossip", "ignored")) {
+        sent(hop, "n" + hop % 2, "n" + (hop + 1) % 2, "{'type':'%s'}".formatted(type));
+        scenes.after(2 * hop - 2, type.length());
+      }
+    }
+    assertThat(scenes.warnings().getFirst())
+        .contains("which then sent “gossip”")
+        .doesNotContain("ignored");
+  }
+
+  @Test
+  void a_success_after_a_refused_cas_is_attributed_to_the_handler_that_sent_that_cas() {
+    scenes.succeeded(1, 0, "n0", "add", "1", "null").succeeded(1, 1, "n0", "add", "2", "null");
+    sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
+    sent(1, "c1", "n0", "{'type':'add','delta':2,'msg_id':1}");
+    for (int client = 0; client < 2; client++) {
+      sent(
+          1,
+          "n0",
+          "seq-kv",
+          "{'type':'cas','key':'sum','from':0,'to':%d,'msg_id':%<d}".formatted(client + 1));
+      scenes.after(client, 20);
+    }
+    sent(2, "seq-kv", "n0", "{'type':'cas_ok','in_reply_to':1}");
+    sent(2, "seq-kv", "n0", "{'type':'error','code':22,'in_reply_to':2}");
+    for (int client = 0; client < 2; client++) {
+      sent(2, "n0", "c" + client, "{'type':'add_ok','in_reply_to':1}");
+      scenes.after(4 + client, 21);
+    }
+    scenes.finalOk(200, 2, "n0", "read", "null", "1");
+
+    assertThat(scenes.report(wrongSum()))
+        .contains(
+            "n0 replied “add_ok” to c1, although the handler's last request",
+            "to=2 → error 22 [node.py:20]");
   }
 
   @Test

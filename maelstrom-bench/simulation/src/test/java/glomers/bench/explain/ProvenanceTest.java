@@ -10,12 +10,15 @@ import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.Scenes;
+import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -93,5 +96,71 @@ final class ProvenanceTest {
 
     assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.INVALID);
     assertThat(shrunkScreen(test)).containsSubsequence("lost-write", "send 1 to key", "phantom");
+  }
+
+  @Test
+  void a_lost_log_entry_shows_the_race_for_its_offset() {
+    Consumer<SmallNode> readsAndWrites =
+        node -> {
+          node.on(
+              "send",
+              send ->
+                  node.ask(
+                      "lin-kv",
+                      next -> {
+                        int offset = next.path("value").asInt(0);
+                        node.ask(
+                            "lin-kv",
+                            _ ->
+                                node.ask(
+                                    "lin-kv",
+                                    _ -> send.reply("offset", offset),
+                                    "write",
+                                    "key",
+                                    "entry" + offset,
+                                    "value",
+                                    send.get("msg")),
+                            "write",
+                            "key",
+                            "next",
+                            "value",
+                            offset + 1);
+                      },
+                      "read",
+                      "key",
+                      "next"));
+          node.on("poll", poll -> poll.reply("msgs", Map.of()));
+          node.on("list_committed_offsets", list -> list.reply("offsets", Map.of()));
+        };
+
+    String screen =
+        shrunkScreen(
+            test(
+                "kafka",
+                2,
+                "--time-limit 1 --rate 200 --latency 10 --key-count 1",
+                readsAndWrites));
+
+    for (String node : List.of("n0", "n1")) {
+      assertThat(screen)
+          .containsPattern(node + " → lin-kv +read next")
+          .containsPattern(node + " → lin-kv +write key=next");
+    }
+  }
+
+  @Test
+  void a_value_that_a_node_had_shows_the_update_after_which_it_was_missing() {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(10, 0, "n0", "broadcast", "1", "null")
+            .sent(5, 6, "n1", "n0", Fate.DELIVERED, "{\"type\":\"gossip\",\"all\":[]}")
+            .sent(20, 21, "n1", "n0", Fate.DELIVERED, "{\"type\":\"gossip\",\"all\":[7]}")
+            .finalOk(5000, 2, "n0", "read", "null", "[7]");
+    Anomaly lost =
+        scenes.anomaly("lost", "1 is lost.", 0, 1).about(Subject.ofValue(Json.number(1)));
+
+    assertThat(scenes.amongOthers().trace(lost).lines())
+        .flatMap(Trace.Line::messages)
+        .containsExactly(1L);
   }
 }

@@ -1,0 +1,84 @@
+package glomers.bench.cli;
+
+import static glomers.bench.program.TestPrograms.lineWith;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.program.TestPrograms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what the plain check finds in a Go program beyond the course's scenario. */
+@Tag("thorough")
+final class GoRacesTest {
+
+  private static final Path NODE = TestPrograms.find("races.go");
+  private static final String CHECK =
+      "2 " + NODE + " --no-store --preempt never --time-limit 1 --rate 20 -- ";
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void requireTools() throws IOException {
+    TestPrograms.assumeLockstepGo();
+    TestPrograms.assumeInstalled("cc");
+  }
+
+  @Test
+  void a_race_is_a_warning_that_quotes_both_lines_before_any_race_of_the_setup()
+      throws IOException {
+    BenchCli bench = BenchCli.run(CHECK + "late-read");
+
+    assertThat(bench.status()).isZero();
+    assertThat(bench.out())
+        .containsSubsequence(
+            "\nVALID",
+            "data race     between a write at %s and a read at %s"
+                .formatted(lineWith("WRITE", NODE), lineWith("READ", NODE)),
+            "counter++ // WRITE",
+            "// READ",
+            "setup race");
+  }
+
+  @Test
+  void a_race_with_init_gets_only_one_line() {
+    assertThat(BenchCli.run(CHECK + "setup").out())
+        .containsOnlyOnce("setup race")
+        .doesNotContain("  data race", "-->");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"files", "interfaces"})
+  void a_correct_node_passes_without_a_word_about_races(String mode) {
+    assertThat(BenchCli.run(CHECK + mode).out())
+        .contains("\nVALID")
+        .doesNotContain("race ", "Cannot simulate");
+  }
+
+  @Test
+  void ids_from_the_clock_collide_as_on_a_mac() {
+    assertThat(BenchCli.run(CHECK + "clock").out())
+        .contains("INVALID", "duplicate-id", "that of macOS every microsecond")
+        .doesNotContain("race detector");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_detector_that_cannot_be_built_costs_one_line() throws Exception {
+    BenchCli bench = BenchCli.inOwnJvm(folder, Map.of("CC", "no-such-compiler"), CHECK + "setup");
+
+    assertThat(bench.status()).isZero();
+    assertThat(bench.out().lines().filter(line -> line.contains("skipped")))
+        .singleElement()
+        .asString()
+        .contains("race detector", "no-such-compiler");
+  }
+}
