@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.cli.options.Programs;
 import glomers.bench.launch.NodeOptions;
+import glomers.bench.lockstep.GoOverlay;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
@@ -118,7 +119,9 @@ final class GoCommandsTest {
     String check = "1 %s --no-store --no-quick --time-limit 1".formatted(EXPERIMENTS);
     assertThat(BenchCli.inOwnJvm(folder, environment, check).out())
         .containsOnlyOnce("Cannot simulate")
-        .contains("and this is " + version + ", so the nodes run as processes", "as processes in");
+        .contains("and this is " + version + ", so the nodes run as processes", "as processes in")
+        .contains(GoOverlay.NEWEST_RELEASE)
+        .doesNotContain("use Linux");
   }
 
   @Test

@@ -46,7 +46,7 @@ final class GoLockstepBuild {
     try {
       this.toolchain = program.toolchain(builder);
     } catch (Guest.Unsupported e) {
-      throw refusal(e.reason());
+      throw Guest.Unsupported.withRemedy(refusal(e.reason()).reason(), e.remedy().orElseThrow());
     }
   }
 

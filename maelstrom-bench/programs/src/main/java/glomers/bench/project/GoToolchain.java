@@ -139,8 +139,9 @@ record GoToolchain(
   }
 
   private Guest.Unsupported refusal(String change) {
-    return new Guest.Unsupported(
-        "that needs Go 1.%d to 1.%d, and this is %s (to fix that, %s)"
-            .formatted(GoOverlay.OLDEST_MINOR, GoOverlay.NEWEST_MINOR, version, change));
+    return Guest.Unsupported.withRemedy(
+        "that needs Go 1.%d to 1.%d, and this is %s"
+            .formatted(GoOverlay.OLDEST_MINOR, GoOverlay.NEWEST_MINOR, version),
+        change);
   }
 }

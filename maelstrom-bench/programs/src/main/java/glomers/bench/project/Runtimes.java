@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -243,10 +244,12 @@ public final class Runtimes implements Policy.Fallback {
       throw refusal;
     }
     if (!Tracing.isAvailable()) {
-      return allowsProcesses() ? processes(reason, howToSimulate()) : webAssembly(refusal, reason);
+      return allowsProcesses()
+          ? processes(reason, remedy(refusal).orElseGet(this::howToSimulate))
+          : webAssembly(refusal, reason);
     }
     if (targets.get(1) == Target.TRACING) {
-      notices.accept(reason + ", so the bench traces the executable.");
+      notices.accept(reason + ", so the bench traces the executable" + ending(refusal));
       skipTo(Target.TRACING);
       return start();
     }
@@ -261,7 +264,7 @@ public final class Runtimes implements Policy.Fallback {
     if (!targets.contains(Target.WEBASSEMBLY)) {
       throw refusal;
     }
-    notices.accept(reason + ", so the bench compiles it to WebAssembly.");
+    notices.accept(reason + ", so the bench compiles it to WebAssembly" + ending(refusal));
     skipTo(Target.WEBASSEMBLY);
     try {
       return start();
@@ -270,6 +273,16 @@ public final class Runtimes implements Policy.Fallback {
           "%s\nNo other simulator accepts the program here. Run it as processes, or %s.",
           e.getMessage(), howToSimulate());
     }
+  }
+
+  private static Optional<String> remedy(RuntimeException refusal) {
+    return refusal instanceof Guest.Unsupported unsupported
+        ? unsupported.remedy().map("to avoid that, "::concat)
+        : Optional.empty();
+  }
+
+  private static String ending(RuntimeException refusal) {
+    return remedy(refusal).map("; "::concat).orElse("") + ".";
   }
 
   private void skipTo(Target target) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.node.LogLine;
+import glomers.bench.node.Origin;
+import glomers.bench.recording.Origins;
 import glomers.bench.serve.StoreServer;
 import glomers.bench.store.FinishedRun;
 import java.io.IOException;
@@ -12,8 +14,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -104,6 +108,32 @@ final class PageInBrowserTest {
     assertThat(paintedPixels(".plot.latency canvas")).isGreaterThan(1_000);
     assertThat(paintedPixels(".plot.rate canvas")).isGreaterThan(1_000);
     assertThat(evaluate("document.querySelectorAll('#messages path').length").asInt()).isPositive();
+  }
+
+  @Test
+  void selecting_a_message_shows_its_code_as_text() throws IOException, InterruptedException {
+    onDesktop();
+    FinishedRun run = Pages.withTextEverywhere(directory, "hello");
+    Origin origin = Origin.UNKNOWN.at(List.of(new Origin.Frame("/src/node.js", 2, "handle")));
+    Origins origins =
+        Origins.quoting(Map.of(0L, origin), Stream.of(), _ -> List.of("before", HOSTILE));
+    open(
+        new FinishedRun(
+            run.folder(),
+            run.results(),
+            run.history(),
+            run.faults(),
+            run.messages(),
+            run.logs(),
+            origins));
+    String text = "document.getElementById('messages').innerText";
+    assertThat(evaluate(text).asString()).doesNotContain("node.js");
+
+    evaluate("[...document.querySelectorAll('#messages summary')].map(one => one.click()).length");
+
+    assertThat(evaluate(text).asString())
+        .contains("Sent at node.js:2", "1 | before", ">    2 | " + HOSTILE);
+    assertThat(browser.complaints()).isEmpty();
   }
 
   @Test

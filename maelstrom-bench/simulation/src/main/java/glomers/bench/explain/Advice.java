@@ -10,6 +10,7 @@ import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +69,8 @@ public record Advice(String sentence, Section section) {
   }
 
   /**
-   * Returns the advice on a node's crash, or else on the first explanation that has some, or else
-   * on the anomaly.
+   * Returns the most specific advice: on a node's crash, on requests that overlapped, on an
+   * explanation, or else on the anomaly.
    */
   static Optional<Advice> of(FailedRun failed, List<Explanation> explanations) {
     RunRecord record = failed.recorded().record();
@@ -79,8 +80,17 @@ public record Advice(String sentence, Section section) {
         .flatMap(Advice::of)
         .or(() -> failed.anomaly().flatMap(one -> ofCoarseClock(one, record)))
         .or(() ->
+            failed
+                .anomaly()
+                .filter(Advice::skipsPendingSend)
+                .flatMap(_ ->
+                    advice(
+                        "A poll must stop at an offset that is assigned but not yet stored.",
+                        Section.LOGS)))
+        .or(() ->
             explanations.stream()
                 .filter(Advice::isShown)
+                .sorted(Comparator.comparing(one -> one.topic() == Topic.DELAY))
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
         .or(() ->
@@ -200,7 +210,7 @@ public record Advice(String sentence, Section section) {
               Section.LIN_KV);
       case DELAY ->
           advice(
-              "A message may arrive after a timeout, and after messages that were sent later.",
+              "Any message may be delayed, and the nodes keep running in the meantime.",
               Section.ERRORS);
       case OVERWRITE ->
           isCounter || workload == WorkloadKind.KAFKA
@@ -227,15 +237,11 @@ public record Advice(String sentence, Section section) {
       case G_COUNTER, PN_COUNTER ->
           advice("Every node must count every addition exactly once.", Section.SLOTS);
       case KAFKA ->
-          skipsPendingSend(anomaly)
-              ? advice(
-                  "A poll must stop at an offset that is assigned but not yet stored.",
-                  Section.LOGS)
-              : !hasWrongOffset(anomaly) && !skipsOwnSend(anomaly)
-                  ? Optional.empty()
-                  : advice(
-                      "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
-                      Section.LOGS);
+          !hasWrongOffset(anomaly) && !skipsOwnSend(anomaly)
+              ? Optional.empty()
+              : advice(
+                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
+                  Section.LOGS);
       case TXN_RW_REGISTER, TXN_LIST_APPEND ->
           anomaly.type().equals("divergence")
               ? advice(

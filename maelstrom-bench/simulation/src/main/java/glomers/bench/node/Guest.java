@@ -110,6 +110,7 @@ public interface Guest {
     private static final long serialVersionUID = 1L;
 
     private final String reason;
+    private String remedy = "";
 
     public Unsupported(String explanation) {
       super(explanation);
@@ -125,6 +126,22 @@ public interface Guest {
     public Unsupported(String reason, String advice) {
       super(reason + ". " + advice);
       this.reason = reason;
+    }
+
+    /**
+     * Creates a refusal that the user can remove.
+     *
+     * @param remedy an imperative clause, such as "install Go"
+     */
+    public static Unsupported withRemedy(String reason, String remedy) {
+      var refusal = new Unsupported(reason, "To simulate it, " + remedy + ".");
+      refusal.remedy = remedy;
+      return refusal;
+    }
+
+    /** Returns the change after which the same runtime accepts the program, if one is known. */
+    public Optional<String> remedy() {
+      return remedy.isEmpty() ? Optional.empty() : Optional.of(remedy);
     }
 
     /** Returns why the program cannot be simulated, without advice. */
