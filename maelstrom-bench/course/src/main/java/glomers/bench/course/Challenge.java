@@ -260,7 +260,10 @@ public record Challenge(
 
   /** Returns the run for a race detector. */
   public Settings raceRun(Settings given) {
-    return shortened(given, OVERLAP);
+    // Maelstrom's generator would hardly ever commit or list offsets in so short a run.
+    boolean isLog = WorkloadKind.named(workload()) == WorkloadKind.KAFKA;
+    return shortened(
+        given, isLog ? OVERLAP.with(GENERATOR, TestOptions.Generator.STRICT) : OVERLAP);
   }
 
   /** Returns the options that restrict a search to the challenge's requirements. */

@@ -175,8 +175,10 @@ final class Facts {
     // is lost next.
     boolean isEntryLost = replacement.filter(one -> one.topic() == Topic.OVERWRITE).isPresent();
     return run.kvAccesses().stream()
-        .filter(one -> one.isOverwrite() && provenance.dependsOn(one.request()))
-        .filter(one -> isEntryLost || !one.repeatsCreation())
+        .filter(one -> one.isOverwrite() && (isEntryLost || !one.repeatsCreation()))
+        .filter(one ->
+            provenance.dependsOn(one.request())
+                || isEntryLost && provenance.dependsOn(one.lastWrite().orElseThrow()))
         .filter(one -> isWhileClientWaits(one.request(), run.operations()))
         .findFirst()
         .map(one ->

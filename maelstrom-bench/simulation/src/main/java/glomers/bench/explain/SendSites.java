@@ -33,6 +33,11 @@ public final class SendSites {
   private final Map<Frame, Set<String>> typesByFrame = new HashMap<>();
   private final Map<Frame, Set<Frame>> callersByFrame = new HashMap<>();
 
+  /**
+   * The lines that have run for a known input or timer, which those of a shared writer never do.
+   */
+  private final Set<Frame> inHandlers = new HashSet<>();
+
   /** The types of the clients' requests. The handler of {@code send} may have a helper's name. */
   private final Set<String> requestTypes = new HashSet<>();
 
@@ -43,7 +48,11 @@ public final class SendSites {
       if (Packet.isClient(message.src())) {
         requestTypes.add(type);
       }
-      List<Frame> stack = origins.of(message.id()).stack();
+      Origin origin = origins.of(message.id());
+      List<Frame> stack = origin.stack();
+      if (origin.input().isPresent() || origin.isAfterTimer()) {
+        inHandlers.addAll(stack);
+      }
       for (int depth = 0; depth < stack.size(); depth++) {
         typesByFrame.computeIfAbsent(stack.get(depth), _ -> new HashSet<>()).add(type);
         callersByFrame
@@ -59,12 +68,12 @@ public final class SendSites {
    */
   public Optional<Frame> of(Origin origin) {
     List<Frame> callers = origin.stack().stream().filter(not(this::isSurelyHelper)).toList();
-    boolean isInHandler = origin.input().isPresent() || origin.isAfterTimer();
+
     return Stream.of(
             callers.stream().filter(this::sendsOneType),
             origin.stack().stream().filter(this::sendsOneType),
             callers.stream()
-                .filter(frame -> isInHandler && !hasHelperName(frame))
+                .filter(frame -> inHandlers.contains(frame) && !hasHelperName(frame))
                 .sorted(byNumberOf(typesByFrame).thenComparing(byNumberOf(callersByFrame))))
         .flatMap(some -> some)
         .findFirst();

@@ -20,7 +20,7 @@ import java.util.SortedMap;
  */
 public record Snippet(String place, int line, String label, SortedMap<Integer, String> text) {
 
-  /** The heading and the line itself. */
+  /** The heading and the line itself. With less room, the line replaces the label. */
   public static final int MIN_LINES = 2;
 
   static final int MAX_LINES = 5;
@@ -36,6 +36,11 @@ public record Snippet(String place, int line, String label, SortedMap<Integer, S
    * is followed instead.
    */
   public List<String> lines(int maxLines) {
+    if (maxLines < MIN_LINES && text.containsKey(line)) {
+      return List.of(
+          PlainText.line(
+              format("  --> %s | %s", place, JsonSummary.cut(text.get(line).strip(), MAX_CHARS))));
+    }
     boolean continues = text.getOrDefault(line, "").matches(".*[({\\[,]");
     List<Integer> numbers =
         text.keySet().stream()

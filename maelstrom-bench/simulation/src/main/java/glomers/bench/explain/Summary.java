@@ -89,14 +89,12 @@ public final class Summary {
             .map(models -> "  model         " + models.describe())
             .stream()
             .toList();
+    int traceLines =
+        trace.snippets().isEmpty()
+            ? trace.minLength()
+            : trace.length(Trace.Relevance.RELATED) + Snippet.MIN_LINES * trace.snippets().size();
     unlistedAnomalies(verdict)
-        .filter(_ ->
-            lines.size()
-                    + model.size()
-                    + trace.minLength()
-                    + advice.size()
-                    + Snippet.MIN_LINES * trace.snippets().size()
-                < maxLines)
+        .filter(_ -> lines.size() + model.size() + traceLines + advice.size() < maxLines)
         .ifPresent(lines::add);
     lines.addAll(model);
     int maxReasonLines = Math.max(maxLines - advice.size() - trace.minLength(), MIN_REASON_LINES);
@@ -137,13 +135,12 @@ public final class Summary {
    */
   private static List<String> source(Trace trace, int room) {
     boolean isLongAnyway = trace.minLength() > room;
-    int wanted =
-        isLongAnyway || room - trace.length(Trace.Relevance.RELATED) >= 2 * Snippet.MIN_LINES
-            ? 2
-            : room - trace.minLength() >= Snippet.MIN_LINES ? 1 : 0;
+    int spare = isLongAnyway ? 2 * Snippet.MIN_LINES : room - trace.length(Trace.Relevance.RELATED);
+    int wanted = spare >= 2 * Snippet.MIN_LINES ? 2 : room > trace.minLength() ? 1 : 0;
     List<Snippet> shown = trace.snippets().stream().limit(wanted).toList();
     int share = Math.min(room - trace.preferredLength(), 2 * room / 3) / Math.max(1, shown.size());
-    int length = Math.clamp(share, Snippet.MIN_LINES, Snippet.MAX_LINES);
+    int length =
+        spare < Snippet.MIN_LINES ? 1 : Math.clamp(share, Snippet.MIN_LINES, Snippet.MAX_LINES);
     return shown.stream().flatMap(one -> one.lines(length).stream()).toList();
   }
 
