@@ -197,7 +197,7 @@ final class Facts {
       return Optional.empty();
     }
     Subjects subjects = Subjects.of(failed.anomaly().get());
-    boolean isSum = WorkloadKind.of(run.record().options()).isCounter();
+    boolean isSum = subjects.items().isEmpty();
     Stream<Operation> writes =
         run.operations()
             .filter(one -> one.invokedNanos() <= failed.endNanos())

@@ -271,12 +271,17 @@ public final class Tracer {
     replies.stream().limit(1).forEach(decisive::add);
     sources.keySet().stream()
         .sorted(
-            Comparator.comparing((Message one) -> sources.get(one))
+            Comparator.comparing((Message one) -> !isUpdate(one.request().orElse(one)))
+                .thenComparing(sources::get)
                 .thenComparing(Message::isFromClient))
         .map(one -> one.isFromClient() ? one.reply().orElse(one) : one.request().orElse(one))
         .forEach(decisive::add);
     decisive.addAll(replies);
     return List.copyOf(sources.keySet());
+  }
+
+  private static boolean isUpdate(Message request) {
+    return request.isToService() && !request.type().equals("read");
   }
 
   /** Adds every message between servers, and the clients' retries, which are not operations. */

@@ -24,11 +24,6 @@ public record BlockedThread(
   private static final int MAX_REASONS = 3;
   private static final int MAX_LOCATIONS = 3;
 
-  /** Accepts the records of earlier releases, which have no origin. */
-  public BlockedThread {
-    origin = origin == null ? Origin.UNKNOWN : origin;
-  }
-
   /** Creates a thread that waits at the top of its origin's stack. */
   public static BlockedThread at(Origin origin, Reason reason, boolean isGoroutine) {
     List<String> location =

@@ -15,6 +15,7 @@ public final class StoredOptions {
     if (options.path("adversity") instanceof ObjectNode adversity) {
       adversity.putIfAbsent("neverKilled", adversity.arrayNode());
       adversity.putIfAbsent("lateRetries", Json.number(0));
+      adversity.putIfAbsent("clockTickNanos", adversity.nullNode());
     }
     addDefault(options.path("data"), "generator", TestOptions.Generator.MAELSTROM);
     addDefault(options.path("demands"), "exceptions", TestOptions.Severity.FAIL);

@@ -25,11 +25,7 @@ public record NodeLogs(
     long count,
     List<Invariants.Conflict> conflicts,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataRace> races) {
-
-  public NodeLogs {
-    races = races == null ? List.of() : races;
-  }
+    List<DataRace> races) {
 
   public NodeLogs(List<LogLine> lines, long count) {
     this(lines, count, List.of(), Optional.empty(), List.of());

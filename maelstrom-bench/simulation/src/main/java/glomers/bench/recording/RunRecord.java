@@ -77,13 +77,7 @@ public record RunRecord(
     List<Violation> violations,
     Map<String, List<BlockedThread>> blockedThreads,
     Optional<Unresolved> unresolved,
-    @JsonIgnore Origins origins) {
-
-  /** Accepts the records of earlier releases, which have no blocked threads and no origins. */
-  public RunRecord {
-    blockedThreads = blockedThreads == null ? Map.of() : blockedThreads;
-    origins = origins == null ? Origins.NONE : origins;
-  }
+    Origins origins) {
 
   /**
    * Creates the record of a run of which only the events are known, such as an imported history.

@@ -16,6 +16,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -129,7 +130,11 @@ final class ProvenanceTest {
                       "read",
                       "key",
                       "next"));
-          node.on("poll", poll -> poll.reply("msgs", Map.of()));
+          node.on(
+              "poll",
+              poll ->
+                  readEntries(
+                      node, poll, poll.get("offsets").path("0").asInt(-1), new ArrayList<>()));
           node.on("list_committed_offsets", list -> list.reply("offsets", Map.of()));
         };
 
@@ -162,5 +167,22 @@ final class ProvenanceTest {
     assertThat(scenes.amongOthers().trace(lost).lines())
         .flatMap(Trace.Line::messages)
         .containsExactly(1L);
+  }
+
+  private static void readEntries(
+      SmallNode node, SmallNode.Incoming poll, int offset, List<Object> entries) {
+    node.ask(
+        "lin-kv",
+        entry -> {
+          if (entry.has("value")) {
+            entries.add(List.of(offset, entry.get("value")));
+            readEntries(node, poll, offset + 1, entries);
+          } else {
+            poll.reply("msgs", entries.isEmpty() ? Map.of() : Map.of("0", entries));
+          }
+        },
+        "read",
+        "key",
+        "entry" + offset);
   }
 }

@@ -5,9 +5,11 @@ import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.network.Traffic;
+import glomers.bench.node.Origin;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.NodeLogs;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.recording.RunRecord.Violation;
 import java.util.ArrayList;
@@ -47,7 +49,9 @@ final class StoredRecords {
 
   static JsonNode toJson(RunRecord record) {
     return Json.tree(
-        record.withEvents(List.of(), List.of(), List.of(), List.of(), Optional.empty()));
+        record
+            .withOrigins(Origins.NONE, record.blockedThreads())
+            .withEvents(List.of(), List.of(), List.of(), List.of(), Optional.empty()));
   }
 
   static Optional<TestOptions> options(ObjectNode results) {
@@ -75,10 +79,21 @@ final class StoredRecords {
     ObjectNode json =
         isComplete(run.results()) ? stored.deepCopy() : reconstruct(run, options).setAll(stored);
     json.set("options", Json.tree(options));
+    upgrade(json);
     RunRecord record = Json.convert(json, RunRecord.class);
     return record
         .withOrigins(run.origins(), record.blockedThreads())
         .withEvents(run.history(), run.faults(), run.messages(), run.logs(), Optional.empty());
+  }
+
+  /** Adds the components that earlier releases did not record. */
+  private static void upgrade(ObjectNode record) {
+    record.putIfAbsent("origins", Json.tree(Origins.NONE));
+    record.withObjectProperty("logs").putIfAbsent("races", record.arrayNode());
+    for (JsonNode threads : record.withObjectProperty("blockedThreads")) {
+      threads.forEach(
+          thread -> ((ObjectNode) thread).putIfAbsent("origin", Json.tree(Origin.UNKNOWN)));
+    }
   }
 
   private static ObjectNode reconstruct(FinishedRun run, TestOptions options) {
