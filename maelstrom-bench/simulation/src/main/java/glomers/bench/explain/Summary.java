@@ -89,11 +89,8 @@ public final class Summary {
             .map(models -> "  model         " + models.describe())
             .stream()
             .toList();
-    int traceLines =
-        trace.snippets().isEmpty()
-            ? trace.minLength()
-            : trace.length(Trace.Relevance.RELATED) + Snippet.MIN_LINES * trace.snippets().size();
-    unlistedAnomalies(verdict)
+    int traceLines = trace.minLength() + (trace.snippets().isEmpty() ? 0 : Snippet.MIN_LINES);
+unlistedAnomalies(verdict)
         .filter(_ -> lines.size() + model.size() + traceLines + advice.size() < maxLines)
         .ifPresent(lines::add);
     lines.addAll(model);
