@@ -60,7 +60,7 @@ final class GoRacesTest {
   void a_correct_node_passes_without_a_word_about_races(String mode) {
     assertThat(BenchCli.run(CHECK + mode).out())
         .contains("\nVALID")
-        .doesNotContain("data race", "setup race", "skipped",  "Cannot simulate");
+        .doesNotContain("data race", "setup race", "skipped", "Cannot simulate");
   }
 
   @Test

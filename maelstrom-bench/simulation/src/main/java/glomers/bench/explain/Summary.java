@@ -90,7 +90,7 @@ public final class Summary {
             .stream()
             .toList();
     int traceLines = trace.minLength() + (trace.snippets().isEmpty() ? 0 : Snippet.MIN_LINES);
-unlistedAnomalies(verdict)
+    unlistedAnomalies(verdict)
         .filter(_ -> lines.size() + model.size() + traceLines + advice.size() < maxLines)
         .ifPresent(lines::add);
     lines.addAll(model);

@@ -43,13 +43,15 @@ public class JavaGuest implements Guest, Platform {
 
   @Override
   public void receive(Packet packet) {
-deliver(packet);
-host.runTimers();
+    deliver(packet);
+    host.runTimers();
   }
 
   void deliver(Packet packet) {
-    if (origins != null) { origins.receives(packet, host.node().isPresent()); }
-LineDecoder.decode(codec, packet.json()).forEach(host::receive);
+    if (origins != null) {
+      origins.receives(packet, host.node().isPresent());
+    }
+    LineDecoder.decode(codec, packet.json()).forEach(host::receive);
   }
 
   @Override
