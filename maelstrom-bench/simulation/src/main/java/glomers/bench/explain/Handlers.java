@@ -7,9 +7,11 @@ import glomers.bench.node.Origin;
 import glomers.bench.recording.Origins;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Links each message to what its sender was handling. Every link is either recorded in an {@link
@@ -26,11 +28,18 @@ final class Handlers {
 
   private final Origins origins;
   private final Map<Long, Message> delivered = new HashMap<>();
+
+  /** The IDs of the messages that arrived twice. Their two handlers cannot be told apart. */
+  private final Set<Long> duplicated = new HashSet<>();
+
   private final Map<Message, Start> starts = new HashMap<>();
   private final Map<Message, List<Message>> sentByStart = new HashMap<>();
 
   Handlers(RecordedRun run) {
     origins = run.record().origins();
+    run.messages()
+        .filter(one -> one.traced().isCopy() && one.hasArrived())
+        .forEach(one -> duplicated.add(one.traced().id()));
     for (Message message : run.messages().toList()) {
       start(originOf(message)).ifPresent(start -> starts.put(message, start));
       handled(message)
@@ -71,6 +80,7 @@ final class Handlers {
             input.request().isPresent()
                 ? starts.get(input.request().get())
                 : new Start(input, false))
+        .filter(start -> !duplicated.contains(start.message.traced().id()))
         .map(start -> new Start(start.message, start.hasSlept || origin.isAfterTimer()));
   }
 

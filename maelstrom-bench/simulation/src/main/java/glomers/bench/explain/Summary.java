@@ -127,12 +127,17 @@ public final class Summary {
   }
 
   /**
-   * Quotes the source of a trace's decisive events. The first line takes precedence over optional
-   * events, a second line over indirect sources, and their context only over the background.
+   * Quotes the source of a trace's decisive events. One line of source takes precedence over
+   * optional events. Anything more yields to the path of the anomaly's data, unless that path is
+   * longer than a screen.
    */
   private static List<String> source(Trace trace, int room) {
     boolean isLongAnyway = trace.minLength() > room;
-    int spare = isLongAnyway ? 2 * Snippet.MIN_LINES : room - trace.length(Trace.Relevance.RELATED);
+    int events =
+        trace.preferredLength() <= MAX_FINDING_LINES
+            ? trace.preferredLength()
+            : trace.length(Trace.Relevance.RELATED);
+    int spare = isLongAnyway ? 2 * Snippet.MIN_LINES : room - events;
     int wanted = spare >= 2 * Snippet.MIN_LINES ? 2 : room > trace.minLength() ? 1 : 0;
     List<Snippet> shown = trace.snippets().stream().limit(wanted).toList();
     int share = Math.min(room - trace.preferredLength(), 2 * room / 3) / Math.max(1, shown.size());

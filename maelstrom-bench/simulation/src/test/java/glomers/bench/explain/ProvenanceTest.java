@@ -169,6 +169,22 @@ final class ProvenanceTest {
         .containsExactly(1L);
   }
 
+  @Test
+  void the_handlers_of_a_request_and_of_its_duplicate_are_not_confused() {
+    SeedTest test =
+        test(
+            "g-counter",
+            1,
+            "--time-limit 1 --retry 1",
+            node -> node.on("add", add -> node.ask("seq-kv", _ -> add.reply(), "read", "key", 0)));
+    RecordedRun run = new RecordedRun(SeedRun.recorded(test).record());
+
+    assertThat(run.messages().filter(Message::isToService))
+        .isNotEmpty()
+        .allMatch(one ->
+            run.handlers().trigger(one).isPresent() && run.handlers().handled(one).isEmpty());
+  }
+
   private static void readEntries(
       SmallNode node, SmallNode.Incoming poll, int offset, List<Object> entries) {
     node.ask(
