@@ -44,7 +44,7 @@ function ownCall(site) {
   if (!isOwn(call.file)) return [];
   const map = findSourceMap(script);
   // Only Node.js's own removal of types keeps the lines of TypeScript.
-  if (!map) return TYPESCRIPT.test(call.file) && !process.features.typescript ? [] : [call];
+  if (!map) return TYPESCRIPT.test(call.file) && !Reflect.get(process.features, 'typescript') ? [] : [call];
   const entry = map.findEntry(call.line - 1, (site.getColumnNumber() ?? 1) - 1);
   if (!('originalLine' in entry) || !entry.originalSource) return [];
   const file = TYPESCRIPT.test(call.file) ? call.file : toPath(entry.originalSource);

@@ -9,7 +9,7 @@ from __future__ import annotations
 import itertools
 import re
 import sys
-from _thread import get_ident  # the real function, because this module is imported before lockstep.threads
+from _thread import get_ident  # the real one, not yet replaced
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from types import FrameType
@@ -104,13 +104,13 @@ def _schedule(frame: FrameType) -> None:
 
 
 def _run_job(frame: FrameType) -> Any:
-    return _run_as(_senders.pop(id(frame.f_locals["self"]), None) or Task(), frame)
+    return _run_as(_senders.pop(id(frame.f_locals["self"]), Task()), frame)
 
 
 def _run_callback(frame: FrameType) -> Any:
     """Runs a callback of the event loop, which may be the next step of an asyncio task."""
     handle = frame.f_locals["self"]
-    task = sender = _senders.pop(id(handle), None) or Task()
+    task = sender = _senders.pop(id(handle), Task())
     owner: Any = getattr(handle._callback, "__self__", None)
     if hasattr(type(owner), "get_coro") and hasattr(coroutine := owner.get_coro(), "cr_frame"):
         task = coroutines.setdefault(coroutine, sender)
