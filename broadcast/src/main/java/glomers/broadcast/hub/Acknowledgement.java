@@ -5,7 +5,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which values a peer has, according to its latest message.
+ * Which values a peer has, according to its latest message. Before any has arrived, a leaf uses an
+ * estimate.
  *
  * @param known the peer's version vector. Each message replaces it instead of being merged into it,
  *     because a restarted peer has fewer values than before
@@ -14,11 +15,6 @@ import java.util.TreeSet;
  *     message from or to a crashed incarnation, which proves nothing about the successor
  */
 record Acknowledgement(VersionVector known, Set<String> incarnations, boolean isCurrent) {
-
-  /** Returns a guess about a peer that has sent no message yet. */
-  static Acknowledgement assumed(VersionVector known, String ownIncarnation) {
-    return new Acknowledgement(known, Set.of(ownIncarnation), false);
-  }
 
   Acknowledgement after(Gossip gossip) {
     Set<String> seen = new TreeSet<>(incarnations);
