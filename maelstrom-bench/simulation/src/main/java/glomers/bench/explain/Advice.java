@@ -1,21 +1,28 @@
 package glomers.bench.explain;
 
-import static java.util.function.Predicate.not;
+import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
+import glomers.bench.json.JsonSummary;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A general remark on a kind of failure, which makes no claim about the program under test.
+ * A general remark on a kind of failure, which makes no claim about the program under test. A
+ * remark speaks only of events that the trace must show: those of an explanation, or the operations
+ * of the anomaly.
  *
  * @param section the section of a lesson that treats this kind of failure
  */
@@ -62,8 +69,8 @@ public record Advice(String sentence, Section section) {
   }
 
   /**
-   * Returns the advice on a node's crash, or else on the first explanation that has some, or else
-   * on the anomaly.
+   * Returns the most specific advice: on a node's crash, on requests that overlapped, on an
+   * explanation, or else on the anomaly.
    */
   static Optional<Advice> of(FailedRun failed, List<Explanation> explanations) {
     RunRecord record = failed.recorded().record();
@@ -71,12 +78,57 @@ public record Advice(String sentence, Section section) {
     return record
         .failure()
         .flatMap(Advice::of)
+        .or(() -> failed.anomaly().flatMap(one -> ofCoarseClock(one, record)))
+        .or(() ->
+            failed
+                .anomaly()
+                .filter(Advice::skipsPendingSend)
+                .flatMap(_ ->
+                    advice(
+                        "A poll must stop at an offset that is assigned but not yet stored.",
+                        Section.LOGS)))
         .or(() ->
             explanations.stream()
-                .filter(one -> one.topic() != Topic.RACE || mayHaveLostUpdate(failed))
+                .filter(Advice::isShown)
+                .sorted(Comparator.comparing(one -> one.topic() == Topic.DELAY))
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
-        .or(() -> failed.anomaly().flatMap(one -> of(one, workload)));
+        .or(() ->
+            failed
+                .anomaly()
+                .filter(_ -> explanations.stream().allMatch(one -> one.blocked().isEmpty()))
+                .flatMap(one -> of(one, workload)));
+  }
+
+  /**
+   * Returns whether the trace shows what an explanation is about. An absence of messages has no
+   * event to show.
+   */
+  private static boolean isShown(Explanation explanation) {
+    return !explanation.events().isEmpty()
+        || explanation.topic() == Topic.NO_REPLICATION
+        || explanation.topic() == Topic.PROTOCOL;
+  }
+
+  /** Points out the clock's resolution if two requests that overlapped got the same ID. */
+  private static Optional<Advice> ofCoarseClock(Anomaly anomaly, RunRecord record) {
+    OptionalInt tickNanos = record.options().adversity().clockTickNanos();
+    List<Operation> requests = shown(anomaly, "generate").toList();
+    if (tickNanos.isEmpty()
+        || requests.size() < 2
+        || !overlap(requests.getFirst(), requests.getLast())) {
+      return Optional.empty();
+    }
+    return advice(
+        format(
+            "Concurrent requests can read the same time. The wall clock of this run ticks every %,d ns, and that of macOS every microsecond.",
+            tickNanos.getAsInt()),
+        Section.IDS);
+  }
+
+  private static boolean overlap(Operation one, Operation other) {
+    return one.invokedNanos() < other.completedNanos()
+        && other.invokedNanos() < one.completedNanos();
   }
 
   /** Recognizes two common crashes of Go nodes by the STDERR that the failure quotes. */
@@ -113,10 +165,18 @@ public record Advice(String sentence, Section section) {
           advice(
               "A client commits after each poll, and discards the messages if that commit fails.",
               Section.LOGS);
-      case STORM ->
+      case LOOP ->
           advice(
-              "Messages multiply if nodes forward what they have already seen, reply to replies, or retry without a pause.",
+              "A loop never ends if nodes forward what they have already seen, or reply to replies.",
               Section.FLOODING);
+      case REPETITION ->
+          advice(
+              "A node should stop sending a message once its receiver has the content.",
+              Section.FLOODING);
+      case FAILED_REQUEST ->
+          advice(
+              "A request that was refused has had no effect, and one without a reply may or may not take effect.",
+              Section.ERRORS);
       case GROWTH ->
           advice(
               "Messages grow if nodes keep duplicates, or resend everything that they have ever sent.",
@@ -150,15 +210,15 @@ public record Advice(String sentence, Section section) {
               Section.LIN_KV);
       case DELAY ->
           advice(
-              "A message may arrive after a timeout, and after messages that were sent later.",
+              "Any message may be delayed, and the nodes keep running in the meantime.",
               Section.ERRORS);
-      case RACE ->
+      case OVERWRITE ->
           isCounter || workload == WorkloadKind.KAFKA
               ? advice(
                   "Concurrent updates that start from the same state can overwrite each other.",
                   isCounter ? Section.SEQ_KV : Section.LIN_KV)
               : Optional.empty();
-      case OTHER -> Optional.empty();
+      case RACE, OTHER -> Optional.empty();
     };
   }
 
@@ -177,13 +237,10 @@ public record Advice(String sentence, Section section) {
       case G_COUNTER, PN_COUNTER ->
           advice("Every node must count every addition exactly once.", Section.SLOTS);
       case KAFKA ->
-          anomaly.type().equals("lost-commit")
+          !hasWrongOffset(anomaly) && !skipsOwnSend(anomaly)
               ? Optional.empty()
               : advice(
-                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned."
-                      + (isSkip(anomaly)
-                          ? " It must stop at an offset that is assigned but not yet stored."
-                          : ""),
+                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
                   Section.LOGS);
       case TXN_RW_REGISTER, TXN_LIST_APPEND ->
           anomaly.type().equals("divergence")
@@ -195,13 +252,58 @@ public record Advice(String sentence, Section section) {
     };
   }
 
-  /** A race that crashes a node, or makes a poll skip an offset, need not overwrite anything. */
-  private static boolean mayHaveLostUpdate(FailedRun failed) {
-    return failed.anomaly().filter(not(Advice::isSkip)).isPresent();
+  /** Returns whether a poll skipped the offset of a send that was still in progress. */
+  private static boolean skipsPendingSend(Anomaly anomaly) {
+    return anomaly.type().endsWith("poll-skip")
+        && shown(anomaly, "poll")
+            .anyMatch(poll -> shown(anomaly, "send").anyMatch(send -> overlap(send, poll)));
   }
 
-  private static boolean isSkip(Anomaly anomaly) {
-    return anomaly.type().endsWith("poll-skip");
+  /**
+   * Returns whether a poll returned an offset below the requested one, or a message at another
+   * offset than its send did.
+   */
+  private static boolean hasWrongOffset(Anomaly anomaly) {
+    for (Operation poll : shown(anomaly, "poll").toList()) {
+      for (Map.Entry<String, JsonNode> log : poll.output().path("msgs").properties()) {
+        for (JsonNode entry : log.getValue()) {
+          long offset = entry.path(0).asLong(0);
+          boolean isMoved =
+              shown(anomaly, "send")
+                  .filter(send -> JsonSummary.bare(send.input().path("key")).equals(log.getKey()))
+                  .anyMatch(send ->
+                      send.input().path("msg").equals(entry.path(1))
+                          && send.output().path("offset").asLong(0) != offset);
+          if (isMoved || offset < poll.input().path("offsets").path(log.getKey()).asLong(0)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether a poll began after the requested offset, at which the same node had
+   * acknowledged a send.
+   */
+  private static boolean skipsOwnSend(Anomaly anomaly) {
+    return shown(anomaly, "send")
+        .anyMatch(send -> {
+          String key = JsonSummary.bare(send.input().path("key"));
+          long offset = send.output().path("offset").asLong(0);
+          return shown(anomaly, "poll")
+              .filter(poll ->
+                  poll.node().equals(send.node())
+                      && poll.input().path("offsets").path(key).asLong(-1) == offset)
+              .anyMatch(poll ->
+                  poll.output().path("msgs").path(key).path(0).path(0).asLong(offset) > offset);
+        });
+  }
+
+  private static Stream<Operation> shown(Anomaly anomaly, String function) {
+    return Tracer.required(anomaly).stream()
+        .filter(one -> one.isOk() && one.function().equals(function));
   }
 
   /** Returns whether an ID is a large number that survives a conversion to a 64-bit float. */

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.txn.TxnTable;
 import glomers.bench.history.Operation;
+import glomers.bench.node.DataRace;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
@@ -63,8 +64,11 @@ public final class Summary {
         verdict.sentences(Diagnostic.Kind.ADVICE).stream().map("  hint          "::concat).toList();
 
     // For a failed run, omit warnings and undecided checks, because they do not explain the
-    // failure.
-    List<String> warnings = isFailure ? verdict.sentences(Diagnostic.Kind.WARNING) : List.of();
+    // failure. A data race may explain it.
+    List<String> warnings =
+        isFailure
+            ? verdict.withoutWarning(DataRace.WARNING).sentences(Diagnostic.Kind.WARNING)
+            : List.of();
     List<String> undecided = isFailure ? verdict.sentences(Diagnostic.Kind.UNDECIDED) : List.of();
     List<String> traced =
         Stream.concat(
@@ -85,8 +89,9 @@ public final class Summary {
             .map(models -> "  model         " + models.describe())
             .stream()
             .toList();
+    int traceLines = trace.minLength() + (trace.snippets().isEmpty() ? 0 : Snippet.MIN_LINES);
     unlistedAnomalies(verdict)
-        .filter(_ -> lines.size() + model.size() + trace.minLength() + advice.size() < maxLines)
+        .filter(_ -> lines.size() + model.size() + traceLines + advice.size() < maxLines)
         .ifPresent(lines::add);
     lines.addAll(model);
     int maxReasonLines = Math.max(maxLines - advice.size() - trace.minLength(), MIN_REASON_LINES);
@@ -96,15 +101,18 @@ public final class Summary {
       lines.add(format("  … and %,d more lines", omitted));
     }
 
-    int room = maxLines - advice.size() - lines.size();
+    List<String> source = source(trace, maxLines - advice.size() - lines.size());
+    int room = maxLines - advice.size() - lines.size() - source.size();
     // If the required events alone fill the screen, the reader also needs the messages between
     // them.
     int length =
         Tracer.isOutlined(record) || trace.minLength() >= MAX_FINDING_LINES
             ? MAX_LONG_TRACE_LINES
             : traceLength(trace, verdict, room);
+    traceIndex = Math.min(traceIndex, lines.size());
+    lines.addAll(traceIndex, source);
     lines.addAll(
-        Math.min(traceIndex, lines.size()),
+        traceIndex,
         table(verdict).filter(table -> table.size() <= room).orElse(trace.text(length)).stream()
             .map("    "::concat)
             .toList());
@@ -116,6 +124,26 @@ public final class Summary {
         .forEach(warning -> lines.add("  - " + warning));
     lines.addAll(advice);
     return lines;
+  }
+
+  /**
+   * Quotes the source of a trace's decisive events. One line of source takes precedence over
+   * optional events. Anything more yields to the path of the anomaly's data, unless that path is
+   * longer than a screen.
+   */
+  private static List<String> source(Trace trace, int room) {
+    boolean isLongAnyway = trace.minLength() > room;
+    int events =
+        trace.preferredLength() <= MAX_FINDING_LINES
+            ? trace.preferredLength()
+            : trace.length(Trace.Relevance.RELATED);
+    int spare = isLongAnyway ? 2 * Snippet.MIN_LINES : room - events;
+    int wanted = spare >= 2 * Snippet.MIN_LINES ? 2 : room > trace.minLength() ? 1 : 0;
+    List<Snippet> shown = trace.snippets().stream().limit(wanted).toList();
+    int share = Math.min(room - trace.preferredLength(), 2 * room / 3) / Math.max(1, shown.size());
+    int length =
+        spare < Snippet.MIN_LINES ? 1 : Math.clamp(share, Snippet.MIN_LINES, Snippet.MAX_LINES);
+    return shown.stream().flatMap(one -> one.lines(length).stream()).toList();
   }
 
   /**

@@ -8,7 +8,9 @@ import glomers.bench.network.Network;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.text.Seconds;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -25,10 +27,12 @@ public final class NodeOutput {
   private final Network network;
   private final LogSink log;
   private final ExceptionFinder exceptions = new ExceptionFinder();
+  private final RaceFinder races = new RaceFinder();
   private final LogRecorder logRecorder;
   private final FailureListener listener;
   private Invariants invariants = new Invariants();
   private long originNanos;
+  private Optional<OriginLog> origins = Optional.empty();
   private volatile long firstExceptionNanos = Long.MAX_VALUE;
 
   /** Receives a node's fatal failure. */
@@ -75,8 +79,23 @@ public final class NodeOutput {
     invariants = ofCluster;
   }
 
+  /** Makes the node record the origins of its messages. Call it before the node starts. */
+  public void recordOrigins(OriginLog ofCluster) {
+    origins = Optional.of(ofCluster);
+  }
+
+  /** Returns the log of origins; empty unless this run records them. */
+  public Optional<OriginLog> origins() {
+    return origins;
+  }
+
   public LogRecorder logRecorder() {
     return logRecorder;
+  }
+
+  /** Returns the data races that the node's STDERR reports. */
+  public List<DataRace> races() {
+    return races.races();
   }
 
   public String name() {
@@ -95,6 +114,7 @@ public final class NodeOutput {
     if (firstExceptionNanos == Long.MAX_VALUE && exceptions.count() > 0) {
       firstExceptionNanos = loop.nowNanos();
     }
+    races.look(line);
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);
     log.line(logged);
@@ -130,8 +150,9 @@ public final class NodeOutput {
   }
 
   /** Sends a message that has already been validated. */
-  void send(String src, String dest, byte[] json) {
+  void send(String src, String dest, byte[] json, Origin origin) {
     if (!network.knows(dest)) {
+      recordOrigin(OriginLog.REJECTED_LINE, () -> origin);
       misbehaved("sent a message to '" + dest + "', but there is no such node", json, () -> "");
     } else if (json.length > MAX_LINE_BYTES) {
       String what =
@@ -140,6 +161,7 @@ public final class NodeOutput {
               dest, json.length, MAX_LINE_BYTES);
       misbehaved(what, json, () -> "");
     } else {
+      recordOrigin(network.nextMessageId(), () -> origin);
       network.send(src, dest, json);
     }
   }
@@ -151,6 +173,11 @@ public final class NodeOutput {
    * @param lastOutput supplies the node's recent output for an error message
    */
   public void take(byte[] line, Supplier<String> lastOutput) {
+    take(line, _ -> Origin.UNKNOWN, lastOutput);
+  }
+
+  /** Handles a line of STDOUT, given a function from the message's receiver to its origin. */
+  public void take(byte[] line, Function<String, Origin> origin, Supplier<String> lastOutput) {
     Envelope envelope;
     try {
       envelope = Envelope.read(line);
@@ -158,12 +185,14 @@ public final class NodeOutput {
       listener.failed(false, quote(e.getMessage(), line) + lastOutput.get());
       return;
     } catch (IllegalArgumentException e) {
+      recordOrigin(OriginLog.REJECTED_LINE, () -> origin.apply(""));
       misbehaved(e.getMessage(), line, lastOutput);
       return;
     }
     // As in Maelstrom, a node may forward a request under the client's name.
     boolean isSenderKnown = network.knows(envelope.src());
     if (!isSenderKnown || !network.knows(envelope.dest())) {
+      recordOrigin(OriginLog.REJECTED_LINE, () -> origin.apply(""));
       String stranger = isSenderKnown ? "to '" + envelope.dest() : "as '" + envelope.src();
       misbehaved("sent a message " + stranger + "', but there is no such node", line, lastOutput);
       return;
@@ -172,8 +201,15 @@ public final class NodeOutput {
       String rest = OutputLines.shown(envelope.rest(), MAX_SHOWN_CHARS);
       network.statistics().countError(ProtocolError.Kind.UNREAD, name, rest);
     }
+    recordOrigin(network.nextMessageId(), () -> origin.apply(envelope.dest()));
     network.sendFromProgram(
         envelope.src(), envelope.dest(), envelope.isPlain() ? line : Envelope.plain(line));
+  }
+
+  private void recordOrigin(long messageId, Supplier<Origin> origin) {
+    if (origins.isPresent()) {
+      origins.get().add(messageId, origin.get());
+    }
   }
 
   /** Handles an unterminated line of STDOUT whose newline will never come. */

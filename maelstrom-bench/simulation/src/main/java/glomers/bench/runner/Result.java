@@ -15,6 +15,8 @@ import java.util.OptionalLong;
 /** The verdict of a {@link Runner}'s runs, and the runs that explain it. */
 public final class Result {
 
+  private static final int MAX_QUICKLY_REPLAYED_MESSAGES = 5_000;
+
   private final Tally tally;
   private final List<RunAttempt> repeatedAttempts;
   private final List<Failure> failures;
@@ -95,7 +97,7 @@ public final class Result {
      * finish the run. If a replay differs, the original run is returned.
      */
     public Optional<SeedRun> run() {
-      explained = explained.or(() -> finished.run().map(this::explain));
+      explained = explained.or(() -> finished.run().map(this::explain).map(this::locate));
       return explained;
     }
 
@@ -116,6 +118,16 @@ public final class Result {
 
     private OptionalInt shrinkSeconds() {
       return policy.shrinkSeconds().apply(trial().test().program().clock());
+    }
+
+    /** Adds the source lines, unless that is slow and the shrunk run will have them. */
+    private SeedRun locate(SeedRun run) {
+      RunRecord record = run.record();
+      boolean willShrink = shrinkSeconds().isPresent() && record.haveClientsBegun();
+      return !record.isRepeatable()
+              || willShrink && record.messages().size() > MAX_QUICKLY_REPLAYED_MESSAGES
+          ? run
+          : run.withOrigins(trial().test());
     }
 
     /**
