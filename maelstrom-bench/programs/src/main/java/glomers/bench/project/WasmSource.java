@@ -73,8 +73,8 @@ public enum WasmSource {
     } catch (ProjectException e) {
       requireToolchain(source, builder);
       throw new ProjectException(
-          "%s does not compile. %s%s",
-          source, e.getMessage(), Files.isDirectory(source) ? NATIVE_ADVICE : "");
+          "%s does not compile to WebAssembly. %s%s",
+          source, e.getMessage(), this == RUST && Files.isDirectory(source) ? NATIVE_ADVICE : "");
     }
     require(
         !modules.isEmpty(),

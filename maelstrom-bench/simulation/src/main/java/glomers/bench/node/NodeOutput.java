@@ -29,6 +29,7 @@ public final class NodeOutput {
   private final FailureListener listener;
   private Invariants invariants = new Invariants();
   private long originNanos;
+  private volatile long firstExceptionNanos = Long.MAX_VALUE;
 
   /** Receives a node's fatal failure. */
   @FunctionalInterface
@@ -91,6 +92,9 @@ public final class NodeOutput {
     for (String part : line.split("\n")) { // a Java node logs a whole stack trace at once
       exceptions.look(part);
     }
+    if (firstExceptionNanos == Long.MAX_VALUE && exceptions.count() > 0) {
+      firstExceptionNanos = loop.nowNanos();
+    }
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);
     log.line(logged);
@@ -99,6 +103,11 @@ public final class NodeOutput {
   /** Returns the first exception in the node's STDERR, with its location. */
   Optional<String> exception() {
     return exceptions.first();
+  }
+
+  public Optional<LoggedExceptions> loggedExceptions() {
+    return exception()
+        .map(first -> new LoggedExceptions(exceptions.count(), name, first, firstExceptionNanos));
   }
 
   void close() {
