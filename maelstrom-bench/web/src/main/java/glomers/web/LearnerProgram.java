@@ -1,5 +1,7 @@
 package glomers.web;
 
+import glomers.bench.node.WorkLimit;
+import glomers.bench.runner.SimulationBudget;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.explain.Summary;
 import glomers.bench.json.Json;
@@ -37,7 +39,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class LearnerProgram {
 
-  private static final ProgramSource PROGRAM = new ScriptGuest.Program(ScriptGuest.Tap.NONE);
+  /**
+   * The program of the live cluster and of the screens' scripts. Each move simulates their run
+   * again, and that run has only a few operations, so its limit is far below that of a check.
+   */
+  private static final ProgramSource PLAYED =
+      new ScriptGuest.Program(ScriptGuest.Tap.NONE, new WorkLimit(60_000, 400));
 
   private final TestOptions options;
   private final Limits limits;
@@ -48,6 +55,9 @@ final class LearnerProgram {
   private SeedRun transcribed;
 
   private Map<String, String> transcript = Map.of();
+
+  /** The result of the latest check, by its seed, so that shrinking need not repeat the run. */
+  private Map<Long, Result> lastResult = Map.of();
 
   /**
    * Selects a test.
@@ -67,7 +77,7 @@ final class LearnerProgram {
         TestOptions.defaults(workload, 1)
             .withNodes(nodes.subList(0, Math.min(nodes.size(), PlayApp.MAX_NODES)))
             .withSeed(1);
-    Playable program = new Playable(workload, played, List.of(), _ -> PROGRAM, this::transcript);
+    Playable program = new Playable(workload, played, List.of(), _ -> PLAYED, this::transcript);
     this.app = new PlayApp(List.of(program), "", Optional.empty());
   }
 
@@ -79,7 +89,7 @@ final class LearnerProgram {
   /** Returns a run's {@link Transcript}. All steps of a replay have the same run, and share one. */
   private Map<String, String> transcript(Plan plan, SeedRun run) {
     if (run != transcribed) {
-      transcript = Transcript.of(plan, run.record());
+      transcript = Transcript.of(plan, run);
       transcribed = run;
     }
     return transcript;
@@ -91,7 +101,9 @@ final class LearnerProgram {
   }
 
   private Result run(long seed, Runner.Listener listener) {
-    var test = new SeedTest(options.withSeed(seed), PROGRAM, List.of());
+    var played = new SeedTest(options.withSeed(seed), PLAYED, List.of());
+    var limit = new WorkLimit(SimulationBudget.defaultWork(played), Long.MAX_VALUE);
+    SeedTest test = played.withProgram(new ScriptGuest.Program(ScriptGuest.Tap.NONE, limit));
     return Runner.run(
         List.of(new Series("", 1, _ -> test, limits, isExploratory)), Policy.BRIEF_CHECK, listener);
   }
@@ -99,7 +111,7 @@ final class LearnerProgram {
   /** Simulates a seed, and returns its verdict, its message count and the reason for a failure. */
   String check(long seed) {
     List<Finished> runs = new ArrayList<>();
-    run(seed, runs::add);
+    lastResult = Map.of(seed, run(seed, runs::add));
     SeedOutcome outcome = runs.getFirst().outcome();
 
     List<Metric.Row> exceeded =
@@ -148,11 +160,15 @@ final class LearnerProgram {
   /**
    * Shrinks a seed's failing run, and returns its cause, its report, and the request that opens it
    * in the live cluster. A run that cannot be shrunk is explained as it is, and has no {@code
-   * size}.
+   * size}. Neither has a runaway, because each attempt would use up the budget of work; {@code loop}
+   * is the call stack that keeps sending.
    */
   String shrink(long seed) {
-    Result.Failure failure = run(seed, Runner.Listener.NONE).failures().getFirst();
-    Optional<Shrunk> shrunk = failure.shrink(Shrinker.Progress.NONE);
+    Result result =
+        lastResult.containsKey(seed) ? lastResult.get(seed) : run(seed, Runner.Listener.NONE);
+    Result.Failure failure = result.failures().getFirst();
+    boolean isRunaway = failure.run().orElseThrow().record().isRunaway();
+    Optional<Shrunk> shrunk = isRunaway ? Optional.empty() : failure.shrink(Shrinker.Progress.NONE);
     SeedRun run = shrunk.map(Shrunk::run).or(failure::run).orElseThrow();
     String report =
         String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
@@ -161,7 +177,9 @@ final class LearnerProgram {
     FailureKinds.of(run.verdict()).forEach(json.putArray("kinds")::add);
     shrunk.ifPresent(small -> json.put("size", small.headline()));
     Plan plan = run.record().plan().orElseThrow();
-    if (plan.options().nodes().size() <= PlayApp.MAX_NODES && !run.record().isRunaway()) {
+    if (isRunaway) {
+      json.put("loop", Transcript.of(plan, run).get("loop"));
+    } else if (plan.options().nodes().size() <= PlayApp.MAX_NODES) {
       json.putObject("replay")
           .put("nodeCount", plan.options().nodes().size())
           .put(

@@ -1,5 +1,6 @@
 package glomers.web;
 
+import glomers.bench.node.WorkLimit;
 import glomers.bench.json.Json;
 import glomers.bench.node.Guest;
 import glomers.bench.node.OutputLines;
@@ -48,10 +49,17 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
     private static final int FIRST_PID = 100;
 
     private final Tap tap;
+    private final WorkLimit workLimit;
     private int nextPid = FIRST_PID;
 
-    Program(Tap tap) {
+    Program(Tap tap, WorkLimit workLimit) {
       this.tap = tap;
+      this.workLimit = workLimit;
+    }
+
+    @Override
+    public WorkLimit workLimit() {
+      return workLimit;
     }
 
     @Override
@@ -62,7 +70,7 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
     /** Restarts the PIDs for each run. */
     @Override
     public ServerNode.Factory nodes(int count, List<String> arguments) {
-      ProgramSource run = new Program(tap)::starter;
+      ProgramSource run = new Program(tap, workLimit)::starter;
       return run.nodes(count, arguments);
     }
   }

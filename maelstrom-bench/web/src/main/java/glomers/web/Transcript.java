@@ -1,5 +1,11 @@
 package glomers.web;
 
+import glomers.bench.node.WorkLimit;
+import glomers.bench.play.Cutoff;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation.Topic;
+import java.util.Optional;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
@@ -42,19 +48,43 @@ final class Transcript implements ScriptGuest.Tap {
   /**
    * Returns the {@code transcript} up to the last move or up to a failure, and the {@code senders}:
    * JSON with the call stacks of the {@code messages} by ID, and of the replies to the {@code
-   * operations} by index.
+   * operations} by index. If the nodes ran away, {@code loop} is the call stack of a message that
+   * they kept sending.
    */
-  static Map<String, String> of(Plan plan, RunRecord record) {
+  static Map<String, String> of(Plan plan, SeedRun run) {
+    RunRecord record = run.record();
+    Optional<TracedMessage> repeated = repeatedMessage(run);
+    // Of a runaway, only the first lap is worth the cost of its call stacks.
+    long lastNanos = repeated.map(TracedMessage::sentNanos).orElse(0L) + record.beganNanos();
+    RunObserver cutoff = record.isRunaway() ? Cutoff.after(lastNanos) : RunObserver.NONE;
     var transcript =
         new Transcript(
             record.failure().isPresent() ? Long.MAX_VALUE : record.beganNanos() + plan.endNanos());
-    SeedTest.of(plan, new ScriptGuest.Program(transcript)).run(RunObserver.NONE);
+    SeedTest.of(plan, new ScriptGuest.Program(transcript, WorkLimit.NONE)).run(cutoff);
+
     List<String> all = transcript.lines;
+    ObjectNode senders = transcript.senders(record);
     return Map.of(
         "transcript",
         String.join("\n", all.subList(Math.max(0, all.size() - MAX_LINES), all.size())),
         "senders",
-        Json.line(transcript.senders(record)));
+        Json.line(senders),
+        "loop",
+        repeated
+            .map(message -> senders.path("messages").path(Long.toString(message.id())).asString(""))
+            .orElse(""));
+  }
+
+  /** Returns the last message from a node that the explanation of a runaway refers to. */
+  private static Optional<TracedMessage> repeatedMessage(SeedRun run) {
+    return run.verdict().evidence().explanations().stream()
+        .filter(one -> one.topic() == Topic.STORM || one.topic() == Topic.GROWTH)
+        .flatMap(explanation -> explanation.events().stream())
+        .filter(Event.Sent.class::isInstance)
+        .map(event -> ((Event.Sent) event).message())
+        .filter(message -> run.record().options().nodes().contains(message.src()))
+        .reduce((_, later) -> later)
+        .filter(_ -> run.record().isRunaway());
   }
 
   @Override

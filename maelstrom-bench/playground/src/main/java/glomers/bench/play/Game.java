@@ -164,6 +164,9 @@ final class Game {
 
   /** Explains a run, and tests the cause of a failure by experiment. */
   SeedRun explained(SeedRun run, boolean isMinimal) {
+    if (run.record().isRunaway()) { // each experiment would use up the budget of work again
+      return new SeedRun(run.record(), Explainer.explained(run.verdict(), run.record()));
+    }
     Function<Plan, Validity> experiment =
         plan -> RunChecker.check(run(plan, program), true, _ -> {}).validity();
     return run.verdict().validity().isFailure()
@@ -174,7 +177,11 @@ final class Game {
 
   /** Runs a plan and records its messages. */
   static RunRecord run(Plan plan, ProgramSource program) {
-    return SeedTest.of(plan, program).run(RunObserver.NONE, new MessageJournal());
+    return run(plan, program, RunObserver.NONE);
+  }
+
+  static RunRecord run(Plan plan, ProgramSource program, RunObserver observer) {
+    return SeedTest.of(plan, program).run(observer, new MessageJournal());
   }
 
   /** Returns the messages that are sent when a plan runs. */

@@ -10,7 +10,6 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.SeedRun;
-import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,8 +93,7 @@ record GameState(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List
   }
 
   boolean isBroken() {
-    Validity validity = run.verdict().validity();
-    return validity == Validity.INVALID || validity == Validity.CRASHED;
+    return run.verdict().validity().isFailure() || run.record().isRunaway();
   }
 
   /** Returns the messages in flight. */

@@ -1,5 +1,6 @@
 package glomers.bench.play;
 
+import glomers.bench.node.ProgramSource;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
@@ -85,7 +86,8 @@ record ObservedState(
             logs.put(name, stored(view));
           }
         };
-    RunRecord result = Game.run(probed, Inspector.attach(game.program, List.of(lookNanos), look));
+    ProgramSource inspected = Inspector.attach(game.program, List.of(lookNanos), look);
+    RunRecord result = Game.run(probed, inspected, Cutoff.after(lookNanos + MAX_ANSWER_NANOS));
     Map<String, ObjectNode> reads = new HashMap<>();
     result.history().stream()
         .filter(one -> one.isOk() && one.process() >= FIRST_OBSERVER)
@@ -123,7 +125,10 @@ record ObservedState(
 
   /** Returns when a reachable node next sends a message, or one second from now if none does. */
   static long nextWordNanos(Game game, GameState now) {
-    return words(game.sentIn(still(now)), now).values().stream()
+    List<String> reachable =
+        game.nodes().stream().filter(node -> !now.cut().contains(node)).toList();
+    Cutoff cutoff = Cutoff.atNextMessage(now.run().record().beganNanos() + now.nanos(), reachable);
+    return words(GameState.sent(Game.run(still(now), game.program, cutoff)), now).values().stream()
         .filter(sent -> !now.cut().contains(sent.message().src()))
         .mapToLong(sent -> sent.message().sentNanos())
         .min()

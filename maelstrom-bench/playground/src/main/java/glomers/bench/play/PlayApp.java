@@ -379,7 +379,8 @@ public final class PlayApp {
 
   private static Verdict verdict(String kind, SeedRun run, long nowNanos) {
     RunVerdict verdict = run.verdict();
-    if (!verdict.validity().isFailure() || kind.equals("replaying")) {
+    boolean hasFailed = verdict.validity().isFailure() || run.record().isRunaway();
+    if (!hasFailed || kind.equals("replaying")) {
       return new Verdict(kind, "", "", List.of(), List.of(), true);
     }
     Trace trace = run.trace();

@@ -42,6 +42,11 @@ public interface ProgramSource {
     return run.apply(this);
   }
 
+  /** Returns the limit that applies in addition to the bench's detection of message storms. */
+  default WorkLimit workLimit() {
+    return WorkLimit.NONE;
+  }
+
   /** Creates the event loop for a run. */
   default EventLoop newLoop() {
     return new VirtualEventLoop();

@@ -3,6 +3,7 @@ package glomers.bench.run;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.node.WorkLimit;
 import glomers.bench.engine.Decisions;
 import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
@@ -36,6 +37,8 @@ import java.util.function.ToLongFunction;
  *
  * <p>The free rate of a large cluster is high enough to hide nodes that resend every value forever.
  * Such {@link Resends} are charged to a third account.
+ *
+ * <p>A program may also have a {@link WorkLimit}, which neither time nor operations raise.
  */
 final class WorkBudget implements Network.Observer {
 
@@ -80,6 +83,8 @@ final class WorkBudget implements Network.Observer {
   /** Linear growth doubles a size once in the second half of a period, quadratic growth twice. */
   private static final int MIN_LATE_DOUBLINGS = 3;
 
+  private static final long LIMIT_INTERVAL_NANOS = 100_000_000;
+
   /** A point in a run, by its time and by the number of messages so far. */
   private record Moment(long nanos, long messages) {}
 
@@ -107,6 +112,7 @@ final class WorkBudget implements Network.Observer {
 
   private final TestRun run;
   private final Map<String, ServerNode> nodes;
+  private final WorkLimit limit;
   private final Account all;
   private final Account chained;
   private final Account resent =
@@ -126,6 +132,7 @@ final class WorkBudget implements Network.Observer {
 
   private double requests;
   private long messages;
+  private long chainedSinceReply;
   private long bytes;
   private long requestBytes;
   private int doubledBytes;
@@ -140,11 +147,25 @@ final class WorkBudget implements Network.Observer {
             PER_REQUEST,
             FREE_PER_NODE_SECOND * Math.min(nodes.size(), MAX_NODES_WITH_SHARE));
     this.chained = new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, CHAINED_FREE_PER_SECOND);
+    this.limit = run.test.program().workLimit();
+    if (!limit.equals(WorkLimit.NONE)) {
+      run.loop.after(LIMIT_INTERVAL_NANOS, this::checkTotalWork);
+    }
+  }
+
+  /** Runs periodically, because timers are work even if they send no message. */
+  private void checkTotalWork() {
+    if (run.steps() + bytes / BYTES_PER_MESSAGE > limit.maxWork()) {
+      abortStorm();
+    } else {
+      run.loop.after(LIMIT_INTERVAL_NANOS, this::checkTotalWork);
+    }
   }
 
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
     if (Packet.isClient(packet.dest())) {
+      chainedSinceReply = 0;
       if (fate == Fate.PENDING
           && servedByService.contains(packet.src())
           && chainAt(packet.src()) == LONG_CHAIN) {
@@ -219,7 +240,9 @@ final class WorkBudget implements Network.Observer {
       doubledBytes = size;
       doublings.add(new Moment(nanos, messages));
     }
-    boolean isOverdrawn = all.charge(work(size), nanos, requests);
+    chainedSinceReply += isChained ? 1 : 0;
+    boolean isOverdrawn =
+        all.charge(work(size), nanos, requests) || chainedSinceReply > limit.maxChainedMessages();
     if (!isOverdrawn && !(isChained && chained.charge(work(size), nanos, requests))) {
       return;
     }

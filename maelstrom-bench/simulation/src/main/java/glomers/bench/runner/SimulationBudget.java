@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * same event on every machine. A unit of work is one step of a node, in which the node handles a
  * message or its timers, or a share of the bytes that it sends.
  */
-final class SimulationBudget implements RunObserver {
+public final class SimulationBudget implements RunObserver {
   /**
    * With more work than this in each virtual second, running Go or a traced program is typically
    * faster than simulating it. The steps of the other runtimes cost less.
@@ -67,7 +67,8 @@ final class SimulationBudget implements RunObserver {
             + load.concurrency(); // the final reads
   }
 
-  static long defaultWork(SeedTest test) {
+  /** Returns the units of work that a test may take. */
+  public static long defaultWork(SeedTest test) {
     TestOptions.Load load = test.options().load();
     double seconds = Math.max(MIN_SECONDS, load.timeLimitSeconds() + load.recoverySeconds());
     ProgramSource program = test.program();
