@@ -76,6 +76,9 @@ interface TutorialScreen {
   nodeCount: number;
   test: FullTest;
   check?: (cluster: Scenario) => Promise<void>;
+  /** The source text of the sections Cases and Probes. */
+  cases?: string;
+  probes?: string;
   runs: SeededRun[];
   /** The kinds of failure that reach the goal; empty if the runs must be valid. */
   expects: string[];
@@ -111,6 +114,27 @@ declare function load(name: string): Promise<unknown>;
 /** The path from the page to the site's top folder (worker.js). */
 declare const ROOT: string;
 
+/** One incarnation of a node, inside a worker (life.js). */
+declare class Life {
+  constructor(wallOffsetNanos: string, seed: string, pid: number, isTraced: boolean);
+  output: string;
+  callStacks: string;
+  end: string;
+  due: number;
+  hear(input: string): void;
+  goOn(nanos: number): void;
+  callGlobal(name: string, nanos: number): string;
+}
+
+type MessageBody = Record<string, any>;
+
+interface HarnessMessage {
+  src: string;
+  dest: string;
+  body: MessageBody;
+  callStack?: string;
+}
+
 // compile.js and join.js
 declare function isModule(text: string): boolean;
 declare function workerText(text: string, bench?: string): string;
@@ -129,6 +153,7 @@ declare function wasmBytes(): Uint8Array<ArrayBuffer>;
 // The bundles of src/main/js provide these functions.
 declare const CodeEditor: typeof import("../js/code-editor.mjs").CodeEditor;
 declare const showDiff: typeof import("../js/solution-diff.mjs").showDiff;
+declare const applySolution: typeof import("../js/apply-solution.mjs").applySolution;
 declare const createSearch: typeof import("../js/search.mjs").createSearch;
 declare const mayHaveTypes: typeof import("../js/type-syntax.mjs").mayHaveTypes;
 declare const hasTypeArguments: typeof import("../js/type-syntax.mjs").hasTypeArguments;
@@ -152,6 +177,8 @@ interface Reply {
   size?: string;
   report?: string;
   replay?: { nodeCount: number; recording: string };
+  /** The call stack that keeps sending a message: line numbers, innermost first and separated by commas. */
+  loop?: string;
   line?: number;
   advice?: { text: string; lines: number[]; word?: string; isFatal?: boolean; isMissingHandler?: boolean };
 }

@@ -88,7 +88,33 @@ class RaftDrawing {
     this.box.replaceChildren(
       element("table", {}, element("thead", {}, element("tr", {}, ...headings)), element("tbody", {}, ...rows)),
       length > 0 ? element("p", { class: "quiet" }, legend) : "",
+      ...RaftDrawing.#explainCommitIndexes(view).map((text) => element("p", { class: "quiet commit-note" }, text)),
     );
+  }
+
+  /**
+   * Returns a sentence for each leader whose commit index is lower than that of another node.
+   * @param {View} view
+   */
+  static #explainCommitIndexes(view) {
+    const nodes = view.nodes.flatMap((name) => {
+      const state = RaftDrawing.stateOf(view, name);
+      return state ? { name, ...state } : [];
+    });
+    return nodes.flatMap(({ name, role, term, commitIndex }) => {
+      const ahead = nodes.filter((other) => role === "leader" && other.commitIndex > commitIndex);
+      if (ahead.length === 0) {
+        return [];
+      }
+      const fact = `${listed(ahead.map((other) => other.name))} ${ahead.length > 1 ? "have" : "has"} a higher commit index than the leader ${name}.`;
+      if (ahead.some((other) => other.term > term)) {
+        return `${fact} A later term has begun, and ${name} has not learned of it yet.`;
+      }
+      const isEarlyCommit = ahead.some((other) => other.log.some((entry) => entry.index === other.commitIndex && entry.term === term));
+      return isEarlyCommit
+        ? `${fact} A follower whose copy completes a majority can commit at once, which is earlier than in the Raft paper. The leader commits when the reply arrives.`
+        : `${fact} An earlier leader committed those entries. ${name} catches up once it commits an entry of its own term.`;
+    });
   }
 
   /**

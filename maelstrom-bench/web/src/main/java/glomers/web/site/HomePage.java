@@ -44,8 +44,10 @@ final class HomePage {
   private HomePage() {}
 
   /** Fills in the page's template. */
-  static String toHtml(String template, List<Lesson> course) {
+  static String toHtml(String template, List<Lesson> course, List<Tutorial.Screen> screens) {
+    List<String> ids = screens.stream().map(screen -> screen.data().path("id").asString()).toList();
     return template
+        .replace("{{screens}}", String.join(" ", ids))
         .replace("{{lessons}}", course.stream().map(HomePage::card).collect(Collectors.joining()))
         .replace("{{known}}", precomputedReplies());
   }

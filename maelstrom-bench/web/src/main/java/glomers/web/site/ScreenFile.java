@@ -56,6 +56,12 @@ import org.commonmark.parser.Parser;
  *   <li>{@code Check}: a {@code js} block, the body of an async function that gets a {@code
  *       Scenario} named {@code cluster}. It makes moves, and calls {@code
  *       cluster.require(condition, sentence, kind)}.
+ *   <li>{@code Cases}: a {@code js} block, the body of a function that gets a {@code Harness} named
+ *       {@code harness}. It tests the instructions that the script and the runs may miss. The
+ *       cluster cannot show a failed case, so its sentence must say what led to the failure.
+ *   <li>{@code Probes}: a {@code js} block that is appended to the program when it runs. It defines
+ *       global functions for {@code harness.call}. Use them only for variables that the text names,
+ *       and that no message reveals yet.
  *   <li>{@code Solution}: {@code js} or {@code diff} blocks, which apply to the starting code. With
  *       a {@code moves} block, the reader plays instead of writing, and {@code Check} only looks at
  *       the cluster.
@@ -110,7 +116,7 @@ record ScreenFile(
           "ignores");
 
   private static final Set<String> SECTIONS =
-      Set.of("Goal", "Messages", "Start", "Check", "Solution", "Hints");
+      Set.of("Goal", "Messages", "Start", "Check", "Cases", "Probes", "Solution", "Hints");
 
   static ScreenFile read(Path path) throws IOException {
     Node document = PARSER.parse(Files.readString(path).replaceFirst("^\uFEFF", ""));

@@ -94,12 +94,14 @@ public final class Site {
         site.write("fonts/" + font + ".woff2", in.readAllBytes());
       }
     }
-    String home = HomePage.toHtml(own("first.html"), course);
+    List<Tutorial.Screen> screens =
+        Tutorial.read(repository.resolve(Tutorial.FOLDER), pages::publish);
+    String home = HomePage.toHtml(own("first.html"), course, screens);
     write(
         "index.html",
         layout.page(Layout.Type.HOME, "index.html", "A course in distributed systems", home));
     writePlayground(lessons());
-    writeTutorial();
+    writeTutorial(screens);
     writeArticle("languages.html", "Use Go, Rust or another language", languages());
     writeArticle("notices.html", "Third-party notices", Notices.toHtml());
 
@@ -171,7 +173,7 @@ public final class Site {
   /**
    * Writes the tutorial's page, with the editor and the emulation of Node.js that only it needs.
    */
-  private void writeTutorial() throws IOException {
+  private void writeTutorial(List<Tutorial.Screen> screens) throws IOException {
     ObjectNode prelude = Json.object();
     for (String name : List.of("own", "clock", "chance")) {
       prelude.put(name, resource("/glomers/bench/lockstep/javascript/" + name + ".js"));
@@ -188,12 +190,13 @@ public final class Site {
                 "modules.js",
                 "stdin.js",
                 "missing-handler.js",
+                "not-a-number.js",
+                "stale-store.js",
+                "harness.js",
                 "life.js"));
     write("types.js", resource(BUNDLES + "types.js"));
 
-    write(
-        "screens.js",
-        Tutorial.script(Tutorial.read(repository.resolve(Tutorial.FOLDER), pages::publish)));
+    write("screens.js", Tutorial.script(screens));
     write("tutorial.css", resource(TUTORIAL + "tutorial.css"));
     write(
         "tutorial.js",

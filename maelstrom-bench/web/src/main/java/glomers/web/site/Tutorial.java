@@ -117,6 +117,8 @@ final class Tutorial {
     data.set("hints", Json.value(hints));
 
     Optional<String> check = file.code("Check").stream().findFirst().map(one -> one.getLiteral());
+    file.code("Cases").forEach(block -> data.put("cases", block.getLiteral()));
+    file.code("Probes").forEach(block -> data.put("probes", block.getLiteral()));
     addLinks(data, file, chapter);
     addPrograms(data, file);
     addTests(data, file, chapter, check.isPresent());

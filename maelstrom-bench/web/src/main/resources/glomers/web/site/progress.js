@@ -1,10 +1,12 @@
 "use strict";
 
-/* Shows which challenges the reader has passed, and lets the home page continue where the reader stopped. */
+/* Shows which goals and challenges the reader has completed, and lets the home page continue where the reader stopped. */
 
 class CourseProgress {
   /** The tutorial's workspace writes this key: the numbers of the passed challenges, separated by spaces. */
   static #PASSED_KEY = "glomers passed";
+  /** The IDs of the screens whose goals are reached, in the same format. */
+  static #REACHED_KEY = "glomers reached";
   /** The address of the lesson section or screen that the reader saw last, relative to the home page. */
   static #BOOKMARK_KEY = "glomers-bookmark";
 
@@ -42,8 +44,19 @@ class CourseProgress {
   static #drawTotal() {
     const [count, total] = [".part.passed", ".part"].map((selector) => CourseProgress.#links(selector).length);
     const bar = /** @type {HTMLProgressElement} */ (document.querySelector("#total progress"));
-    Object.assign(bar, { max: total, value: count });
-    document.querySelector("#total span")?.replaceChildren(`${count} of ${total} challenges passed`);
+    const screens = byId("total").dataset.screens?.split(" ") ?? [];
+    const reached = screens.filter(CourseProgress.#isReached).length;
+    Object.assign(bar, { max: screens.length, value: reached });
+    document.querySelector("#total span")?.replaceChildren(`${reached} of ${screens.length} goals reached, ${count} of ${total} challenges passed`);
+  }
+
+  /**
+   * Returns whether a screen's goal is reached, by the rule of the tutorial's `isReached`.
+   * @param {string} id
+   */
+  static #isReached(id) {
+    const [reached, passed] = [CourseProgress.#REACHED_KEY, CourseProgress.#PASSED_KEY].map((key) => CourseProgress.#read(key).split(" "));
+    return reached.includes(id) || (passed.includes(id) && CourseProgress.#read(`glomers ${id}`) !== "");
   }
 
   /** Points the home page's main link to the lesson or the screen that the reader saw last. */
@@ -52,7 +65,7 @@ class CourseProgress {
     const bookmark = CourseProgress.#read(CourseProgress.#BOOKMARK_KEY).replace(/^write\.html/, "tutorial.html");
     const lesson = CourseProgress.#links(".card h3 a").find((link) => link.getAttribute("href") === bookmark.split("#")[0]);
     const isBookmarked = lesson !== undefined || bookmark.startsWith("tutorial.html");
-    const hasStarted = isBookmarked || CourseProgress.#read(CourseProgress.#PASSED_KEY) !== "";
+    const hasStarted = isBookmarked || [CourseProgress.#PASSED_KEY, CourseProgress.#REACHED_KEY].some(CourseProgress.#read);
     const [link] = CourseProgress.#links("#continue");
     link.setAttribute("href", isBookmarked ? bookmark : "tutorial.html");
     link.textContent = lesson ? `Continue with lesson ${lesson.dataset.title}` : `${hasStarted ? "Continue" : "Start"} the tutorial`;

@@ -105,6 +105,15 @@ class Attempt {
   }
 
   /**
+   * Returns a paragraph with a reply's advice, if it has any.
+   * @param {Pick<Reply, "advice" | "loop">} reply
+   */
+  #advise(reply) {
+    const advice = adviceOf(reply, this.text);
+    return advice ? this.#atLine(advice.text, lineOfAdvice(advice, this.text)) : null;
+  }
+
+  /**
    * Reports that the page could not run the program, or a bug that makes the rest of a result irrelevant. Returns whether the
    * reply had either.
    * @param {string} title
@@ -141,7 +150,8 @@ class Attempt {
       moves = choices;
       const view = await askCluster(worker, screen, { ...clusterSettings(screen), choices });
       if (view.problem || view.verdict.kind === "crashed" || Object.keys(view.ends).length > 0) {
-        throw new MissedGoal(view.verdict?.reason ?? "", view.verdict?.kinds ?? []);
+        const { reason = "", cause = "", kinds = [] } = view.verdict ?? {};
+        throw new MissedGoal(kinds.includes("storm") ? cause : reason, kinds);
       }
       return view;
     };
@@ -155,10 +165,26 @@ class Attempt {
     // The runs that follow a successful script need the worker.
     const isShown = (missed || screen.runs.length === 0) && this.#show(worker, moves);
     if (missed) {
-      const advice = last.advice ? this.#atLine(last.advice.text, lineOfAdvice(last.advice, this.text)) : null;
-      this.fail("Goal not reached", advice, ...describeFailure(screen, missed.message, missed.kinds), isShown && moves.length > 0 ? Attempt.#pointToCluster("The cluster shows this moment. Select ← to go back.") : null);
+      this.fail("Goal not reached", this.#advise(last), ...describeFailure(screen, missed.message, missed.kinds), isShown && moves.length > 0 ? Attempt.#pointToCluster("The cluster shows this moment. Select ← to go back.") : null);
     }
     return !missed;
+  }
+
+  /**
+   * Runs the screen's cases, and returns the first failure, if there is one.
+   * @param {string} cases
+   */
+  async runCases(cases) {
+    this.#showProgress("Testing your program…");
+    const reply = await this.#check.firstBench().ask("cases", cases);
+    return Check.fails(reply) ? reply : undefined;
+  }
+
+  /** @param {Reply} failure the result of `runCases` */
+  explainCase(failure) {
+    if (!this.#failEarly("Goal not reached", failure)) {
+      this.fail("Goal not reached", this.#advise(failure), ...describeFailure(this.screen, failure.cause ?? "", failure.kinds ?? []));
+    }
   }
 
   /** @type {(text: string) => HTMLElement} */
@@ -182,7 +208,7 @@ class Attempt {
    */
   async explain(title, outcome, finish = (...children) => this.fail(title, ...children)) {
     const { screen } = this;
-    const { seed, verdict, isValidByOtherRules, reason = "", cause = "", kinds = [], advice, bench: worker } = outcome;
+    const { seed, verdict, isValidByOtherRules, reason = "", cause = "", kinds = [], bench: worker } = outcome;
     if (this.#failEarly(title, outcome)) {
       return;
     }
@@ -190,7 +216,7 @@ class Attempt {
       this.fail("Correct, but over the limits", element("pre", {}, reason), ...describeFailure(screen, "", kinds));
       return;
     }
-    const bug = advice ? this.#atLine(advice.text, lineOfAdvice(advice, this.text)) : null;
+    const bug = this.#advise(outcome);
     const leniency = isValidByOtherRules ? remark("Maelstrom, the original test tool, does not check this property, so it would accept the run.") : null;
     // Only shrinking finds the cause, so a hint for the symptom could mislead.
     const finishUnshrunk = () => finish(bug, ...describeFailure(screen, cause, []), leniency, reason.endsWith(cause) ? null : Attempt.#report(reason));
@@ -206,7 +232,7 @@ class Attempt {
     const isShown = smallest.replay !== undefined && this.#show(worker, smallest.replay);
     const size = smallest.size ? `${smallest.size.replace(/; see --[\w-]+/, "")}. ` : "";
     finish(
-      bug,
+      bug ?? this.#advise({ loop: smallest.loop }),
       ...describeFailure(screen, smallest.cause, smallest.kinds ?? []),
       leniency,
       isShown ? Attempt.#pointToCluster(`${size}The cluster replays it: select ← or Next.`) : remark(`${size}The cluster cannot replay this run, so read the report below.`),
@@ -238,14 +264,20 @@ function describeCost(outcomes) {
   return messages > 0 ? ` The nodes sent up to ${messages.toLocaleString("en", { minimumSignificantDigits: 2, maximumSignificantDigits: 2 })} messages per client operation.` : "";
 }
 
-/** Checks the open screen's goal: first with its script, and then with its runs. */
+/** Checks the open screen's goal with its cases, its script and its runs. */
 async function checkGoal() {
   const attempt = isPlayed(current) ? undefined : await Attempt.start();
-  if (!attempt || (attempt.screen.check && !(await attempt.runScript(attempt.screen.check)))) {
+  if (!attempt) {
     return;
   }
   const { screen } = attempt;
-  const { runs, expects, test } = screen;
+  const { cases, check, expects, test } = screen;
+  // A failure of the script or of a quick run is reported before a failed case, because the cluster can show it.
+  const failedCase = cases ? await attempt.runCases(cases) : undefined;
+  const runs = screen.runs.filter(({ isExploratory }) => isExploratory || !failedCase);
+  if (check && !(await attempt.runScript(check))) {
+    return;
+  }
   /** @type {(...children: Child[]) => void} */
   const reach = (...children) => {
     attempt.succeed();
@@ -257,6 +289,8 @@ async function checkGoal() {
   const failure = outcomes.find(Check.fails);
   if (failure) {
     await attempt.explain("Goal not reached", failure, failure.kinds?.some((kind) => expects.includes(kind)) ? reach : undefined);
+  } else if (failedCase) {
+    attempt.explainCase(failedCase);
   } else if (expects.length > 0) {
     attempt.fail("Goal not reached", ...describeFailure(screen, `None of the ${runs.length} runs has a wrong result.`, ["no-failure"]));
   } else {

@@ -1,6 +1,6 @@
 "use strict";
 
-/* exported HELPERS, helpersOf */
+/* exported HELPERS, callerOutsideHelpers, helpersOf */
 
 /** The end of every screen's program. The reader's own version of the part between the two marker lines carries forward. */
 const HELPERS = `// --- Helpers. Your changes here carry over to later screens.
@@ -66,3 +66,15 @@ const HELPERS_PATTERN = /^\/\/ --- Helpers\b[^]*?^\/\/ --- End of helpers.*\n?/m
  * @param {string} program
  */
 const helpersOf = (program) => HELPERS_PATTERN.exec(program)?.[0];
+
+/**
+ * Returns the innermost line of a call stack that is not part of the helpers.
+ * @param {string} stack line numbers, innermost first and separated by commas
+ * @param {string} program
+ */
+function callerOutsideHelpers(stack, program) {
+  const helpers = helpersOf(program) ?? "";
+  const firstHelperLine = program.slice(0, program.indexOf(helpers)).split("\n").length;
+  const lastHelperLine = firstHelperLine + helpers.split("\n").length - 2;
+  return stack.split(",").map(Number).find((caller) => caller < firstHelperLine || caller > lastHelperLine);
+}

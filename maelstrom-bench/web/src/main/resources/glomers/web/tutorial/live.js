@@ -17,7 +17,7 @@ const DEFAULT_NODES = 3;
  * The causes that the cluster shows for a run that consists of moves. Moves hold each message back by a fraction of a
  * millisecond, so a cause about timing would only list those delays.
  */
-const CAUSES_OF_MOVES = ["loss", "duplication", "restart", "no-replication", "no-reply", "storm"];
+const CAUSES_OF_MOVES = ["loss", "duplication", "restart", "no-replication", "no-reply", "storm", "growth"];
 
 /** @type {Set<string>} The screens whose programs do not run by themselves, because they may have exhausted the memory. */
 const suspended = new Set();
@@ -69,6 +69,7 @@ async function askCluster(worker, screen, request) {
   if (!view.replay && !CAUSES_OF_MOVES.includes(verdict.kinds[0])) {
     verdict.cause = "";
   }
+  view.loop = view.kept.loop;
   return view;
 }
 
@@ -99,7 +100,8 @@ async function answer(request) {
   const view = await askCluster(/** @type {Bench} */ (bench), current, { ...request, wish: "save" });
   figure.removeAttribute("aria-busy");
   figure.classList.remove("stale");
-  const { problem, advice, line, isCrash } = view;
+  const { problem, line, isCrash } = view;
+  const advice = adviceOf(view, playedText);
   if (isCrash) {
     suspend(current);
   }
@@ -131,11 +133,7 @@ function markSender(event) {
     editor.markSender();
     return;
   }
-  const helpers = helpersOf(playedText) ?? "";
-  const firstHelperLine = playedText.slice(0, playedText.indexOf(helpers)).split("\n").length;
-  const lastHelperLine = firstHelperLine + helpers.split("\n").length - 2;
-  const callers = stack.split(",").map(Number);
-  const line = callers.find((caller) => caller < firstHelperLine || caller > lastHelperLine);
+  const line = callerOutsideHelpers(stack, playedText);
   editor.markSender(line, event.operation === undefined ? `sent ${event.what.split(" ")[0]}` : "sent the reply");
   if (line && !document.activeElement?.closest(".CodeMirror")) {
     editor.reveal(line);

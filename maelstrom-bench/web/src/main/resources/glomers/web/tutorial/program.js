@@ -1,6 +1,6 @@
 "use strict";
 
-/* exported compileProgram, controls, inform, isTooLarge, lineOfAdvice, paragraph, remark, replaceProgram, showProgram, toggleSolution */
+/* exported adviceOf, compileProgram, controls, inform, isTooLarge, lineOfAdvice, paragraph, remark, replaceProgram, showProgram, toggleSolution */
 
 /* The pane with the reader's program: its editor, its notices, and the diff against the solution. */
 
@@ -112,6 +112,17 @@ function complain(text = "", line = undefined) {
  */
 const lineOfAdvice = ({ lines, word }, text) => lines.find((line) => word && text.split("\n")[line - 1]?.includes(word)) ?? lines[0];
 
+/**
+ * Returns the advice of a reply, or else points to the line that keeps sending messages.
+ * @param {Pick<Reply, "advice" | "loop">} reply
+ * @param {string} text the program
+ * @returns {Reply["advice"]}
+ */
+function adviceOf({ advice, loop }, text) {
+  const line = loop && callerOutsideHelpers(loop, text);
+  return advice ?? (line ? { text: "This line keeps sending messages, so the run was stopped.", lines: [line] } : undefined);
+}
+
 /** Loads the compiled bench for `workerText`: as WebAssembly if the browser can run it, and otherwise as the slower JavaScript. */
 async function loadCompiledBench() {
   await load("java-wasm.js");
@@ -134,7 +145,8 @@ async function compileProgram() {
   let script;
   let problem;
   try {
-    script = workerText(await withoutAnyTypes(text), await (compiledBench ??= loadCompiledBench()));
+    const probes = screen.probes ? `\n;${screen.probes}` : "";
+    script = workerText((await withoutAnyTypes(text)) + probes, await (compiledBench ??= loadCompiledBench()));
   } catch (error) {
     problem = /** @type {SyntaxProblem} */ (error);
   }
@@ -155,24 +167,45 @@ function hideSolution() {
   Object.assign(byId("solve"), { textContent: "Show solution", ariaExpanded: "false" });
 }
 
-/** Shows the solution as a diff against the reader's program, or returns to the editor. */
-function toggleSolution() {
-  if (removeDiff) {
-    hideSolution();
-    return;
-  }
-  const program = editor.getValue();
-  const solution = `${current.solution}\n${helpersOf(program) ?? HELPERS}`;
-  if (solution === program) {
-    inform(paragraph("Your program is the same as our solution."));
-    return;
-  }
+/**
+ * Shows a diff against the reader's program.
+ * @param {string} solution
+ * @param {string} scope says how much of the program the solution replaces
+ */
+function showSolution(solution, scope) {
+  removeDiff?.();
   byId("solution").hidden = false;
-  removeDiff = showDiff(byId("diff"), program, solution);
+  byId("solution-scope").textContent = scope;
+  removeDiff = showDiff(byId("diff"), editor.getValue(), solution);
   Object.assign(byId("solve"), { textContent: "Hide solution", ariaExpanded: "true" });
   byId("use-solution").onclick = () => {
     replaceProgram(solution, "our solution");
     byId("check").focus();
   };
   byId("solution").scrollIntoView({ block: "nearest" });
+}
+
+/** Shows this screen's change to the reader's program, or returns to the editor. */
+function toggleSolution() {
+  if (removeDiff) {
+    hideSolution();
+    return;
+  }
+  const program = editor.getValue();
+  const whole = `${current.solution}\n${helpersOf(program) ?? HELPERS}`;
+  const changed = applySolution(current, startOf(current).text, program);
+  const showWhole = (reason = "") => {
+    byId("whole-solution").hidden = true;
+    showSolution(whole, `${reason}This is our whole program.`);
+  };
+  if (whole === program) {
+    inform(paragraph("Your program is the same as our solution."));
+  } else if (changed === undefined || helpersOf(changed) === undefined) {
+    showWhole("This screen's change does not fit your program. ");
+  } else if (changed === program) {
+    inform(paragraph("Your program already has this screen's change. ", button("Compare all code", () => (notify(), showWhole()))));
+  } else {
+    Object.assign(byId("whole-solution"), { hidden: changed === whole, onclick: () => (showWhole(), byId("use-solution").focus()) });
+    showSolution(changed, "");
+  }
 }

@@ -21,7 +21,7 @@ class Check {
 
   /**
    * Returns whether a run keeps the check from passing. An exploratory run with too few operations for a verdict does not.
-   * @type {(outcome: Outcome) => boolean}
+   * @type {(outcome: Reply) => boolean}
    */
   static fails = ({ isFailure, problem }) => Boolean(isFailure || problem);
 

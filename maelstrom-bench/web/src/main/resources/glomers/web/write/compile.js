@@ -262,13 +262,13 @@ function compile(text) {
  */
 function workerText(text, bench = `(${java})()`) {
   const own = Object.entries(PRELUDE).map(([name, file]) => `${name}:${compile(file)}`);
-  const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin, portableGlobal, adviseOnMissingHandler].map((part) => `${part.name}:${part}`);
+  const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin, portableGlobal, adviseOnMissingHandler, findNotANumber].map((part) => `${part.name}:${part}`);
   return `const $program=${compile(text)};
     const $java=${bench};
     const $heard=(${nodejs})($program,${text.split("\n").length},{names:"${OWN},${SHARED}",${own}},{${parts}});
     onmessage=async({data:[way,...words]})=>{
       let answer;
-      try{answer=(await $java)[way](...words)??"{}"}catch(error){answer=JSON.stringify({problem:"The test bench crashed: "+error})}
+      try{answer=way==="cases"?(${Harness}).check(${StaleStore},...words):(await $java)[way](...words)??"{}"}catch(error){answer=JSON.stringify({problem:"The test bench crashed: "+error})}
       postMessage($heard(answer));
     };`;
 }

@@ -424,7 +424,7 @@ function nodejs(program, lineCount, prelude, parts) {
   const util = parts.createUtil(runtime, inspector);
   const assert = parts.createAssert(runtime, inspector, util.isDeepStrictEqual);
 
-  /** The value that JSON.stringify most recently turned into `{}`. */
+  /** The value that JSON.stringify most recently turned into `{}` or `null`. */
   let emptied;
   const EMPTIED = [
     [Set, "Convert it to an array: [...set]."],
@@ -433,17 +433,28 @@ function nodejs(program, lineCount, prelude, parts) {
   ];
   for (const [Type, remedy] of EMPTIED) {
     const toJSON = function (key) {
-      emptied ??= advice ? undefined : { key, Type, remedy, place: new Error() };
+      emptied ??= advice ? undefined : { key, what: `a ${Type.name}`, json: "{}", remedy, place: new Error() };
       return this;
     };
     Object.defineProperty(Type.prototype, "toJSON", { value: toJSON, configurable: true, writable: true });
   }
+  JSON.stringify = new Proxy(JSON.stringify, {
+    apply(stringify, _, words) {
+      const text = stringify(...words);
+      const key = life?.isRunning && !advice && text?.includes('":null') ? parts.findNotANumber(words[0]) : undefined;
+      if (key !== undefined) {
+        const remedy = "Arithmetic on undefined gives NaN. Check the names of the fields that you read, and give a missing entry a default with ?? 0.";
+        emptied ??= { key, what: "NaN", json: "null", remedy, place: new Error() };
+      }
+      return text;
+    },
+  });
 
   /** Remembers advice if a write to STDOUT is not the message that the program meant to send. */
   const checkOutput = (text, input) => {
-    if (emptied && text.includes(`${JSON.stringify(emptied.key)}:{}`)) {
-      const { key, Type, remedy, place } = emptied;
-      advice ??= { lines: linesIn(place), word: key, text: `“${key}” is a ${Type.name}, which JSON.stringify writes as {}. ${remedy}` };
+    if (emptied && text.includes(`${JSON.stringify(emptied.key)}:${emptied.json}`)) {
+      const { key, what, json, remedy, place } = emptied;
+      advice ??= { lines: linesIn(place), word: key, text: `“${key}” is ${what}, which JSON.stringify writes as ${json}. ${remedy}` };
     }
     emptied = undefined;
     const end = text.indexOf("\n");
@@ -697,20 +708,24 @@ function nodejs(program, lineCount, prelude, parts) {
       }
     }
 
-    /** Returns what the program's global function `raftState` returns, as JSON, or "null" if there is none or it throws. */
-    raftState(now) {
+    /** Returns what a global function of the program returns, as JSON, or "null" if there is none or it throws. */
+    callGlobal(name, now) {
       const { looks } = this.bench;
       life = this;
       beganMillis = undefined;
       Object.assign(this.bench, { now, looks: 0 });
       try {
-        return JSON.stringify(this.#scope.raftState?.() ?? null);
+        return JSON.stringify(this.#scope[name]?.() ?? null);
       } catch {
         return "null";
       } finally {
         this.bench.looks = looks;
         emptied = undefined;
       }
+    }
+
+    raftState(now) {
+      return this.callGlobal("raftState", now);
     }
 
     /** Ends the input. A simulation never does; the comparison with Node.js does. */

@@ -74,8 +74,8 @@ class Bench {
   }
 
   /**
-   * Calls a method of the Java class `EditorWorker`. The promise never settles if the worker is ended first.
-   * @param {"begin" | "play" | "check" | "shrink"} method
+   * Calls a method of the Java class `EditorWorker`, or `Harness.check` for "cases". The promise never settles if the worker is ended first.
+   * @param {"begin" | "play" | "check" | "shrink" | "cases"} method
    * @param {string | number} argument
    * @returns {Promise<Reply>}
    */

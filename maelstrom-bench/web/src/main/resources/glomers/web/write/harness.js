@@ -1,0 +1,246 @@
+"use strict";
+
+/* exported Harness */
+
+/**
+ * The `harness` of a screen's Cases section, which unit-tests the reader's program. A case can do what moves in the cluster cannot:
+ * play the part of a peer, let minutes pass, or make a request conflict a hundred times. This class is copied into a worker as text.
+ */
+class Harness {
+  /** The limit on the nodes' steps and messages in all cases of a screen. */
+  static #MAX_WORK = 100_000;
+  /** Messages take no time, so a node that sends this many before a timer or a client acts is in a loop. */
+  static #MAX_BURST = 2_000;
+  static #STEP_NANOS = 100_000;
+  static #CLIENT_TIMEOUT_MILLIS = 5_000;
+  static #WALL_CLOCK_NANOS = "1700000000000000000";
+
+  /** @type {HarnessMessage[]} All messages that the nodes have sent since `start`. */
+  sent = [];
+  /** @type {(message: HarnessMessage) => boolean} Selects the messages between servers that go to `held` instead of their receivers. */
+  holds = () => false;
+  /** @type {HarnessMessage[]} */
+  held = [];
+  /** Whether a case continues after a node has crashed. */
+  allowsCrash = false;
+
+  #Store;
+  /** @type {Map<string, StaleStore>} */
+  #stores = new Map();
+  /** @type {Map<string, Life>} */
+  #nodes = new Map();
+  /** @type {string[]} */
+  #names = [];
+  /** @type {HarnessMessage[]} */
+  #inFlight = [];
+  /** @type {Map<number, MessageBody>} The replies to clients, by the ID of their request. */
+  #replies = new Map();
+  #nanos = 0;
+  #work = 0;
+  #lastId = 0;
+  /** @type {Reply | undefined} */
+  #failure;
+
+  /** @param {typeof StaleStore} Store */
+  constructor(Store) {
+    this.#Store = Store;
+  }
+
+  /**
+   * Runs a screen's cases, and returns a `Reply` as JSON.
+   * @param {typeof StaleStore} Store
+   * @param {string} script
+   */
+  static check(Store, script) {
+    const harness = new Harness(Store);
+    try {
+      new Function("harness", script)(harness);
+    } catch (error) {
+      // A case also fails if the reader's program lacks something that the case looks at.
+      harness.#failure ??= { isFailure: true, cause: `The scenario could not continue (${error}).`, kinds: ["scenario"] };
+    }
+    return JSON.stringify(harness.#failure ?? {});
+  }
+
+  /** The simulated time. */
+  get millis() {
+    return this.#nanos / 1e6;
+  }
+
+  /**
+   * Begins a case with a new cluster.
+   * @param {number} count the size of the cluster
+   * @param {string[]} [running] the nodes that run the program; all by default. The case plays the part of the others
+   */
+  start(count, running) {
+    Object.assign(this, { sent: [], held: [], holds: () => false, allowsCrash: false });
+    this.#names = Array.from({ length: count }, (_, index) => `n${index}`);
+    this.#stores = new Map(["seq-kv", "lin-kv", "lww-kv"].map((name) => [name, new this.#Store(name !== "seq-kv")]));
+    this.#inFlight = [];
+    this.#nodes.clear();
+    (running ?? this.#names).forEach((name) => this.restart(name));
+  }
+
+  /**
+   * Starts a node with empty memory.
+   * @param {string} name
+   */
+  restart(name) {
+    const id = ++this.#lastId;
+    this.#nodes.set(name, new Life(Harness.#WALL_CLOCK_NANOS, String(id), id, true));
+    this.ask(name, { type: "init", node_id: name, node_ids: this.#names });
+  }
+
+  /** Sends the running nodes a topology in which all nodes are neighbors. */
+  sendTopology() {
+    const topology = Object.fromEntries(this.#names.map((name) => [name, this.#names.filter((other) => other !== name)]));
+    this.#nodes.forEach((_, name) => this.ask(name, { type: "topology", topology }));
+  }
+
+  /**
+   * Delivers a message now, and returns the messages that a node sends in response. Those stay in flight until `run`.
+   * @param {HarnessMessage} message
+   */
+  deliver({ src, dest, body }) {
+    const reply = this.#stores.get(dest)?.handle({ src, dest, body });
+    if (reply) {
+      this.#inFlight.push({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } });
+    }
+    this.#nodes.get(dest)?.hear(`${JSON.stringify({ id: ++this.#lastId, src, dest, body })}\n`);
+    return this.#step(dest);
+  }
+
+  /**
+   * Sends a client's request, and returns a function that returns the reply once there is one.
+   * @param {string} dest
+   * @param {MessageBody} body
+   */
+  submit(dest, body) {
+    const id = ++this.#lastId;
+    this.deliver({ src: "c0", dest, body: { ...body, msg_id: id } });
+    return () => this.#replies.get(id);
+  }
+
+  /**
+   * Sends a client's request, and returns its reply, which must report success.
+   * @param {string} dest
+   * @param {MessageBody} body
+   */
+  ask(dest, body) {
+    const reply = this.submit(dest, body);
+    this.require(this.run(Harness.#CLIENT_TIMEOUT_MILLIS, reply), `${dest} did not reply to a client's ${body.type}.`, "no-reply");
+    this.require(reply()?.type === `${body.type}_ok`, `${dest} replied to a client's ${body.type} with ${JSON.stringify(reply())}.`, "protocol");
+    return reply();
+  }
+
+  /**
+   * Delivers messages and fires timers until a condition holds or some time has passed, and returns whether the condition holds.
+   * @param {number} millis
+   * @param {() => unknown} [condition]
+   */
+  run(millis, condition = () => false) {
+    const endNanos = this.#nanos + millis * 1e6;
+    for (let burst = 0; !condition(); burst++) {
+      const message = this.#inFlight.shift();
+      if (burst > Harness.#MAX_BURST || this.#work > Harness.#MAX_WORK) {
+        this.#failAsRunaway();
+      } else if (message && this.holds(message)) {
+        this.held.push(message);
+      } else if (message) {
+        this.deliver(message);
+      } else if (this.#fireTimer(endNanos)) {
+        burst = 0;
+      } else {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Returns the result of a global function of a node, such as `raftState`; null if the function is missing or throws.
+   * @param {string} name
+   * @param {string} functionName
+   */
+  call(name, functionName) {
+    return JSON.parse(this.#nodes.get(name)?.callGlobal(functionName, this.#nanos) ?? "null");
+  }
+
+  /**
+   * Fails the check unless a condition holds.
+   * @param {unknown} condition
+   * @param {string} sentence says what happened instead
+   * @param {string} kind selects the hint
+   * @param {HarnessMessage} [repeated] a message that a node keeps sending, whose line is then marked
+   */
+  require(condition, sentence, kind, repeated) {
+    if (!condition) {
+      this.#failure = { isFailure: true, cause: sentence, kinds: [kind], loop: repeated?.callStack };
+      throw new Error(sentence);
+    }
+  }
+
+  /**
+   * Fails the check unless two values are equal as JSON.
+   * @param {unknown} actual
+   * @param {unknown} expected
+   * @param {string} description a sentence up to the actual value
+   * @param {string} kind selects the hint
+   */
+  requireEqual(actual, expected, description, kind) {
+    const [found, wanted] = [JSON.stringify(actual), JSON.stringify(expected)];
+    this.require(found === wanted, `${description} ${found} instead of ${wanted}.`, kind);
+  }
+
+  #failAsRunaway() {
+    const last = this.sent.findLast(({ body }) => body.in_reply_to === undefined);
+    const activity = last ? `${last.src} kept sending ${last.body.type} to ${last.dest}` : "their timers kept firing";
+    this.require(false, `The nodes exceeded the simulation's budget of work: ${activity}.`, "storm", last);
+  }
+
+  /**
+   * Advances the clock to the next timer, but not beyond a time, and returns whether a timer fired.
+   * @param {number} endNanos
+   */
+  #fireTimer(endNanos) {
+    const [next] = [...this.#nodes].filter(([, { due }]) => due <= endNanos).sort(([, a], [, b]) => a.due - b.due);
+    this.#nanos = Math.max(this.#nanos, next ? next[1].due : endNanos);
+    if (next) {
+      this.#step(next[0]);
+    }
+    return next !== undefined;
+  }
+
+  /**
+   * Lets a node handle its input and its due timers, and returns the messages that it sends.
+   * @param {string} name
+   * @returns {HarnessMessage[]}
+   */
+  #step(name) {
+    const node = this.#nodes.get(name);
+    if (!node) {
+      return [];
+    }
+    this.#nanos += Harness.#STEP_NANOS;
+    node.goOn(this.#nanos);
+    if (node.end !== "") {
+      this.require(this.allowsCrash, `${name} ${node.end}.`, "crash");
+      this.#nodes.delete(name);
+    }
+    const lines = node.output.split("\n");
+    const callStacks = node.callStacks.split("\n");
+    Object.assign(node, { output: lines.pop(), errors: "", callStacks: "" });
+    const messages = lines.filter((line) => line.trim()).map((line, index) => ({ ...JSON.parse(line), callStack: callStacks[index] }));
+    // As in the bench's budget, a large message counts as several.
+    this.#work += lines.reduce((sum, { length }) => sum + 1 + length / 512, 1);
+    for (const message of messages) {
+      this.sent.push(message);
+      if (message.dest === "c0") {
+        this.#replies.set(message.body.in_reply_to, message.body);
+      } else {
+        this.#inFlight.push(message);
+      }
+    }
+    return messages;
+  }
+}
