@@ -201,7 +201,7 @@ class Board {
   placeOf(name) {
     const { nodes } = this.run.view;
     const services = [...new Set(this.run.view.sent.flatMap(({ message: { src, dest } }) => [src, dest]))].filter((one) => !nodes.includes(one));
-    return PLACES[nodes.length - 1][nodes.indexOf(name)] ?? [55, nodes.length < 4 ? 87 - 24 * services.indexOf(name) : 47 + 14 * services.indexOf(name)];
+    return starPosition(this.run.view, services, name) ?? PLACES[nodes.length - 1][nodes.indexOf(name)] ?? [55, nodes.length < 4 ? 87 - 24 * services.indexOf(name) : 47 + 14 * services.indexOf(name)];
   }
 
   /** Draws how things stand. `call` are words for the one thing to click, if there is one. */
@@ -219,7 +219,6 @@ class Board {
       this.firstQuestion(),
     ];
     redraw(this.box, parts, [".arrive", ".next:enabled", ".node"]);
-    this.box.classList.toggle("crowded", flying.length > 2);
     placeMessages(this.box);
   }
 
@@ -234,13 +233,15 @@ class Board {
     const { nodes, neighbours, cut } = view;
     const line = (from, to, look) => {
       const [[x1, y1], [x2, y2]] = [this.placeOf(from), this.placeOf(to)];
-      return svgElement("line", { class: look, x1: `${x1}%`, y1: `${y1}%`, x2: `${x2}%`, y2: `${y2}%` });
+      return svgElement("line", { class: look, "data-ends": [from, to].sort().join(), x1: `${x1}%`, y1: `${y1}%`, x2: `${x2}%`, y2: `${y2}%` });
     };
     const ways = nodes.flatMap((one, i) => nodes.slice(i + 1).map((other) => [one, other]));
     const isNear = ([one, other]) => neighbours[one]?.includes(other) ?? true;
     const isCut = ([one, other]) => cut.includes(one) || cut.includes(other);
+    const toServices = view.sent.filter(({ message }) => !nodes.includes(message.dest));
     return [
-      ...ways.filter(isNear).map((way) => line(...way, isCut(way) ? "cut" : "way")),
+      ...[...new Set(toServices.map(({ message }) => `${message.src} ${message.dest}`))].map((ends) => line(...ends.split(" "), "way")),
+      ...ways.filter((way) => isNear(way) && (isCut(way) || !usesOnlyServices(view))).map((way) => line(...way, isCut(way) ? "cut" : "way")),
       ...this.missed().map(({ message }) => line(message.src, message.dest, "missed")),
       ...flying.map(({ message }) => line(message.src, message.dest, "flying")),
     ];
@@ -271,7 +272,7 @@ class Board {
     const label = element("span", {}, element("small", {}, `${message.src} → ${message.dest} `), text);
     return element(
       "div",
-      look,
+      { ...look, "data-ends": [message.src, message.dest].sort().join() },
       element("button", { type: "button", class: "arrive", "data-key": id, title: `“${sent.words}” ${way}: deliver it`, onclick: decide("ARRIVE") }, arrow, label),
       button("2×", decide("TWICE"), { class: "twice", "data-key": `2 ${id}`, "aria-label": `2× duplicate “${text}” ${way}`, title: "Deliver it, and send a duplicate" }),
       button("drop", decide("LOSE"), { class: "lose", "data-key": `lose ${id}`, "aria-label": `drop “${text}” ${way}`, title: "Drop it" }),

@@ -32,7 +32,7 @@ final class PresentationTest {
 
   private static final String COVERED_LABELS =
       """
-      [...document.querySelectorAll(".message")].flatMap((message) =>
+      [...document.querySelectorAll(".message, .service")].flatMap((message) =>
         [...document.querySelectorAll(".message, .node, .node > span, .service")].filter((other) => {
           const [a, b] = [message, other].map((part) => part.getBoundingClientRect());
           return other !== message && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -142,7 +142,7 @@ final class PresentationTest {
   void on_a_phone_the_check_button_is_in_view_and_no_message_covers_a_label() throws Exception {
     site.browser.emulate(390, 664, true, false);
     var tutorial = new TutorialPage(site);
-    for (String screen : new String[] {"4", "5b", "3d", "vote"}) {
+    for (String screen : new String[] {"compare-and-set", "4", "5b", "3d", "vote"}) {
       tutorial.open(screen);
       site.run(
           "new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
@@ -156,6 +156,30 @@ final class PresentationTest {
         .as("the hint is above the toolbar")
         .matches(
             hint -> hint.y + hint.height <= tutorial.page().locator("#toolbar").boundingBox().y);
+  }
+
+  @Test
+  void a_message_to_a_service_lies_on_no_link_between_nodes() throws Exception {
+    site.browser.emulate(390, 664, true, false);
+    var tutorial = new TutorialPage(site);
+    tutorial.open("compare-and-set");
+    assertThat(tutorial.page().locator("#own .board line").all())
+        .isNotEmpty()
+        .allMatch(line -> line.getAttribute("data-ends").endsWith(",seq-kv"));
+    assertThat(site.text("#own .board"))
+        .as("labels that are wide enough to cover two links")
+        .contains("n0 → seq-kv", "n1 → seq-kv");
+  }
+
+  @Test
+  void the_table_says_why_followers_have_committed_before_their_leader() throws Exception {
+    site.open("play.html#kafka/raft");
+    site.await("#cluster .raft", "n0");
+    site.awaitTrue("!run.isBusy");
+    site.run("run.open(%s)", "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}/wait/all");
+    assertThat(site.text(".commit-note")).contains("than the leader n0", "completes a majority");
+    site.run("run.choose('ALL')");
+    assertThat(site.text(".commit-note")).isEmpty();
   }
 
   @Test

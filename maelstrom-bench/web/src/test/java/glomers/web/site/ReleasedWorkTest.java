@@ -67,7 +67,7 @@ final class ReleasedWorkTest {
     site.run(
         "void Object.assign(localStorage, JSON.parse(%s))", Programs.text("released-storage.json"));
     site.open("index.html");
-    assertThat(site.text("#total")).contains("3 of 14");
+    assertThat(site.text("#total")).containsPattern("^3 of \\d+ goals reached, 3 of 14");
     assertThat(site.run("byId('continue').getAttribute('href')")).isEqualTo("tutorial.html#3c");
 
     for (String[] link : new String[][] {{"", "3b"}, {"#5b", "5b"}, {"#6", "6a"}}) {

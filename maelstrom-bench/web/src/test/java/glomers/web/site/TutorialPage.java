@@ -45,9 +45,12 @@ record TutorialPage(SiteBrowser site) {
 
   /** Opens the screen of a typical wrong solution, and writes that solution. */
   void writeBug(String name) throws IOException, InterruptedException {
-    String screen = name.split(" ")[0];
+    writeChanged(name.split(" ")[0], Programs.read("bugs.txt").get(name));
+  }
+
+  /** Opens a screen, and writes its solution with a change in the format of {@code bugs.txt}. */
+  void writeChanged(String screen, String diff) throws InterruptedException {
     open(screen);
-    String diff = Programs.read("bugs.txt").get(name);
     Matcher other = OTHER_PROGRAM.matcher(diff);
     String code =
         other.lookingAt()

@@ -136,6 +136,82 @@ final class TutorialTest {
   }
 
   @Test
+  void the_change_of_each_screen_turns_our_starting_code_into_our_solution() throws Exception {
+    tutorial.open("init");
+    assertThat(
+            site.run(
+                """
+                SCREENS.filter((screen) => {
+                  const start = ourProgram(screen, screen.start);
+                  return applySolution(screen, start, start) !== ourProgram(screen, screen.solution);
+                }).map(({ id }) => id).join()
+                """))
+        .isEmpty();
+  }
+
+  @Test
+  void the_solution_replaces_this_screens_attempt_and_keeps_earlier_work() throws Exception {
+    tutorial.open("commit");
+    tutorial.write(
+        site.run("current.solution")
+            .replace("currentTerm++", "currentTerm += 1")
+            .replace("votedFor !== null &&", "votedFor &&"));
+    site.run("workspace.markReached(['commit'])");
+    tutorial.open("election-restriction");
+    site.run("editor.setValue(editor.getValue().replace('// TODO: Refuse', 'myAttempt(); //'))");
+    tutorial.page().click("#solve");
+    assertThat(tutorial.page().locator("#diff .cm-deletedLine").count()).isEqualTo(2);
+    tutorial.page().click("#use-solution");
+    assertThat(site.run("editor.getValue()"))
+        .contains("currentTerm += 1", "if (votedFor &&", "if (isBehind)")
+        .doesNotContain("myAttempt");
+
+    tutorial.page().click("#solve");
+    tutorial.page().click("#notice p button");
+    assertThat(site.text("#solution")).contains("our whole program", "currentTerm++");
+  }
+
+  @Test
+  void the_solution_is_our_whole_program_if_its_change_needs_a_renamed_variable() throws Exception {
+    tutorial.open("3b");
+    tutorial.write(site.run("current.start").replace("values", "seen"));
+    tutorial.page().click("#solve");
+    assertThat(site.text("#solution")).contains("does not fit your program");
+    tutorial.page().click("#use-solution");
+    assertThat(site.run("editor.getValue()")).startsWith(site.run("current.solution"));
+  }
+
+  @Test
+  void the_cluster_and_both_checks_stop_an_endless_retry_and_show_its_line() throws Exception {
+    tutorial.writeBug("compare-and-set storm the old total is retried forever");
+    assertThat(site.await("#own .verdict", "the loop began again")).contains("cas");
+    assertThat(site.run("figure.dataset.look")).isEqualTo("bad");
+    assertThat(site.await(".wrong", "\\S")).contains("return await rpc('seq-kv', {");
+    for (String button : new String[] {"#check", "#full-test"}) {
+      assertThat(tutorial.resultOf(button))
+          .contains("Line 19: This line keeps sending", "the loop began again", "inside the loop");
+    }
+  }
+
+  @Test
+  void a_total_that_is_not_a_number_is_explained() throws Exception {
+    tutorial.open("4");
+    tutorial.write(site.run("current.solution").replace("+= countOf(node)", "+= counts[node]"));
+    assertThat(tutorial.check()).contains("“value” is NaN", "?? 0");
+  }
+
+  @Test
+  void the_home_page_counts_a_reached_goal_as_progress() throws Exception {
+    tutorial.open("init");
+    tutorial.write(site.run("current.solution"));
+    tutorial.check();
+    String screens = site.run("SCREENS.length");
+    site.open("index.html");
+    assertThat(site.text("#total")).contains("1 of " + screens + " goals reached, 0 of 14");
+    assertThat(site.run("document.querySelector('#total progress').value")).isEqualTo("1");
+  }
+
+  @Test
   void a_played_screen_can_be_solved_with_the_keyboard() throws Exception {
     tutorial.open("crash-a-node");
     for (String action : new String[] {"Crash it", "Restart it"}) {
