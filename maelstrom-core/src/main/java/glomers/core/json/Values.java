@@ -257,9 +257,9 @@ public final class Values {
       case STRING -> out.writeString(value.stringValue());
       case NUMBER -> writeNumber(value, out);
       case BOOLEAN -> out.writeBoolean(value.booleanValue());
-      case NULL -> out.writeNull();
+      case NULL, MISSING -> out.writeNull();
       // The parser never produces these node types; they occur only in trees built by code.
-      case BINARY, MISSING, POJO -> out.writePOJO(value);
+      case BINARY, POJO -> out.writePOJO(value);
     }
   }
 
