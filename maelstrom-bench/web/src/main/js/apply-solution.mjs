@@ -93,7 +93,8 @@ function remove(program, { from, to }) {
 function insert(program, solution, { from, to }) {
   const [name, following] = [...partsOf(solution)].find(([, other]) => other.from >= to) ?? [];
   const index = partsOf(program).get(name ?? "")?.from;
-  return index === undefined ? undefined : program.slice(0, index) + solution.slice(from, following?.from) + program.slice(index);
+  const start = solution.slice(0, from).trimEnd().length;
+  return index === undefined ? undefined : program.slice(0, index).trimEnd() + solution.slice(start, following?.from) + program.slice(index);
 }
 
 /**

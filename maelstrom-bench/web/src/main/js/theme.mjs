@@ -63,6 +63,8 @@ const layout = EditorView.theme({
   ".cm-changedLine::before": { content: '"+"', color: "var(--ok)" },
   ".cm-deletedLine::before": { content: '"−"', color: "var(--failed)" },
   "&.cm-merge-b .cm-collapsedLines": { background: "var(--raised)", color: "var(--quiet)", fontFamily: SANS_SERIF },
+  // Few fonts have the library's own ornament.
+  "&.cm-merge-b .cm-collapsedLines::before, &.cm-merge-b .cm-collapsedLines::after": { content: "none" },
 
   ".cm-tooltip": {
     border: "1px solid var(--border)",

@@ -121,6 +121,7 @@ declare class Life {
   callStacks: string;
   end: string;
   due: number;
+  stopTracing(): void;
   hear(input: string): void;
   goOn(nanos: number): void;
   callGlobal(name: string, nanos: number): string;
@@ -132,7 +133,6 @@ interface HarnessMessage {
   src: string;
   dest: string;
   body: MessageBody;
-  callStack?: string;
 }
 
 // compile.js and join.js
@@ -180,5 +180,5 @@ interface Reply {
   /** The call stack that keeps sending a message: line numbers, innermost first and separated by commas. */
   loop?: string;
   line?: number;
-  advice?: { text: string; lines: number[]; word?: string; isFatal?: boolean; isMissingHandler?: boolean };
+  advice?: { text: string; lines: number[]; word?: string; kind?: string; isFatal?: boolean; isMissingHandler?: boolean };
 }

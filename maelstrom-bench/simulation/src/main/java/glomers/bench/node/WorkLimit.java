@@ -5,10 +5,14 @@ package glomers.bench.node;
  * processes. The limit applies to every run of the program, including replays and experiments.
  *
  * @param maxWork the nodes' steps, plus a share of the bytes that they send
- * @param maxChainedMessages how many messages may continue long chains of reactions while no client
+ * @param maxChainedMessages how many messages may continue long chains of immediate reactions while no client
  *     gets a reply
  */
 public record WorkLimit(long maxWork, long maxChainedMessages) {
 
   public static final WorkLimit NONE = new WorkLimit(Long.MAX_VALUE, Long.MAX_VALUE);
+
+  public boolean limitsChains() {
+    return maxChainedMessages < Long.MAX_VALUE;
+  }
 }

@@ -68,6 +68,9 @@ final class WorkBudget implements Network.Observer {
 
   private static final long MAX_REACTION_NANOS = 50_000_000;
 
+  /** A {@link WorkLimit} has no free rate for chains, so a node that pauses must end its chain. */
+  private static final long MAX_IMMEDIATE_REACTION_NANOS = 5_000_000;
+
   /** The chain lengths of this many recent messages are kept, and older ones are approximated. */
   private static final int RECENT_MESSAGES = 1 << 14;
 
@@ -210,7 +213,8 @@ final class WorkBudget implements Network.Observer {
   /** Returns the chain length of a message that a server sends now. A timer starts a new chain. */
   private byte chainAt(String server) {
     ServerNode node = nodes.get(server); // null for a service, which sends only replies
-    return node == null || node.isReacting(MAX_REACTION_NANOS)
+    long maxNanos = limit.limitsChains() ? MAX_IMMEDIATE_REACTION_NANOS : MAX_REACTION_NANOS;
+    return node == null || node.isReacting(maxNanos)
         ? (byte) Math.min(LONG_CHAIN, chainByServer.getOrDefault(server, (byte) 0) + 1)
         : 0;
   }

@@ -87,6 +87,8 @@ import org.commonmark.parser.Parser;
  *       {@code duplication}, {@code restart}, {@code stale-read}, {@code race} or {@code delay}.
  *   <li>The anomaly, such as {@code lost-write}. A valid run that exceeds a limit is {@code
  *       too-many-messages} or {@code too-slow}, and a script names its own kinds.
+ *   <li>{@code rejection} if an unhandled rejection crashed a node, and {@code aborted} if a
+ *       script's run ended early for another reason.
  * </ul>
  *
  * @param sections the blocks below each second-level heading. Those below the title have the empty

@@ -126,7 +126,8 @@ class Attempt {
     if (problem) {
       this.fail("Not checked", this.#atLine(problem, line));
     } else if (advice?.isFatal) {
-      this.fail(title, this.#atLine(advice.text, lineOfAdvice(advice, this.text)), reason ? Attempt.#report(reason) : null);
+      const hint = describeFailure(this.screen, "", advice.kind ? [advice.kind] : []);
+      this.fail(title, this.#advise({ advice }), ...hint, reason ? Attempt.#report(reason) : null);
     }
     return Boolean(problem || advice?.isFatal);
   }
@@ -151,7 +152,7 @@ class Attempt {
       const view = await askCluster(worker, screen, { ...clusterSettings(screen), choices });
       if (view.problem || view.verdict.kind === "crashed" || Object.keys(view.ends).length > 0) {
         const { reason = "", cause = "", kinds = [] } = view.verdict ?? {};
-        throw new MissedGoal(kinds.includes("storm") ? cause : reason, kinds);
+        throw new MissedGoal(kinds.includes("storm") ? cause : reason, [...kinds, "aborted"]);
       }
       return view;
     };
@@ -272,8 +273,13 @@ async function checkGoal() {
   }
   const { screen } = attempt;
   const { cases, check, expects, test } = screen;
-  // A failure of the script or of a quick run is reported before a failed case, because the cluster can show it.
   const failedCase = cases ? await attempt.runCases(cases) : undefined;
+  // A failure of the script or of a quick run is reported before a failed case, because the cluster can show it. Nodes that have
+  // exhausted one budget of work would only exhaust the next.
+  if (failedCase?.kinds?.includes("storm")) {
+    attempt.explainCase(failedCase);
+    return;
+  }
   const runs = screen.runs.filter(({ isExploratory }) => isExploratory || !failedCase);
   if (check && !(await attempt.runScript(check))) {
     return;

@@ -11,6 +11,10 @@ class Harness {
   static #MAX_WORK = 100_000;
   /** Messages take no time, so a node that sends this many before a timer or a client acts is in a loop. */
   static #MAX_BURST = 2_000;
+  /** Call stacks are slow to record, so only the first messages of a case have them. */
+  static #TRACED_MESSAGES = 500;
+  static #MAX_LAP = 4;
+  static #MAX_BODY_CHARS = 90;
   static #STEP_NANOS = 100_000;
   static #CLIENT_TIMEOUT_MILLIS = 5_000;
   static #WALL_CLOCK_NANOS = "1700000000000000000";
@@ -35,6 +39,8 @@ class Harness {
   #inFlight = [];
   /** @type {Map<number, MessageBody>} The replies to clients, by the ID of their request. */
   #replies = new Map();
+  /** @type {Map<string, string>} The latest known call stack of each type of message. */
+  #callStacks = new Map();
   #nanos = 0;
   #work = 0;
   #lastId = 0;
@@ -175,7 +181,7 @@ class Harness {
    */
   require(condition, sentence, kind, repeated) {
     if (!condition) {
-      this.#failure = { isFailure: true, cause: sentence, kinds: [kind], loop: repeated?.callStack };
+      this.#failure = { isFailure: true, cause: sentence, kinds: [kind], loop: this.#callStacks.get(repeated?.body.type) };
       throw new Error(sentence);
     }
   }
@@ -192,10 +198,17 @@ class Harness {
     this.require(found === wanted, `${description} ${found} instead of ${wanted}.`, kind);
   }
 
+  /** Describes the loop by the latest requests, and marks the one that is meant to make progress. */
   #failAsRunaway() {
-    const last = this.sent.findLast(({ body }) => body.in_reply_to === undefined);
-    const activity = last ? `${last.src} kept sending ${last.body.type} to ${last.dest}` : "their timers kept firing";
-    this.require(false, `The nodes exceeded the simulation's budget of work: ${activity}.`, "storm", last);
+    const requests = this.sent.filter(({ body }) => body.in_reply_to === undefined).slice(-Harness.#MAX_LAP);
+    const previous = requests.slice(0, -1).findLastIndex(({ body }) => body.type === requests.at(-1)?.body.type);
+    const lap = requests.slice(previous + 1);
+    const steps = lap.map(({ src, dest, body }) => {
+      const json = JSON.stringify({ ...body, msg_id: undefined });
+      return `${src} sends ${json.length > Harness.#MAX_BODY_CHARS ? `${json.slice(0, Harness.#MAX_BODY_CHARS)}…` : json} to ${dest}`;
+    });
+    const loop = lap.length > 0 ? `They keep repeating this: ${steps.join(", and ")}` : "Their timers keep firing";
+    this.require(false, `The nodes exceeded the simulation's budget of work. ${loop}.`, "storm", lap.findLast(({ body }) => body.type !== "read") ?? lap[0]);
   }
 
   /**
@@ -230,10 +243,17 @@ class Harness {
     const lines = node.output.split("\n");
     const callStacks = node.callStacks.split("\n");
     Object.assign(node, { output: lines.pop(), errors: "", callStacks: "" });
-    const messages = lines.filter((line) => line.trim()).map((line, index) => ({ ...JSON.parse(line), callStack: callStacks[index] }));
+    const messages = lines.filter((line) => line.trim()).map((line) => JSON.parse(line));
+    messages.forEach(({ body }, index) => callStacks[index] && this.#callStacks.set(body?.type, callStacks[index]));
+    if (this.sent.length > Harness.#TRACED_MESSAGES) {
+      node.stopTracing();
+    }
     // As in the bench's budget, a large message counts as several.
     this.#work += lines.reduce((sum, { length }) => sum + 1 + length / 512, 1);
     for (const message of messages) {
+      if (typeof message.body?.type !== "string") {
+        this.require(false, `${name} sent ${JSON.stringify(message.body)} to ${message.dest}, a body without a type.`, "protocol");
+      }
       this.sent.push(message);
       if (message.dest === "c0") {
         this.#replies.set(message.body.in_reply_to, message.body);

@@ -724,6 +724,10 @@ function nodejs(program, lineCount, prelude, parts) {
       }
     }
 
+    stopTracing() {
+      this.#isTraced = false;
+    }
+
     raftState(now) {
       return this.callGlobal("raftState", now);
     }
@@ -876,7 +880,7 @@ function nodejs(program, lineCount, prelude, parts) {
         isRejection && !isBug
           ? `A promise was rejected with ${what}, and nothing handled the rejection, so the node crashed. Put the await in a try/catch block, or add .catch() to the promise.`
           : `The node crashed with ${what}. ${isBug ? "Check the values that this line uses; console.error prints them." : "Catch the exception, or avoid throwing it."}`;
-      advice = advice?.isFatal ? advice : { isFatal: true, lines: endLine ? [endLine] : [], text };
+      advice = advice?.isFatal ? advice : { isFatal: true, lines: endLine ? [endLine] : [], text, kind: isRejection && !isBug ? "rejection" : undefined };
     }
   }
   globalThis.Life = Life;

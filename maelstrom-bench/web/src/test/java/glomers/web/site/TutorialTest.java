@@ -189,7 +189,7 @@ final class TutorialTest {
     assertThat(site.await(".wrong", "\\S")).contains("return await rpc('seq-kv', {");
     for (String button : new String[] {"#check", "#full-test"}) {
       assertThat(tutorial.resultOf(button))
-          .contains("Line 19: This line keeps sending", "the loop began again", "inside the loop");
+          .contains("Line 19: This line keeps sending", "to seq-kv", "inside the loop");
     }
   }
 
