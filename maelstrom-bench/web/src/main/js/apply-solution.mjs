@@ -126,6 +126,7 @@ export function applySolution({ start, solution }, opening, program) {
     /** @type {Part | undefined} */
     const found = partsOf(result).get(name);
     if (found && wanted) {
+      /** @type {string} */
       const text = old ? changeLines(old.text, wanted.text, own.get(name)?.text ?? "") : wanted.text;
       result = result.slice(0, found.from) + text + result.slice(found.to);
     } else if (found) {
