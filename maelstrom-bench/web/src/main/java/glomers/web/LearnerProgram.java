@@ -1,11 +1,10 @@
 package glomers.web;
 
-import glomers.bench.node.WorkLimit;
-import glomers.bench.runner.SimulationBudget;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.explain.Summary;
 import glomers.bench.json.Json;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.WorkLimit;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.play.FailureKinds;
@@ -21,6 +20,7 @@ import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.SeedOutcome;
 import glomers.bench.runner.Series;
+import glomers.bench.runner.SimulationBudget;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
@@ -160,8 +160,8 @@ final class LearnerProgram {
   /**
    * Shrinks a seed's failing run, and returns its cause, its report, and the request that opens it
    * in the live cluster. A run that cannot be shrunk is explained as it is, and has no {@code
-   * size}. Neither has a runaway, because each attempt would use up the budget of work; {@code loop}
-   * is the call stack that keeps sending.
+   * size}. Neither has a runaway, because each attempt would use up the budget of work; {@code
+   * loop} is the call stack that keeps sending.
    */
   String shrink(long seed) {
     Result result =

@@ -1,25 +1,25 @@
 package glomers.web;
 
-import glomers.bench.node.WorkLimit;
-import glomers.bench.play.Cutoff;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.verdict.Event;
-import glomers.bench.verdict.Explanation.Topic;
-import java.util.Optional;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.Guest;
+import glomers.bench.node.WorkLimit;
 import glomers.bench.plan.Plan;
+import glomers.bench.play.Cutoff;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.seed.SeedRun;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import tools.jackson.databind.node.ObjectNode;
 

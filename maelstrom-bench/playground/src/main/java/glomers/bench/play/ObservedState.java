@@ -1,11 +1,11 @@
 package glomers.bench.play;
 
-import glomers.bench.node.ProgramSource;
 import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.Guest;
 import glomers.bench.node.JavaGuest;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.play.GameState.Sent;

@@ -3,13 +3,13 @@ package glomers.bench.run;
 import static glomers.bench.text.PlainText.count;
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.node.WorkLimit;
 import glomers.bench.engine.Decisions;
 import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ServerNode;
+import glomers.bench.node.WorkLimit;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;

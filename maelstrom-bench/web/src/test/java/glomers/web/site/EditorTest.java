@@ -147,7 +147,8 @@ final class EditorTest {
     assertThat(site.await("#feedback", FINISHED))
         .contains("Line 2: ", "keep repeating", "forward", "circulates forever");
     assertThat(new TutorialPage(site).resultOf("#full-test"))
-        .contains("Line 2: ", "Message storm", "forward", "circulates forever", "cannot replay this run");
+        .contains(
+            "Line 2: ", "Message storm", "forward", "circulates forever", "cannot replay this run");
     assertThat(site.run("document.querySelector('#feedback details').open")).isEqualTo("true");
   }
 

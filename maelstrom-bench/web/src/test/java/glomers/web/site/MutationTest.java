@@ -84,7 +84,9 @@ final class MutationTest {
 
   private static Stream<String> selected(Collection<String> names) {
     if (System.getProperty("mutants") instanceof String screen) {
-      assertThat(screen.equals("all") || MUTANTS.keySet().stream().map(MutationTest::screenOf).anyMatch(screen::equals))
+      assertThat(
+              screen.equals("all")
+                  || MUTANTS.keySet().stream().map(MutationTest::screenOf).anyMatch(screen::equals))
           .as("%s is \"all\", or the ID of a screen with code", screen)
           .isTrue();
       return names.stream().filter(name -> screen.equals("all") || screen.equals(screenOf(name)));

@@ -176,7 +176,9 @@ final class PresentationTest {
     site.open("play.html#kafka/raft");
     site.await("#cluster .raft", "n0");
     site.awaitTrue("!run.isBusy");
-    site.run("run.open(%s)", "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}/wait/all");
+    site.run(
+        "run.open(%s)",
+        "kafka/raft/all/all/all/all/ask~n0~send~{\"key\":\"k\",\"msg\":5}/wait/all");
     assertThat(site.text(".commit-note")).contains("than the leader n0", "completes a majority");
     site.run("run.choose('ALL')");
     assertThat(site.text(".commit-note")).isEmpty();
