@@ -169,7 +169,10 @@ final class LearnerProgram {
     Result.Failure failure = result.failures().getFirst();
     boolean isRunaway = failure.run().orElseThrow().record().isRunaway();
     Optional<Shrunk> shrunk = isRunaway ? Optional.empty() : failure.shrink(Shrinker.Progress.NONE);
-    SeedRun run = shrunk.map(Shrunk::run).or(failure::run).orElseThrow();
+    SeedRun run =
+        shrunk
+            .map(Shrunk::run)
+            .orElseGet(() -> failure.run().orElseThrow().withOrigins(failure.trial().test()));
     String report =
         String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
     ObjectNode json =

@@ -2,6 +2,7 @@ package glomers.web;
 
 import glomers.bench.json.Json;
 import glomers.bench.node.Guest;
+import glomers.bench.node.Origin;
 import glomers.bench.node.OutputLines;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
@@ -63,6 +65,11 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
     }
 
     @Override
+    public boolean recordsOrigins() {
+      return true;
+    }
+
+    @Override
     public Function<Guest.World, Guest> starter(List<String> arguments) {
       return world -> new ScriptGuest(world, nextPid++, tap);
     }
@@ -85,6 +92,20 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
     String wallClockOffsetNanos = "" + (world.wallClockNanos() - world.nanoTime());
     String seed = "" + world.random().nextLong(Long.MAX_VALUE);
     this.process = start(wallClockOffsetNanos, seed, pid, tap != Tap.NONE);
+    if (world.output().origins().isPresent()) {
+      trackInputs(process);
+    }
+  }
+
+  /** Leaves out the call stack, because the editor marks the lines that a report would quote. */
+  @Override
+  protected Origin originOf(String dest, byte[] message) {
+    JsonNode origin = Json.parse(takeOrigin(process));
+    OptionalLong input =
+        origin.has("input")
+            ? OptionalLong.of(origin.path("input").asLong(0))
+            : OptionalLong.empty();
+    return new Origin(List.of(), input, origin.path("isAfterTimer").asBoolean(false));
   }
 
   @Override
@@ -161,6 +182,12 @@ final class ScriptGuest extends StreamGuest implements Inspector.Inspectable {
       params = {"process", "stream"},
       script = "var text = process[stream]; process[stream] = ''; return text;")
   private static native String drain(JSObject process, String stream);
+
+  @JSBody(params = "process", script = "process.trackInputs();")
+  private static native void trackInputs(JSObject process);
+
+  @JSBody(params = "process", script = "return process.inputs.takeOrigin();")
+  private static native String takeOrigin(JSObject process);
 
   @JSBody(params = "process", script = "return process.wantsInput;")
   private static native boolean wantsInput(JSObject process);

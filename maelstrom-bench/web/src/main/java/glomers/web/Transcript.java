@@ -49,11 +49,15 @@ final class Transcript implements ScriptGuest.Tap {
    * Returns the {@code transcript} up to the last move or up to a failure, and the {@code senders}:
    * JSON with the call stacks of the {@code messages} by ID, and of the replies to the {@code
    * operations} by index. If the nodes ran away, {@code loop} is the call stack of a message that
-   * they kept sending.
+   * they kept sending. A {@link RefusedRetry} also has a {@code loop}, and {@code retry} describes
+   * it.
    */
   static Map<String, String> of(Plan plan, SeedRun run) {
     RunRecord record = run.record();
-    Optional<TracedMessage> repeated = repeatedMessage(run);
+    Optional<RefusedRetry> retry =
+        record.isRunaway() ? Optional.empty() : RefusedRetry.find(record);
+    Optional<TracedMessage> repeated =
+        retry.map(RefusedRetry::request).or(() -> repeatedMessage(run));
     // Of a runaway, only the first lap is worth the cost of its call stacks.
     long lastNanos = repeated.map(TracedMessage::sentNanos).orElse(0L) + record.beganNanos();
     RunObserver cutoff = record.isRunaway() ? Cutoff.after(lastNanos) : RunObserver.NONE;
@@ -69,6 +73,8 @@ final class Transcript implements ScriptGuest.Tap {
         String.join("\n", all.subList(Math.max(0, all.size() - MAX_LINES), all.size())),
         "senders",
         Json.line(senders),
+        "retry",
+        retry.map(RefusedRetry::sentence).orElse(""),
         "loop",
         repeated
             .map(message -> senders.path("messages").path(Long.toString(message.id())).asString(""))
@@ -78,7 +84,7 @@ final class Transcript implements ScriptGuest.Tap {
   /** Returns the last message from a node that the explanation of a runaway refers to. */
   private static Optional<TracedMessage> repeatedMessage(SeedRun run) {
     return run.verdict().evidence().explanations().stream()
-        .filter(one -> one.topic() == Topic.STORM || one.topic() == Topic.GROWTH)
+        .filter(one -> List.of(Topic.LOOP, Topic.REPETITION, Topic.GROWTH).contains(one.topic()))
         .flatMap(explanation -> explanation.events().stream())
         .filter(Event.Sent.class::isInstance)
         .map(event -> ((Event.Sent) event).message())

@@ -19,6 +19,7 @@ import glomers.bench.plan.PlannedOperation;
 import glomers.bench.play.Choice.Act;
 import glomers.bench.play.GameState.Sent;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
@@ -165,7 +166,9 @@ final class Game {
   /** Explains a run, and tests the cause of a failure by experiment. */
   SeedRun explained(SeedRun run, boolean isMinimal) {
     if (run.record().isRunaway()) { // each experiment would use up the budget of work again
-      return new SeedRun(run.record(), Explainer.explained(run.verdict(), run.record()));
+      SeedTest test = SeedTest.of(run.record().plan().orElseThrow(), program);
+      RunRecord located = OriginReplay.addOrigins(run.record(), test);
+      return new SeedRun(located, Explainer.explained(run.verdict(), located));
     }
     Function<Plan, Validity> experiment =
         plan -> RunChecker.check(run(plan, program), true, _ -> {}).validity();

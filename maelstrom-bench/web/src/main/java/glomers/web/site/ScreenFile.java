@@ -84,7 +84,8 @@ import org.commonmark.parser.Parser;
  *   <li>A combination, such as {@code loss+divergence}, if the failure has all of its parts.
  *   <li>The cause: {@code store-race}, {@code protocol}, {@code no-reply}, {@code storm}, {@code
  *       growth}, {@code shared-key}, {@code refused-commit}, {@code no-replication}, {@code loss},
- *       {@code duplication}, {@code restart}, {@code stale-read}, {@code race} or {@code delay}.
+ *       {@code duplication}, {@code restart}, {@code stale-read}, {@code race}, {@code
+ *       failed-request} or {@code delay}.
  *   <li>The anomaly, such as {@code lost-write}. A valid run that exceeds a limit is {@code
  *       too-many-messages} or {@code too-slow}, and a script names its own kinds.
  *   <li>{@code rejection} if an unhandled rejection crashed a node, and {@code aborted} if a

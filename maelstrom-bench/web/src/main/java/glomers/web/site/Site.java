@@ -191,6 +191,7 @@ public final class Site {
                 "stdin.js",
                 "missing-handler.js",
                 "not-a-number.js",
+                "input-tracker.js",
                 "stale-store.js",
                 "harness.js",
                 "life.js"));

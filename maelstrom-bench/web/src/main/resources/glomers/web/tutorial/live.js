@@ -105,6 +105,9 @@ async function answer(request) {
   if (isCrash) {
     suspend(current);
   }
+  if (!problem && view.verdict.kind === "valid" && view.kept.retry) {
+    Object.assign(view.verdict, { kind: "calm", reason: view.kept.retry });
+  }
   const isBroken = !problem && BROKEN.includes(view.verdict.kind);
   if (isBroken && advice?.isMissingHandler && advice.isFatal) {
     view.verdict.reason = advice.text;

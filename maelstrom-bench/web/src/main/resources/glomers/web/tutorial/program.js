@@ -106,11 +106,13 @@ function complain(text = "", line = undefined) {
 }
 
 /**
- * Returns the line to which advice refers: the innermost caller that mentions its word, or else the innermost line.
+ * Returns the line to which advice refers: the innermost caller that mentions its word, or else the innermost line. An
+ * unhandled rejection belongs to the caller of the helpers.
  * @param {NonNullable<Reply["advice"]>} advice
  * @param {string} text
  */
-const lineOfAdvice = ({ lines, word }, text) => lines.find((line) => word && text.split("\n")[line - 1]?.includes(word)) ?? lines[0];
+const lineOfAdvice = ({ lines, word, kind }, text) =>
+  lines.find((line) => word && text.split("\n")[line - 1]?.includes(word)) || (kind === "rejection" && callerOutsideHelpers(lines.join(), text)) || lines[0];
 
 /**
  * Returns the advice of a reply, or else points to the line that keeps sending messages.
@@ -120,7 +122,7 @@ const lineOfAdvice = ({ lines, word }, text) => lines.find((line) => word && tex
  */
 function adviceOf({ advice, loop }, text) {
   const line = loop && callerOutsideHelpers(loop, text);
-  return advice ?? (line ? { text: "This line keeps sending messages, so the run was stopped.", lines: [line] } : undefined);
+  return advice ?? (line ? { text: "This line keeps sending messages.", lines: [line] } : undefined);
 }
 
 /** Loads the compiled bench for `workerText`: as WebAssembly if the browser can run it, and otherwise as the slower JavaScript. */

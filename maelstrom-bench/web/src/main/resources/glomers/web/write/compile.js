@@ -262,7 +262,7 @@ function compile(text) {
  */
 function workerText(text, bench = `(${java})()`) {
   const own = Object.entries(PRELUDE).map(([name, file]) => `${name}:${compile(file)}`);
-  const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin, portableGlobal, adviseOnMissingHandler, findNotANumber].map((part) => `${part.name}:${part}`);
+  const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin, portableGlobal, adviseOnMissingHandler, findNotANumber, InputTracker].map((part) => `${part.name}:${part}`);
   return `const $program=${compile(text)};
     const $java=${bench};
     const $heard=(${nodejs})($program,${text.split("\n").length},{names:"${OWN},${SHARED}",${own}},{${parts}});

@@ -9,13 +9,13 @@
 class Harness {
   /** The limit on the nodes' steps and messages in all cases of a screen. */
   static #MAX_WORK = 100_000;
-  /** Messages take no time, so a node that sends this many before a timer or a client acts is in a loop. */
+  /** Nodes that exchange this many messages without ever waiting for a timer, the network or a client are in a loop. */
   static #MAX_BURST = 2_000;
   /** Call stacks are slow to record, so only the first messages of a case have them. */
   static #TRACED_MESSAGES = 500;
   static #MAX_LAP = 4;
   static #MAX_BODY_CHARS = 90;
-  static #STEP_NANOS = 100_000;
+  static #STEP_NANOS = 10_000;
   static #CLIENT_TIMEOUT_MILLIS = 5_000;
   static #WALL_CLOCK_NANOS = "1700000000000000000";
 
@@ -27,6 +27,8 @@ class Harness {
   held = [];
   /** Whether a case continues after a node has crashed. */
   allowsCrash = false;
+  /** The time that a message between servers takes. */
+  latencyMillis = 0;
 
   #Store;
   /** @type {Map<string, StaleStore>} */
@@ -35,7 +37,7 @@ class Harness {
   #nodes = new Map();
   /** @type {string[]} */
   #names = [];
-  /** @type {HarnessMessage[]} */
+  /** @type {{ message: HarnessMessage, dueNanos: number }[]} */
   #inFlight = [];
   /** @type {Map<number, MessageBody>} The replies to clients, by the ID of their request. */
   #replies = new Map();
@@ -79,7 +81,7 @@ class Harness {
    * @param {string[]} [running] the nodes that run the program; all by default. The case plays the part of the others
    */
   start(count, running) {
-    Object.assign(this, { sent: [], held: [], holds: () => false, allowsCrash: false });
+    Object.assign(this, { sent: [], held: [], holds: () => false, allowsCrash: false, latencyMillis: 0 });
     this.#names = Array.from({ length: count }, (_, index) => `n${index}`);
     this.#stores = new Map(["seq-kv", "lin-kv", "lww-kv"].map((name) => [name, new this.#Store(name !== "seq-kv")]));
     this.#inFlight = [];
@@ -97,10 +99,13 @@ class Harness {
     this.ask(name, { type: "init", node_id: name, node_ids: this.#names });
   }
 
-  /** Sends the running nodes a topology in which all nodes are neighbors. */
-  sendTopology() {
+  /**
+   * Sends a topology in which all nodes are neighbors.
+   * @param {string[]} [receivers] the running nodes by default
+   */
+  sendTopology(receivers = [...this.#nodes.keys()]) {
     const topology = Object.fromEntries(this.#names.map((name) => [name, this.#names.filter((other) => other !== name)]));
-    this.#nodes.forEach((_, name) => this.ask(name, { type: "topology", topology }));
+    receivers.forEach((name) => this.ask(name, { type: "topology", topology }));
   }
 
   /**
@@ -110,7 +115,7 @@ class Harness {
   deliver({ src, dest, body }) {
     const reply = this.#stores.get(dest)?.handle({ src, dest, body });
     if (reply) {
-      this.#inFlight.push({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } });
+      this.#transmit({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } });
     }
     this.#nodes.get(dest)?.hear(`${JSON.stringify({ id: ++this.#lastId, src, dest, body })}\n`);
     return this.#step(dest);
@@ -147,14 +152,15 @@ class Harness {
   run(millis, condition = () => false) {
     const endNanos = this.#nanos + millis * 1e6;
     for (let burst = 0; !condition(); burst++) {
-      const message = this.#inFlight.shift();
+      const dueNanos = this.#inFlight[0]?.dueNanos ?? Infinity;
+      const message = dueNanos <= this.#nanos ? this.#inFlight.shift()?.message : undefined;
       if (burst > Harness.#MAX_BURST || this.#work > Harness.#MAX_WORK) {
         this.#failAsRunaway();
       } else if (message && this.holds(message)) {
         this.held.push(message);
       } else if (message) {
         this.deliver(message);
-      } else if (this.#fireTimer(endNanos)) {
+      } else if (this.#fireTimer(Math.min(dueNanos, endNanos)) || dueNanos <= endNanos) {
         burst = 0;
       } else {
         return false;
@@ -196,6 +202,11 @@ class Harness {
   requireEqual(actual, expected, description, kind) {
     const [found, wanted] = [JSON.stringify(actual), JSON.stringify(expected)];
     this.require(found === wanted, `${description} ${found} instead of ${wanted}.`, kind);
+  }
+
+  /** @param {HarnessMessage} message */
+  #transmit(message) {
+    this.#inFlight.push({ message, dueNanos: this.#nanos + this.latencyMillis * 1e6 });
   }
 
   /** Describes the loop by the latest requests, and marks the one that is meant to make progress. */
@@ -258,7 +269,7 @@ class Harness {
       if (message.dest === "c0") {
         this.#replies.set(message.body.in_reply_to, message.body);
       } else {
-        this.#inFlight.push(message);
+        this.#transmit(message);
       }
     }
     return messages;

@@ -129,6 +129,8 @@ function nodejs(program, lineCount, prelude, parts) {
     #state = "pending";
     #value;
     #waiting = [];
+    #creation = life?.isTraced ? new Error() : undefined;
+    #settler;
 
     constructor(begin) {
       if (typeof begin !== "function") {
@@ -180,8 +182,9 @@ function nodejs(program, lineCount, prelude, parts) {
     #settle(state, value) {
       this.#state = state;
       this.#value = value;
+      this.#settler = life?.inputs?.current;
       if (state === "rejected" && !(value instanceof Error) && !origins.has(value)) {
-        origins.set(value, { line: lineIn(new Error()) });
+        origins.set(value, { line: lineIn(new Error()), creation: this.#creation });
       }
       if (state === "rejected" && this.#waiting.length === 0) {
         rejected.add(this);
@@ -192,7 +195,10 @@ function nodejs(program, lineCount, prelude, parts) {
 
     then(onFulfilled, onRejected) {
       return new this.constructor((resolve, reject) => {
+        const waiter = life?.inputs?.current;
+        const wasPending = this.#state === "pending";
         const go = () => {
+          life.inputs?.resume(waiter, wasPending ? this.#settler : waiter);
           const isFulfilled = this.#state === "fulfilled";
           const action = isFulfilled ? onFulfilled : onRejected;
           if (typeof action !== "function") {
@@ -450,6 +456,13 @@ function nodejs(program, lineCount, prelude, parts) {
     },
   });
 
+  JSON.parse = new Proxy(JSON.parse, {
+    apply(parse, _, words) {
+      life?.inputs?.parse(words[0]);
+      return parse(...words);
+    },
+  });
+
   /** Remembers advice if a write to STDOUT is not the message that the program meant to send. */
   const checkOutput = (text, input) => {
     if (emptied && text.includes(`${JSON.stringify(emptied.key)}:${emptied.json}`)) {
@@ -509,6 +522,8 @@ function nodejs(program, lineCount, prelude, parts) {
     /** When its next timer is due, in nanoseconds. */
     due = Infinity;
     isRunning = false;
+    /** The `InputTracker`, if the run records origins. */
+    inputs;
     #unread = "";
     #lastInput = "";
     #isInputClosed = false;
@@ -654,7 +669,7 @@ function nodejs(program, lineCount, prelude, parts) {
       scope.$turn = $turn;
       // The simulated timers throw their argument errors without a code.
       for (const name of ["setTimeout", "setInterval", "setImmediate"]) {
-        scope[name] = partial.timers[name] = new Proxy(scope[name], { apply: (start, _, words) => (requireFunction("callback", words[0]), start(...words)) });
+        scope[name] = partial.timers[name] = new Proxy(scope[name], { apply: (start, _, [callback, ...words]) => (requireFunction("callback", callback), start(this.inputs?.continuing(callback) ?? callback, ...words)) });
       }
       // The simulated timers ignore the option `ref`.
       const sleeps = partial["timers/promises"];
@@ -700,9 +715,10 @@ function nodejs(program, lineCount, prelude, parts) {
       if (this.end === "") {
         stream === "output" && checkOutput(text, this.#lastInput);
         stream === "errors" && (advice ??= parts.adviseOnMissingHandler(text, this.#lastInput));
-        if (stream === "output" && this.#isTraced) {
+        if (stream === "output" && (this.#isTraced || this.inputs)) {
           const count = (this.output.slice(this.output.lastIndexOf("\n") + 1) + text).match(/\S.*\n/g)?.length ?? 0;
-          this.callStacks += `${linesIn(new Error())}\n`.repeat(count);
+          this.callStacks += this.#isTraced ? `${linesIn(new Error())}\n`.repeat(count) : "";
+          this.inputs?.write(count);
         }
         this[stream] += text;
       }
@@ -722,6 +738,14 @@ function nodejs(program, lineCount, prelude, parts) {
         this.bench.looks = looks;
         emptied = undefined;
       }
+    }
+
+    trackInputs() {
+      this.inputs = new parts.InputTracker();
+    }
+
+    get isTraced() {
+      return this.#isTraced;
     }
 
     stopTracing() {
@@ -777,6 +801,7 @@ function nodejs(program, lineCount, prelude, parts) {
         }
         const isReading = this.#stdin.isReading();
         const timer = this.#clock.next(isReading && this.#unread !== "");
+        this.inputs?.beginEvent(Boolean(timer));
         if (timer) {
           this.#do(() => timer.run());
         } else if (isReading && this.#unread !== "") {
@@ -880,7 +905,9 @@ function nodejs(program, lineCount, prelude, parts) {
         isRejection && !isBug
           ? `A promise was rejected with ${what}, and nothing handled the rejection, so the node crashed. Put the await in a try/catch block, or add .catch() to the promise.`
           : `The node crashed with ${what}. ${isBug ? "Check the values that this line uses; console.error prints them." : "Catch the exception, or avoid throwing it."}`;
-      advice = advice?.isFatal ? advice : { isFatal: true, lines: endLine ? [endLine] : [], text, kind: isRejection && !isBug ? "rejection" : undefined };
+      // A promise that nobody awaits is rejected far from the call that created it.
+      const callers = linesIn(origins.get(error)?.creation ?? {});
+      advice = advice?.isFatal ? advice : { isFatal: true, lines: endLine ? [endLine, ...callers] : [], text, kind: isRejection && !isBug ? "rejection" : undefined };
     }
   }
   globalThis.Life = Life;

@@ -3,6 +3,7 @@ package glomers.web.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import glomers.web.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -191,6 +192,21 @@ final class TutorialTest {
       assertThat(tutorial.resultOf(button))
           .contains("Line 19: This line keeps sending", "to seq-kv", "inside the loop");
     }
+  }
+
+  @Test
+  void the_cluster_shows_an_endless_retry_that_pauses() throws Exception {
+    String name = "compare-and-set storm the old total is retried after a pause";
+    tutorial.writeChanged("compare-and-set", Programs.read("rewrites.txt").get(name));
+    assertThat(site.await("#own .verdict", "never completes")).contains("same cas", "error 22");
+    assertThat(site.await(".wrong", "\\S")).contains("return await rpc('seq-kv', {");
+  }
+
+  @Test
+  void a_missing_await_is_marked_at_the_call_and_not_in_the_helpers() throws Exception {
+    tutorial.open("3c");
+    tutorial.write(site.run("current.solution").replace("return await rpc", "return rpc"));
+    assertThat(tutorial.check()).contains("Line 9: A promise was rejected");
   }
 
   @Test
