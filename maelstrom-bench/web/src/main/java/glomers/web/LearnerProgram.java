@@ -44,7 +44,13 @@ final class LearnerProgram {
    * again, and that run has only a few operations, so its limit is far below that of a check.
    */
   private static final ProgramSource PLAYED =
-      new ScriptGuest.Program(ScriptGuest.Tap.NONE, new WorkLimit(60_000, 400));
+      new ScriptGuest.Program(ScriptGuest.Tap.NONE, new WorkLimit(60_000, 200));
+
+  /**
+   * Ends the loop of a node in a check. While other nodes serve their clients, such a loop would
+   * otherwise use up the whole budget of work, which takes minutes in a browser.
+   */
+  private static final int MAX_CHAINED_MESSAGES = 3_000;
 
   private final TestOptions options;
   private final Limits limits;
@@ -102,7 +108,7 @@ final class LearnerProgram {
 
   private Result run(long seed, Runner.Listener listener) {
     var played = new SeedTest(options.withSeed(seed), PLAYED, List.of());
-    var limit = new WorkLimit(SimulationBudget.defaultWork(played), Long.MAX_VALUE);
+    var limit = new WorkLimit(SimulationBudget.defaultWork(played), MAX_CHAINED_MESSAGES);
     SeedTest test = played.withProgram(new ScriptGuest.Program(ScriptGuest.Tap.NONE, limit));
     return Runner.run(
         List.of(new Series("", 1, _ -> test, limits, isExploratory)), Policy.BRIEF_CHECK, listener);

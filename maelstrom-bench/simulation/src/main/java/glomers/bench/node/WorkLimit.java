@@ -5,8 +5,8 @@ package glomers.bench.node;
  * processes. The limit applies to every run of the program, including replays and experiments.
  *
  * @param maxWork the nodes' steps, plus a share of the bytes that they send
- * @param maxChainedMessages how many messages may continue long chains of immediate reactions while
- *     no client gets a reply
+ * @param maxChainedMessages how many messages a node may send in long chains of immediate
+ *     reactions, without replying to a client
  */
 public record WorkLimit(long maxWork, long maxChainedMessages) {
 

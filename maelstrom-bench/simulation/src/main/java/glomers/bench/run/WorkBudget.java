@@ -127,6 +127,9 @@ final class WorkBudget implements Network.Observer {
   /** The chain length of the latest message that each server has received. */
   private final Map<String, Byte> chainByServer = new HashMap<>();
 
+  /** How many chained messages each node has sent since its latest reply to a client. */
+  private final Map<String, Long> chainedSinceReply = new HashMap<>();
+
   /** The nodes whose latest message came from a service. */
   private final Set<String> servedByService = new HashSet<>();
 
@@ -135,7 +138,6 @@ final class WorkBudget implements Network.Observer {
 
   private double requests;
   private long messages;
-  private long chainedSinceReply;
   private long bytes;
   private long requestBytes;
   private int doubledBytes;
@@ -168,7 +170,7 @@ final class WorkBudget implements Network.Observer {
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
     if (Packet.isClient(packet.dest())) {
-      chainedSinceReply = 0;
+      chainedSinceReply.remove(packet.src());
       if (fate == Fate.PENDING
           && servedByService.contains(packet.src())
           && chainAt(packet.src()) == LONG_CHAIN) {
@@ -197,7 +199,7 @@ final class WorkBudget implements Network.Observer {
         chained.freePerSecond += pacedPerLinkSecond();
       }
       chainByMessage[slot] = chainAt(packet.src());
-      charge(size, chainByMessage[slot] == LONG_CHAIN);
+      charge(packet.src(), size, chainByMessage[slot] == LONG_CHAIN);
     }
   }
 
@@ -236,7 +238,7 @@ final class WorkBudget implements Network.Observer {
     requests += laterRequests;
   }
 
-  private void charge(int size, boolean isChained) {
+  private void charge(String sender, int size, boolean isChained) {
     long nanos = run.elapsedNanos();
     messages++;
     bytes += size;
@@ -244,9 +246,11 @@ final class WorkBudget implements Network.Observer {
       doubledBytes = size;
       doublings.add(new Moment(nanos, messages));
     }
-    chainedSinceReply += isChained ? 1 : 0;
-    boolean isOverdrawn =
-        all.charge(work(size), nanos, requests) || chainedSinceReply > limit.maxChainedMessages();
+    boolean isStuck =
+        isChained
+            && nodes.containsKey(sender)
+            && chainedSinceReply.merge(sender, 1L, Long::sum) > limit.maxChainedMessages();
+    boolean isOverdrawn = all.charge(work(size), nanos, requests) || isStuck;
     if (!isOverdrawn && !(isChained && chained.charge(work(size), nanos, requests))) {
       return;
     }

@@ -18,10 +18,10 @@ final class WorkLimitTest {
 
   private static final WorkLimit SHORT_CHAINS = new WorkLimit(Long.MAX_VALUE, 20);
 
-  private record Limited(ProgramSource program, WorkLimit workLimit) implements ProgramSource {
+  private record Limited(ProgramSource source, WorkLimit workLimit) implements ProgramSource {
     @Override
     public Function<Guest.World, Guest> starter(List<String> arguments) {
-      return program.starter(arguments);
+      return source.starter(arguments);
     }
   }
 
@@ -56,6 +56,30 @@ final class WorkLimitTest {
 
     assertThat(record.isRunaway()).isTrue();
     assertThat(record.network().servers().sendCount()).isBetween(20L, 100L);
+  }
+
+  @Test
+  void the_replies_of_another_node_do_not_excuse_a_loop() {
+    Consumer<SmallNode> firstLoops =
+        node -> {
+          node.on("ball", _ -> node.send(node.name, "ball"));
+          node.on(
+              "echo",
+              echo -> {
+                if (node.name.equals("n0")) {
+                  node.send(node.name, "ball");
+                } else {
+                  echo.reply("echo", echo.get("echo"));
+                }
+              });
+        };
+    SeedTest test = test("echo", 2, "--time-limit 2 --rate 1000", firstLoops);
+    var limited = new Limited(test.program(), new WorkLimit(Long.MAX_VALUE, 500));
+
+    RunRecord record = test.withProgram(limited).run(RunObserver.NONE);
+
+    assertThat(record.isRunaway()).isTrue();
+    assertThat(record.network().servers().sendCount()).isBetween(500L, 600L);
   }
 
   @Test
