@@ -105,6 +105,8 @@ interface TimelineLine {
   what: string;
   fate?: string;
   amiss?: boolean;
+  isLog?: boolean;
+  isFocus?: boolean;
   operation?: number;
   messages?: number[];
   ways?: Way[];

@@ -121,7 +121,7 @@ public record SetChecker(
       reads.stream().filter(Operation::isOk).forEach(onAnswer);
       if (reads.stream().noneMatch(Operation::isOk)) {
         anomalies
-            .add(NO_FINAL_READ, "%s did not answer its final read", node)
+            .add(NO_FINAL_READ, "no final read of %s succeeded", node)
             .about(Subject.ofNode(node))
             .shownBy(reads);
       }

@@ -22,6 +22,7 @@ import static glomers.bench.options.Setting.SERVICE_DELAY;
 import static glomers.bench.options.Setting.TIME_LIMIT;
 import static glomers.bench.options.Setting.WORKLOAD;
 
+import glomers.bench.engine.Clock;
 import glomers.bench.network.Latency;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
@@ -120,16 +121,7 @@ public record Challenge(
 
   private static final int UNEVEN_LATENCY_SEEDS = 4;
 
-  /**
-   * Has the wall clock of macOS, which counts microseconds. At this rate, two nodes read the same
-   * time about four times, and in the course's scenario on a Mac about twenty times.
-   */
-  private static final Settings MICROSECOND_CLOCK =
-      PROTOCOL
-          .with(RATE, 2_500)
-          .with(CONCURRENCY, Setting.Count.perNode(4))
-          .with(CLOCK_TICK, 1_000)
-          .with(NEMESIS, Set.of());
+  private static final int MACOS_CLOCK_TICK_NANOS = 1_000;
 
   /**
    * Makes handlers overlap, because a race detector sees no race between a reply and a later
@@ -207,9 +199,6 @@ public record Challenge(
       // Only a second run preempts threads, and a peer's message can overlap a client's request.
       runs.add(shortened(given, CONTENTION));
     }
-    if (kind == WorkloadKind.UNIQUE_IDS) {
-      runs.add(shortened(given, MICROSECOND_CLOCK));
-    }
     if (kind == WorkloadKind.KAFKA) {
       runs.addAll(Collections.nCopies(UNEVEN_LATENCY_SEEDS, shortened(given, UNEVEN_LATENCY)));
     }
@@ -256,6 +245,18 @@ public record Challenge(
     return scenario
         .overriddenBy(change)
         .withDefault(RECOVERY_DEADLINE, load.timeLimitSeconds() + load.recoverySeconds());
+  }
+
+  /**
+   * Gives the simulated runs for unique IDs the wall clock of macOS, which counts microseconds. In
+   * the course's scenario, two nodes then read the same time about twenty times.
+   *
+   * @param given the user's options, which may choose another clock
+   */
+  public Settings withClock(Settings given, Clock clock) {
+    return clock == Clock.VIRTUAL && WorkloadKind.named(workload()) == WorkloadKind.UNIQUE_IDS
+        ? given.withDefault(CLOCK_TICK, MACOS_CLOCK_TICK_NANOS)
+        : given;
   }
 
   /** Returns the run for a race detector. */

@@ -1,5 +1,6 @@
 package glomers.bench.project;
 
+import glomers.bench.json.Json;
 import glomers.bench.lockstep.GoOverlay;
 import glomers.bench.node.Guest;
 import java.nio.file.Path;
@@ -32,6 +33,10 @@ record GoToolchain(
 
   private static final Pattern VERSION = Pattern.compile("(?:go)?1\\.(\\d+)(?:\\.(\\d+))?");
 
+  private static final Comparator<String> BY_NUMBER =
+      Comparator.comparingInt((String one) -> number(one, 1))
+          .thenComparingInt(one -> number(one, 2));
+
   /** The first release that can switch to another toolchain. */
   private static final int FIRST_SWITCHING_MINOR = 21;
 
@@ -63,18 +68,17 @@ record GoToolchain(
       throw installed.refusal(
           "install %s from %s".formatted(GoOverlay.NEWEST_RELEASE, GoProgram.INSTALLATION));
     }
-    String required = requiredByModule(go);
+    String ofModule = requiredByModule(go);
+    String ofWorkspace = requiredByWorkspace(go);
+    String required = BY_NUMBER.compare(ofModule, ofWorkspace) >= 0 ? ofModule : ofWorkspace;
     boolean needsLaterPatch =
         number(required, 1) == GoOverlay.NEWEST_MINOR
             && number(required, 2) > number(GoOverlay.NEWEST_RELEASE, 2);
     String wanted = needsLaterPatch ? "go" + required : GoOverlay.NEWEST_RELEASE;
     String setting = go.run(Map.of(), "env", "GOTOOLCHAIN");
     List<String> changes = new ArrayList<>();
-    if (number(required, 1) > GoOverlay.NEWEST_MINOR) {
-      changes.add(
-          "change \"go %s\" to \"go 1.%d.0\" in go.mod"
-              .formatted(required, GoOverlay.NEWEST_MINOR));
-    }
+    lowering(ofModule, "go.mod").ifPresent(changes::add);
+    lowering(ofWorkspace, "go.work").ifPresent(changes::add);
     if (!Set.of("auto", "local+auto").contains(setting)) {
       changes.add("set GOTOOLCHAIN=%s in place of \"%s\"".formatted(wanted, setting));
     }
@@ -114,12 +118,22 @@ record GoToolchain(
     if (!go.run(Map.of(), "env", "GOMOD").endsWith("go.mod")) {
       return "";
     }
-    return go.run(Map.of(), "list", "-m", "-f", "{{.GoVersion}}")
-        .lines()
-        .max(
-            Comparator.comparingInt((String one) -> number(one, 1))
-                .thenComparingInt(one -> number(one, 2)))
-        .orElse("");
+    return go.run(Map.of(), "list", "-m", "-f", "{{.GoVersion}}").lines().max(BY_NUMBER).orElse("");
+  }
+
+  /** Returns the version in {@code go.work}; an empty string outside a workspace. */
+  private static String requiredByWorkspace(Go go) {
+    return go.run(Map.of(), "env", "GOWORK").endsWith(".work")
+        ? Json.parse(go.run(Map.of(), "work", "edit", "-json")).path("Go").asString("")
+        : "";
+  }
+
+  /** Describes the change to a file that requires too new a release. */
+  private static Optional<String> lowering(String required, String file) {
+    return Optional.of(
+            "change \"go %s\" to \"go 1.%d.0\" in %s"
+                .formatted(required, GoOverlay.NEWEST_MINOR, file))
+        .filter(_ -> number(required, 1) > GoOverlay.NEWEST_MINOR);
   }
 
   /** Returns a version's minor (1) or patch (2) number, or 0 if it has none. */

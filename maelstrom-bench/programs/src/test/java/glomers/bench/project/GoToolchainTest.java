@@ -18,6 +18,11 @@ final class GoToolchainTest {
   /** Selects a toolchain with an imitation of the command {@code go}. */
   private static GoToolchain select(
       String installed, String setting, String required, boolean isOnline) {
+    return select(installed, setting, required, "", isOnline);
+  }
+
+  private static GoToolchain select(
+      String installed, String setting, String required, String ofWorkspace, boolean isOnline) {
     return GoToolchain.select((environment, arguments) -> {
       if (!environment.isEmpty() && !isOnline) {
         throw new ProjectException("go: download failed");
@@ -27,6 +32,8 @@ final class GoToolchainTest {
             environment.getOrDefault("GOTOOLCHAIN", "go" + installed) + "\n/go\n/modules\ndarwin";
         case "GOTOOLCHAIN" -> setting;
         case "GOMOD" -> required.isEmpty() ? "/dev/null" : "/solutions/go.mod";
+        case "GOWORK" -> ofWorkspace.isEmpty() ? "" : "/solutions/go.work";
+        case "edit" -> "{\"Go\": \"" + ofWorkspace + "\"}";
         default -> required;
       };
     });
@@ -70,5 +77,14 @@ final class GoToolchainTest {
         .hasMessageContaining("GOTOOLCHAIN=%s go version", NEWEST_RELEASE);
     assertThatThrownBy(() -> select("1.19.8", "", "1.19", true))
         .hasMessageContaining("install " + NEWEST_RELEASE);
+  }
+
+  @Test
+  void a_workspace_that_requires_a_newer_release_is_named_too() {
+    assertThatThrownBy(() -> select(NEXT, "auto", "1.22", NEXT, true))
+        .hasMessageContaining("in go.work")
+        .hasMessageNotContaining("go.mod");
+    assertThatThrownBy(() -> select(NEXT, "auto", NEXT, NEXT, true))
+        .hasMessageContainingAll("in go.mod", "in go.work");
   }
 }

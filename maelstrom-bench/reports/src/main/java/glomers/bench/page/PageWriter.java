@@ -75,6 +75,7 @@ public final class PageWriter {
                 "timeline",
                 "trace",
                 "source",
+                "focus",
                 "run",
                 "summary",
                 "anomalies",

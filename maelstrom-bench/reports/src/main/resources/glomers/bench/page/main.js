@@ -11,6 +11,8 @@
   for (const section of document.querySelectorAll("main > section")) {
     byId("contents").append(element("a", { href: `#${section.id}` }, section.querySelector("h2").textContent));
   }
+  showCode(run.results.source ?? []);
+  foldSmallFailure(run.results.verdict, run.operations.length);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redrawPlots);
   // For who measures: when all was drawn, in milliseconds since the page was asked for.
   requestAnimationFrame(() => {

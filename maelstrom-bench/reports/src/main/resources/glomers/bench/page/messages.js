@@ -168,6 +168,7 @@ class Messages {
   /** Shows a moment, and brings it into sight. */
   show(nanos) {
     this.goTo(nanos);
+    unfold(this.section);
     this.section.scrollIntoView({ block: "start" });
   }
 
@@ -240,10 +241,7 @@ class Messages {
     this.shown = Math.max(1, next - this.first);
     this.fromNanos = this.found[this.first]?.nanos ?? this.fromNanos;
     this.toNanos = this.found[next - 1]?.nanos ?? this.fromNanos;
-    const marked = lines.find((line) => line["time-nanos"] === this.markedNanos);
-    if (marked !== undefined) {
-      marked.isFocus = true;
-    }
+    markFocus(lines, this.markedNanos, this.run.results["onset-message"]);
     this.status.textContent =
       this.found.length === 0
         ? "No event matches."

@@ -85,5 +85,7 @@ function storyLines(run, story) {
     const first = firstAtLeast(run.messages, "id", id);
     return run.messages.slice(first, first + 2).filter((message) => message.id === id);
   };
-  return withSource(traceLines(story.lines, (index) => operationOf(run, index), copiesOf), run.source);
+  const lines = withSource(traceLines(story.lines, (index) => operationOf(run, index), copiesOf), run.source);
+  markFocus(lines, run.focusNanos, run.results["onset-message"]);
+  return lines;
 }

@@ -1,11 +1,11 @@
 "use strict";
-/* exported withSource */
+/* exported showCode, withSource */
 
 /* Shows the code that sent a message. */
 
 /**
  * See `SourceData.java`.
- * @typedef {{ listings: string[], byMessage: Record<number, number>, byOperation: Record<number, number> }} SourceData
+ * @typedef {{ listings: string[], byMessage: Record<number, number[]>, byOperation: Record<number, number[]> }} SourceData
  */
 
 /**
@@ -16,8 +16,21 @@
  */
 function withSource(lines, { listings, byMessage, byOperation }) {
   return lines.map((line) => {
-    const indexes = line.operation === undefined ? (line.messages ?? []).map((id) => byMessage[id]) : [byOperation[line.operation]];
+    const indexes = line.operation === undefined ? (line.messages ?? []).flatMap((id) => byMessage[id] ?? []) : byOperation[line.operation];
     const code = [...new Set(indexes)].map((index) => listings[index]);
     return { ...line, body: [line.body, ...code].filter(Boolean).join("\n\n") };
   });
+}
+
+/**
+ * Shows the decisive lines of the program below the verdict.
+ * @param {string[]} snippets each has a heading in its first line
+ */
+function showCode(snippets) {
+  for (const snippet of snippets) {
+    const [heading, ...lines] = snippet.split("\n");
+    const code = lines.map((line) => element(line.startsWith("  >") ? "mark" : "span", {}, `${line.slice(3)}\n`));
+    const caption = element("figcaption", {}, heading.replace("  --> ", ""));
+    document.getElementById("code")?.append(element("figure", {}, caption, element("pre", { tabindex: "0" }, ...code)));
+  }
 }

@@ -55,7 +55,7 @@ function showOrigin({ shrunkFrom, takenAway }) {
       isPath ? element("a", { href: `${shrunkFrom.replace(/\/+$/, "")}/index.html` }, whole) : whole,
       ". It shows the same anomaly.",
     ),
-    element("ul", {}, ...takenAway.map((sentence) => element("li", {}, sentence))),
+    element("details", {}, element("summary", {}, "What was removed"), element("ul", {}, ...takenAway.map((sentence) => element("li", {}, sentence)))),
   );
 }
 

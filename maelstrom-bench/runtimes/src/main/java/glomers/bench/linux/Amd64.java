@@ -54,14 +54,16 @@ final class Amd64 implements Processor {
   }
 
   @Override
-  public byte[] clockGettime(int distance) {
+  public byte[] clockGettime(int distance, boolean rounds) {
     return assemble(
         "4c8d05" + int32(distance - 7), // lea r8, [rip + words]
         "4983401064 498b4010", // rax = advance += 100
-        "483d10270000 7728", // if (rax > 10,000) goto slow
+        "483d10270000 77" + (rounds ? "33" : "28"), // if (rax > 10,000) goto slow
         "490300 498900", // rax = now += rax
-        "b9" + int32(TimeCalls.WALL_CLOCKS) + "0fa3f9 7304", // if (clock is a wall clock)
+        "b9" + int32(TimeCalls.WALL_CLOCKS) + "0fa3f9", // if (clock is a wall clock)
+        rounds ? "730f" : "7304",
         "49034008", //   rax += wallOffset
+        rounds ? "31d2 49f77018 490faf4018" : "", //   rax = rax / tick * tick
         "31d2 b900ca9a3b 48f7f1", // divide by 1,000,000,000
         "488906 48895608 31c0 c3", // store the timespec; return 0
         "b8e4000000 0f05 c3"); // slow: return syscall(clock_gettime)

@@ -53,23 +53,27 @@ final class Arm64 implements Processor {
   }
 
   @Override
-  public byte[] clockGettime(int distance) {
-    int[] code = {
+  public byte[] clockGettime(int distance, boolean rounds) {
+    // x10 = x10 / tick * tick
+    int[] rounding = rounds ? new int[] {0xf940_0d2b, 0x9acb_094a, 0x9b0b_7d4a} : new int[0];
+    int[] reading = {
       0x1000_0009 | distance / INSTRUCTION_BYTES << 5, // adr x9, words
       0xf940_092a,
       0x9101_914a,
       0xf900_092a, // x10 = advance += 100
       0xd284_e20b,
       0xeb0b_015f,
-      0x5400_0208, // if (x10 > 10,000) goto slow
+      0x5400_0208 + (rounding.length << 5), // if (x10 > 10,000) goto slow
       0xf940_012b,
       0x8b0b_014a,
       0xf900_012a, // x10 = now += x10
       0x5280_000b | TimeCalls.WALL_CLOCKS << 5,
       0x1ac0_256b,
-      0x3600_006b, // if (a wall clock)
+      0x3600_006b + (rounding.length << 5), // if (a wall clock)
       0xf940_052b,
       0x8b0b_014a, //   x10 += wallOffset
+    };
+    int[] storing = {
       0x5299_400b,
       0x72a7_734b,
       0x9acb_094c,
@@ -81,8 +85,10 @@ final class Arm64 implements Processor {
       0xd400_0001,
       0xd65f_03c0 // slow: return syscall(clock_gettime)
     };
-    ByteBuffer bytes = ByteBuffer.allocate(code.length * INSTRUCTION_BYTES);
-    bytes.order(ByteOrder.LITTLE_ENDIAN).asIntBuffer().put(code);
+    ByteBuffer bytes =
+        ByteBuffer.allocate(
+            (reading.length + rounding.length + storing.length) * INSTRUCTION_BYTES);
+    bytes.order(ByteOrder.LITTLE_ENDIAN).asIntBuffer().put(reading).put(rounding).put(storing);
     return bytes.array();
   }
 

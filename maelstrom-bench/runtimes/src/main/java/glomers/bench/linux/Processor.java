@@ -59,10 +59,12 @@ sealed interface Processor permits Amd64, Arm64 {
    * some runtimes loop until the clock has advanced far enough. After 100 reads, the function makes
    * the real system call, which lets other threads run.
    *
-   * @param distance the distance from the function to three 64-bit words: the monotonic time, the
-   *     offset of the wall clock, and the latest advance
+   * @param distance the distance from the function to four 64-bit words: the monotonic time, the
+   *     offset of the wall clock, the latest advance, and the wall clock's tick
+   * @param rounds whether to round the wall clock down to its tick. Plans count instructions, so
+   *     other runs must not execute that code
    */
-  byte[] clockGettime(int distance);
+  byte[] clockGettime(int distance, boolean rounds);
 
   /**
    * Returns the distance from an offset to the target of the call instruction there; empty if the

@@ -34,6 +34,7 @@ final class SharedMemory {
   private static final int NOW = PAGE_BYTES;
   private static final int WALL_OFFSET = NOW + Long.BYTES;
   private static final int LATEST_ADVANCE = WALL_OFFSET + Long.BYTES;
+  private static final int WALL_TICK = LATEST_ADVANCE + Long.BYTES;
   private static final int ARGUMENTS = 2 * PAGE_BYTES;
 
   private final Kernel kernel;
@@ -41,7 +42,7 @@ final class SharedMemory {
   private final long address;
   private final ByteBuffer memory;
 
-  SharedMemory(Kernel kernel, long wallOffsetNanos) {
+  SharedMemory(Kernel kernel, long wallOffsetNanos, long wallTickNanos) {
     this.kernel = kernel;
     kernel.buffer.setString(0, "maelstrom-bench");
     long created = kernel.call(Syscall.MEMFD_CREATE, kernel.buffer.address(), 1, 0); // MFD_CLOEXEC
@@ -50,12 +51,13 @@ final class SharedMemory {
     MemorySegment mapped = kernel.map(fd, BYTES);
     address = mapped.address();
     memory = mapped.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-    writeVdso(memory);
+    writeVdso(memory, wallTickNanos > 1);
+    memory.putLong(WALL_TICK, wallTickNanos);
     setWallOffset(wallOffsetNanos);
   }
 
   /** Writes the smallest shared library that glibc, musl and Go accept; see elf(5). */
-  private static void writeVdso(ByteBuffer elf) {
+  private static void writeVdso(ByteBuffer elf, boolean rounds) {
     elf.putInt(ElfFile.MAGIC).putInt(0x01_0102).putLong(0); // 64 bits, little-endian, version 1
     elf.putShort((short) 3).putShort((short) Processor.HOST.abi().elfMachine()).putInt(1); // ET_DYN
     elf.putLong(0).putLong(PROGRAM_HEADERS).putLong(0).putInt(0);
@@ -72,7 +74,7 @@ final class SharedMemory {
     elf.putLong(14).putLong(FUNCTION_NAME.length() + 2); // DT_SONAME
     elf.putLong(0x6fff_fffc).putLong(VERSIONS); // DT_VERDEF: empty, but Go crashes without it
     elf.position(HASH_TABLE).putInt(1).putInt(2).putInt(1); // one bucket, with symbol 1
-    byte[] function = Processor.HOST.clockGettime(NOW - CLOCK_GETTIME);
+    byte[] function = Processor.HOST.clockGettime(NOW - CLOCK_GETTIME, rounds);
     elf.position(SYMBOLS + SYMBOL_BYTES).putInt(1).putShort((short) 0x12).putShort((short) 1);
     elf.putLong(CLOCK_GETTIME).putLong(function.length); // a global function
     elf.put(STRINGS, NAMES.getBytes(StandardCharsets.US_ASCII));
@@ -96,6 +98,12 @@ final class SharedMemory {
   /** Returns how far the wall clock is ahead of the monotonic clock. */
   long wallOffsetNanos() {
     return memory.getLong(WALL_OFFSET);
+  }
+
+  /** Returns the time that the wall clock shows. */
+  long wallNanos() {
+    long nanos = nowNanos() + wallOffsetNanos();
+    return nanos - nanos % memory.getLong(WALL_TICK);
   }
 
   void advanceTo(long nanos) {

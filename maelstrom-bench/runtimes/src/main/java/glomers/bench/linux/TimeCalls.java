@@ -57,7 +57,7 @@ final class TimeCalls {
   /** Handles a system call, and returns false if this class is not responsible for it. */
   boolean handle(TracedThread thread, Syscall call) {
     long now = clock.nowNanos();
-    long wall = now + clock.wallOffsetNanos();
+    long wall = clock.wallNanos();
     long first = thread.argument(0);
     switch (call) {
       case NANOSLEEP -> sleep(thread, deadlineAfter(thread, first), thread.argument(1));

@@ -62,7 +62,9 @@ final class TracedNode {
     this.world = world;
     this.overlay = overlay;
     this.cluster = cluster;
-    shared = new SharedMemory(kernel, world.wallClockNanos() - world.nanoTime());
+    shared =
+        new SharedMemory(
+            kernel, world.wallClockNanos() - world.nanoTime(), world.clock().wallTickNanos());
     streams = new StandardStreams(kernel, output, errors);
     entropy = new SplittableRandom(world.random().nextLong());
     scheduler = new Scheduler(shared, world.decisions(), this::hasSignal);

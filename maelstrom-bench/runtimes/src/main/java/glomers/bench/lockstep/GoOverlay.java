@@ -137,7 +137,7 @@ public final class GoOverlay {
             // The runtime also uses cheaprand for its caches, so that sequence is not reproducible.
             new Edit("runtime", "cheap(randn\\(uint32\\(norder)", "$1"),
             Edit.atStartOf("runtime", "runExitHooks", "lockstepFlush()"),
-            Edit.atStartOf("runtime", "syscall_Exit", "lockstepFlush()"),
+            Edit.atStartOf("runtime", "syscall_Exit", "lockstepRecordExit(); lockstepFlush()"),
             Edit.atStartOf("runtime", "(newproc|chansend1|chanrecv1|chanrecv2)", yield),
             Edit.atStartOf("runtime", "(Gosched|selectnbsend|selectnbrecv)", poll),
             Edit.atStartOf(

@@ -82,7 +82,8 @@ final class LockstepGuest extends StreamGuest {
     this.files = files;
     this.process = process;
     this.recordsOrigins = world.output().origins().isPresent();
-    this.tasks = new TaskTracker(world.output().origins().orElseGet(OriginLog::new));
+    this.tasks =
+        new TaskTracker(world.output().name(), world.output().origins().orElseGet(OriginLog::new));
   }
 
   /**

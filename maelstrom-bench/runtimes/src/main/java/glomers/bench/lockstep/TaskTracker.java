@@ -33,11 +33,13 @@ final class TaskTracker {
   /** The message that a task has parsed. */
   private record Parse(long task, long messageId) {}
 
+  private final String node;
   private final OriginLog log;
   private final Map<Long, State> tasks = new HashMap<>();
   private final Map<String, Packet> inputs = new HashMap<>();
   private final Map<Request, Long> handlersByOwnRequest = new HashMap<>();
   private final Map<Request, Parse> requestsOfTurn = new HashMap<>();
+  private final Map<Long, Packet> firstInputsByHandler = new HashMap<>();
   private long handlerCount;
 
   /** The calls that belong to the next event with a stack. A library's calls have no file. */
@@ -51,7 +53,8 @@ final class TaskTracker {
   /** The task that began the current line of STDOUT. */
   private Optional<State> lineWriter = Optional.empty();
 
-  TaskTracker(OriginLog log) {
+  TaskTracker(String node, OriginLog log) {
+    this.node = node;
     this.log = log;
   }
 
@@ -74,6 +77,9 @@ final class TaskTracker {
       case "reset" -> tasks.remove(number);
       case "write" ->
           nextWriter = Optional.of(new State(state(number).handler, takeOrigin(number)));
+      case "reach" -> reach(number);
+      case "exit" ->
+          takeOrigin(number).stack().stream().findFirst().ifPresent(line -> log.crash(node, line));
       case "wait" -> addBlocked(number, fields[2]);
       default -> throw new IllegalArgumentException("Unknown event: " + event);
     }
@@ -89,10 +95,25 @@ final class TaskTracker {
     tasks.put(
         task,
         new State(requester == null ? ++handlerCount : requester, Origin.handling(input.id())));
+    if (requester == null) {
+      firstInputsByHandler.put(handlerCount, input);
+    }
     if (Packet.isClient(input.src())) {
       requestsOfTurn.put(
           new Request(input.src(), body.path("msg_id")), new Parse(task, input.id()));
     }
+  }
+
+  /**
+   * Records a line. After a timer, the task may be a periodic one that its handler has only
+   * started.
+   */
+  private void reach(long task) {
+    Origin origin = takeOrigin(task);
+    log.reach(
+        origin.stack(),
+        Optional.ofNullable(firstInputsByHandler.get(state(task).handler))
+            .filter(_ -> !origin.isAfterTimer()));
   }
 
   private void wake(long task, State waker) {

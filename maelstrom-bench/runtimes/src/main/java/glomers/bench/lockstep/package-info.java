@@ -91,9 +91,13 @@
  *       condition variable or a promise.
  *   <li>{@code timer TASK}: A timer starts or resumes the task.
  *   <li>{@code reset TASK}: The task reads STDIN, or takes work from an unknown task.
- *   <li>{@code call LINE FUNCTION FILE}: One call on the stack of the next {@code write} or {@code
- *       wait}, innermost first. A library's call has no file.
+ *   <li>{@code call LINE FUNCTION FILE}: One call on the stack of the next of the following events,
+ *       innermost first. A library's call has no file.
  *   <li>{@code write TASK}: The task has written the next {@code o} frame.
+ *   <li>{@code reach TASK}: The task has reached a line. Go reports its yield points and its calls
+ *       of the JSON parser. Python reports returns, and the lines of the functions that parse the
+ *       input.
+ *   <li>{@code exit TASK}: The task ends the process.
  *   <li>{@code wait TASK REASON}: The task is blocked.
  * </ul>
  */

@@ -1,11 +1,11 @@
 package glomers.bench.explain;
 
-import static glomers.bench.text.PlainText.format;
-
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.workload.WorkloadKind;
@@ -14,8 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -45,7 +46,7 @@ public record Advice(String sentence, Section section) {
     RETRIES("broadcast", "3c-a-partitioned-network-retry"),
     RECOVERY("broadcast", "beyond-the-course-hub"),
     SEQ_KV("g-counter", "one-number-in-a-shared-store-seq-kv"),
-    SLOTS("g-counter", "a-slot-per-node-g-counter"),
+
     DUPLICATES("g-counter", "retries-and-restarts-turns"),
     LOGS("kafka-log", "5a-one-node-list"),
     LIN_KV("kafka-log", "5b-two-nodes-lin-kv"),
@@ -78,7 +79,6 @@ public record Advice(String sentence, Section section) {
     return record
         .failure()
         .flatMap(Advice::of)
-        .or(() -> failed.anomaly().flatMap(one -> ofCoarseClock(one, record)))
         .or(() ->
             failed
                 .anomaly()
@@ -91,6 +91,7 @@ public record Advice(String sentence, Section section) {
             explanations.stream()
                 .filter(Advice::isShown)
                 .sorted(Comparator.comparing(one -> one.topic() == Topic.DELAY))
+                .filter(one -> fitsItsAdvice(one, failed.recorded()))
                 .flatMap(one -> of(one.topic(), workload).stream())
                 .findFirst())
         .or(() ->
@@ -105,25 +106,30 @@ public record Advice(String sentence, Section section) {
    * event to show.
    */
   private static boolean isShown(Explanation explanation) {
-    return !explanation.events().isEmpty()
-        || explanation.topic() == Topic.NO_REPLICATION
-        || explanation.topic() == Topic.PROTOCOL;
+    return !explanation.events().isEmpty() || explanation.topic() == Topic.NO_REPLICATION;
   }
 
-  /** Points out the clock's resolution if two requests that overlapped got the same ID. */
-  private static Optional<Advice> ofCoarseClock(Anomaly anomaly, RunRecord record) {
-    OptionalInt tickNanos = record.options().adversity().clockTickNanos();
-    List<Operation> requests = shown(anomaly, "generate").toList();
-    if (tickNanos.isEmpty()
-        || requests.size() < 2
-        || !overlap(requests.getFirst(), requests.getLast())) {
-      return Optional.empty();
-    }
-    return advice(
-        format(
-            "Concurrent requests can read the same time. The wall clock of this run ticks every %,d ns, and that of macOS every microsecond.",
-            tickNanos.getAsInt()),
-        Section.IDS);
+  /** Returns whether an explanation's messages are those that the advice on its topic speaks of. */
+  private static boolean fitsItsAdvice(Explanation explanation, RecordedRun run) {
+    Set<TracedMessage> named =
+        explanation.events().stream()
+            .flatMap(event ->
+                event instanceof Event.Sent sent ? Stream.of(sent.message()) : Stream.empty())
+            .collect(Collectors.toSet());
+    List<Message> messages = run.messages().filter(one -> named.contains(one.traced())).toList();
+    return switch (explanation.topic()) {
+      case LOOP -> messages.stream().noneMatch(Message::isToService);
+      case REPETITION ->
+          messages.stream().allMatch(one -> one.isBetweenNodes() && one.hasArrived());
+      case PROTOCOL ->
+          messages.stream()
+              .anyMatch(one ->
+                  one.type().isEmpty() || one.traced().involvesClient() || one.hasReplyType());
+      case NO_REPLY ->
+          explanation.blocked().isEmpty()
+              && messages.stream().anyMatch(one -> one.isRequest() && one.reply().isEmpty());
+      default -> true;
+    };
   }
 
   private static boolean overlap(Operation one, Operation other) {
@@ -218,6 +224,10 @@ public record Advice(String sentence, Section section) {
                   "Concurrent updates that start from the same state can overwrite each other.",
                   isCounter ? Section.SEQ_KV : Section.LIN_KV)
               : Optional.empty();
+      case COARSE_CLOCK ->
+          advice(
+              "Two requests can read the same time. The wall clock of macOS ticks every microsecond.",
+              Section.IDS);
       case RACE, OTHER -> Optional.empty();
     };
   }
@@ -228,26 +238,43 @@ public record Advice(String sentence, Section section) {
     }
     return switch (workload) {
       case UNIQUE_IDS ->
-          advice(
-              "An ID must differ between nodes, and between one node's requests."
-                  + (mayBeRounded(anomaly.operations().getFirst().output())
-                      ? " JavaScript rounds integers above 2^53, and so does Reply in Maelstrom's Go library."
-                      : ""),
-              Section.IDS);
-      case G_COUNTER, PN_COUNTER ->
-          advice("Every node must count every addition exactly once.", Section.SLOTS);
+          shown(anomaly, "generate").count() < 2
+              ? Optional.empty()
+              : advice(
+                  (shown(anomaly, "generate").map(Operation::node).distinct().count() > 1
+                          ? "An ID must differ between nodes."
+                          : "An ID must differ between one node's requests.")
+                      + (mayBeRounded(anomaly.operations().getFirst().output())
+                          ? " JavaScript rounds integers above 2^53, and so does Reply in Maelstrom's Go library."
+                          : ""),
+                  Section.IDS);
       case KAFKA ->
           !hasWrongOffset(anomaly) && !skipsOwnSend(anomaly)
               ? Optional.empty()
               : advice(
                   "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
                   Section.LOGS);
-      case TXN_RW_REGISTER, TXN_LIST_APPEND ->
-          anomaly.type().equals("divergence")
-              ? advice(
-                  "Replicas converge only if they agree on the order of writes.",
-                  Section.WRITE_ORDER)
-              : advice("Each isolation level forbids certain anomalies.", Section.ISOLATION);
+      case TXN_RW_REGISTER, TXN_LIST_APPEND -> ofTransactions(anomaly);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Advice> ofTransactions(Anomaly anomaly) {
+    return switch (anomaly.type()) {
+      case "divergence" ->
+          advice(
+              "Replicas converge only if they agree on the order of writes.", Section.WRITE_ORDER);
+      case "G0" ->
+          advice(
+              "The writes of two transactions must have the same order on every key.",
+              Section.ISOLATION);
+      case "G1a" ->
+          advice(
+              "The writes of an aborted transaction must never become visible.", Section.ISOLATION);
+      case "G1b" ->
+          advice(
+              "Only a transaction's last write to a key may become visible to others.",
+              Section.ISOLATION);
       default -> Optional.empty();
     };
   }

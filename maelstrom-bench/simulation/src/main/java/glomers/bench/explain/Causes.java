@@ -9,6 +9,8 @@ import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Settings;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
@@ -77,7 +79,8 @@ final class Causes {
     if (!run.isComplete()) {
       return Optional.empty();
     }
-    return faults()
+    return coarseClock()
+        .or(this::faults)
         .or(this::staleReplies)
         .or(this::delays)
         .or(this::race)
@@ -217,6 +220,21 @@ final class Causes {
   }
 
   // ------------------------------------------------------------------------------------- decisions
+
+  private Optional<Explanation> coarseClock() {
+    int tickNanos = plan.options().adversity().clockTickNanos().orElse(1);
+    if (tickNanos == 1) {
+      return Optional.empty();
+    }
+    Explanation fact =
+        new Explanation(
+            Topic.COARSE_CLOCK,
+            format("The wall clock ticked every %,d ns.", tickNanos),
+            failed.operations().stream().limit(MAX_NAMED).<Event>map(Event.Invoked::new).toList());
+    return passing(
+            plan.withOptions(Settings.NONE.with(Setting.CLOCK_TICK, 1).applyTo(plan.options())))
+        .map(control -> confirmed(fact, "With a clock that counts nanoseconds", control));
+  }
 
   private Optional<Explanation> staleReplies() {
     List<KvAccess> stale = run.kvAccesses().stream().filter(KvAccess::isStaleRead).toList();

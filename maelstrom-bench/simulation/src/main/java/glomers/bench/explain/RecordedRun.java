@@ -201,9 +201,39 @@ final class RecordedRun {
     return sendSites;
   }
 
-  /** Returns the line that sent a message, as in {@code main.go:42}. */
+  /**
+   * Returns the line that sent a message. A line that sends every handler's reply is left out if
+   * the handler's own line is known.
+   */
+  Optional<Origin.Frame> senderOf(Message sent) {
+    return sendSites()
+        .of(result.origins().of(sent.traced().id()))
+        .filter(line ->
+            sendSites().sendsOneType(line) || sent.request().flatMap(this::handlerOf).isEmpty());
+  }
+
+  /** Returns a line that the receiver of a message ran for it. */
+  Optional<Origin.Frame> handlerOf(Message received) {
+    return Optional.ofNullable(result.origins().handlers().get(received.traced().id()))
+        .filter(_ -> received.hasArrived());
+  }
+
+  /**
+   * Names the line that sent a message or, failing that, a line of the handler that it is the reply
+   * of.
+   */
   Optional<String> placeOf(Message sent) {
-    return sendSites().of(result.origins().of(sent.traced().id())).map(Origin.Frame::place);
+    return senderOf(sent)
+        .or(() -> sent.request().flatMap(this::handlerOf))
+        .map(result.origins()::place);
+  }
+
+  /** Names the line that replied to a message or, failing that, a line of the message's handler. */
+  Optional<String> placeOfReceiver(Message received) {
+    return received
+        .reply()
+        .flatMap(this::placeOf)
+        .or(() -> handlerOf(received).map(result.origins()::place));
   }
 
   /** Returns the first request of an operation that reached a node. */

@@ -54,9 +54,11 @@ public final class SendSites {
         inHandlers.addAll(stack);
       }
       for (int depth = 0; depth < stack.size(); depth++) {
-        typesByFrame.computeIfAbsent(stack.get(depth), _ -> new HashSet<>()).add(type);
+        typesByFrame
+            .computeIfAbsent(stack.get(depth).withoutFunction(), _ -> new HashSet<>())
+            .add(type);
         callersByFrame
-            .computeIfAbsent(stack.get(depth), _ -> new HashSet<>())
+            .computeIfAbsent(stack.get(depth).withoutFunction(), _ -> new HashSet<>())
             .add(stack.get(Math.min(depth + 1, stack.size() - 1)));
       }
     }
@@ -80,11 +82,12 @@ public final class SendSites {
   }
 
   private static <T> Comparator<Frame> byNumberOf(Map<Frame, Set<T>> sets) {
-    return Comparator.comparingInt(frame -> sets.getOrDefault(frame, Set.of()).size());
+    return Comparator.comparingInt(
+        frame -> sets.getOrDefault(frame.withoutFunction(), Set.of()).size());
   }
 
-  private boolean sendsOneType(Frame frame) {
-    return typesByFrame.getOrDefault(frame, Set.of()).size() <= 1;
+  boolean sendsOneType(Frame frame) {
+    return typesByFrame.getOrDefault(frame.withoutFunction(), Set.of()).size() <= 1;
   }
 
   private boolean isSurelyHelper(Frame frame) {

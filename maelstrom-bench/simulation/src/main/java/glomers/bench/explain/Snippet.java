@@ -23,12 +23,12 @@ public record Snippet(String place, int line, String label, SortedMap<Integer, S
   /** The heading and the line itself. With less room, the line replaces the label. */
   public static final int MIN_LINES = 2;
 
-  static final int MAX_LINES = 5;
+  public static final int MAX_LINES = 5;
 
   private static final int MAX_CHARS = 140;
 
   public static Snippet of(Origin.Frame frame, String label, Origins origins) {
-    return new Snippet(frame.place(), frame.line(), label, origins.around(frame));
+    return new Snippet(origins.place(frame), frame.line(), label, origins.around(frame));
   }
 
   /**

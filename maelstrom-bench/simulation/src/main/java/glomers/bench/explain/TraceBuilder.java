@@ -155,8 +155,7 @@ final class TraceBuilder {
             OptionalInt.of(operation.index()),
             List.of(),
             relevance,
-            run.requestOf(operation).flatMap(Message::reply).flatMap(run::placeOf).stream()
-                .toList());
+            run.requestOf(operation).flatMap(run::placeOfReceiver).stream().toList());
     return new Timed(
         line, operation.isOk() ? operation.completedNanos() : operation.invokedNanos());
   }
@@ -275,10 +274,20 @@ final class TraceBuilder {
                 .map(TracedMessage::id)
                 .toList(),
             relevance,
-            Stream.concat(Stream.of(message), reply.stream())
-                .flatMap(one -> run.placeOf(one).stream())
-                .toList());
+            places(message, reply));
     return new Timed(line, fate.isEmpty() ? traced.endNanos() : line.timeNanos());
+  }
+
+  /**
+   * Names the sender's line and the receiver's. A reply that is shown by itself has the receiver's
+   * line instead.
+   */
+  private List<String> places(Message message, Optional<Message> reply) {
+    Optional<String> receiver =
+        run.placeOfReceiver(message).filter(_ -> reply.equals(message.reply()));
+    Optional<String> sender =
+        run.placeOf(message).or(() -> receiver.filter(_ -> message.isBetweenNodes()).map(_ -> "?"));
+    return Stream.concat(sender.stream(), receiver.stream()).toList();
   }
 
   private Set<String> remarksOn(TracedMessage message) {

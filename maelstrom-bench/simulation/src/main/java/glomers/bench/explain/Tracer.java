@@ -268,6 +268,13 @@ public final class Tracer {
             .limit(MAX_REQUIRED_OPERATIONS)
             .flatMap(one -> run.requestOf(one).flatMap(Message::reply).stream())
             .toList();
+    // A final read usually only shows the state that earlier messages have left.
+    if (WrongReplies.evidence(anomaly).stream().anyMatch(Operation::isFinal)) {
+      sources.keySet().stream()
+          .filter(one -> one.isBetweenNodes() && !one.isReply())
+          .min(Comparator.comparing(sources::get))
+          .ifPresent(decisive::add);
+    }
     replies.stream().limit(1).forEach(decisive::add);
     sources.keySet().stream()
         .sorted(

@@ -89,6 +89,13 @@ final class ExceptionFinder {
   private static final List<String> KEYWORDS =
       List.of("Error", "Exception", "RequestFailed", "panic", "fatal error", "Traceback", ".rb:");
 
+  /** A frame with an absolute path, as Go, JavaScript and Python print it. */
+  private static final Pattern PATH_AND_LINE =
+      Pattern.compile("(/[^/].*?\\.\\w+)(?::|\", line )(\\d{1,9})");
+
+  private static final Pattern JAVA_FRAME =
+      Pattern.compile("[ /]((?:\\w+\\.)*)[\\w$]+\\.[\\w$<>]+\\((\\w+\\.(?:java|kt)):(\\d{1,9})\\)");
+
   private static final int MAX_MESSAGE_CHARS = 500;
 
   /** A message that is further above a stack trace is an unrelated log line. */
@@ -101,6 +108,9 @@ final class ExceptionFinder {
   private String what = "";
   private String place = "";
 
+  /** The line of STDERR from which the place was taken. */
+  private String placeLine = "";
+
   /** Whether the next unindented line is the exception's message. */
   private boolean isWhatNext;
 
@@ -109,6 +119,7 @@ final class ExceptionFinder {
 
   private String previous = "";
   private Optional<String> first = Optional.empty();
+  private Optional<Origin.Frame> firstFrame = Optional.empty();
   private long count;
 
   /**
@@ -135,14 +146,17 @@ final class ExceptionFinder {
     if (isWhatNext) {
       if ((match = PYTHON_AT.matcher(line)).matches()) {
         place = match.group(1) + ":" + match.group(2);
+        placeLine = line;
       } else if (!line.startsWith(" ") && !line.isEmpty()) {
         found(line, place);
       }
     } else if (!what.isEmpty() && (match = AT.matcher(line)).matches()) {
+      placeLine = line;
       found(what, match.group(1));
     } else if (!what.isEmpty() && LogLine.isStackFrame(line)) {
       hasStack |= !line.isBlank();
       if ((match = GO_AT.matcher(line)).matches() && isOwnGoFunction(above)) {
+        placeLine = line;
         found(what, match.group(1));
       }
     } else if ((match = WHAT.matcher(line)).matches()) {
@@ -155,8 +169,10 @@ final class ExceptionFinder {
     } else if ((match = PYTHON_SYNTAX.matcher(line)).matches()) {
       isWhatNext = true;
       place = match.group(1) + ":" + match.group(2);
+      placeLine = line;
     } else if ((match = NODE_SYNTAX.matcher(line)).matches()) {
       place = match.group(1);
+      placeLine = line;
     } else if ((match = RUBY.matcher(line)).matches()) {
       boolean isLibrary = match.group(1) != null && match.group(1).contains("/lib/ruby/");
       found(match.group(3), isLibrary ? "" : match.group(2));
@@ -223,7 +239,10 @@ final class ExceptionFinder {
   }
 
   private void found(String exception, String at) {
-    first = first.or(() -> Optional.of(describe(exception, at)));
+    if (first.isEmpty()) {
+      first = Optional.of(describe(exception, at));
+      firstFrame = at.isEmpty() ? Optional.empty() : frame(placeLine);
+    }
     count += isChained ? 0 : 1;
     what = "";
     place = "";
@@ -235,6 +254,23 @@ final class ExceptionFinder {
   private static String describe(String exception, String at) {
     String message = JsonSummary.cut(exception, MAX_MESSAGE_CHARS);
     return at.isEmpty() ? message : message + " at " + at;
+  }
+
+  private static Optional<Origin.Frame> frame(String line) {
+    Matcher match = JAVA_FRAME.matcher(line);
+    if (match.find()) {
+      String file = match.group(1).replace('.', '/') + match.group(2);
+      return Optional.of(new Origin.Frame(file, Integer.parseInt(match.group(3)), ""));
+    }
+    match = PATH_AND_LINE.matcher(line.contains("file://") ? line.replace("%20", " ") : line);
+    return match.find()
+        ? Optional.of(new Origin.Frame(match.group(1), Integer.parseInt(match.group(2)), ""))
+        : Optional.empty();
+  }
+
+  /** Returns the source line of the first exception, if its stack trace identifies the file. */
+  synchronized Optional<Origin.Frame> firstFrame() {
+    return firstFrame;
   }
 
   synchronized long count() {

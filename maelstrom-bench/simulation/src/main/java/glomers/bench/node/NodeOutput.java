@@ -114,6 +114,7 @@ public final class NodeOutput {
     if (firstExceptionNanos == Long.MAX_VALUE && exceptions.count() > 0) {
       firstExceptionNanos = loop.nowNanos();
     }
+    origins.ifPresent(all -> exceptions.firstFrame().ifPresent(frame -> all.crash(name, frame)));
     races.look(line);
     invariants.read(name, loop.nowNanos(), line);
     logRecorder.add(loop.nowNanos(), line);

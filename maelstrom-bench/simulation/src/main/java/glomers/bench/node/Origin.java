@@ -27,6 +27,14 @@ public record Origin(List<Frame> stack, OptionalLong input, boolean isAfterTimer
    */
   public record Frame(String file, int line, String function) {
 
+    /**
+     * Returns the line by itself. Go gives a function another name wherever it inlines the
+     * function.
+     */
+    public Frame withoutFunction() {
+      return new Frame(file, line, "");
+    }
+
     /** Returns the file's name and the line, as in {@code main.go:42}. */
     public String place() {
       return file.substring(file.lastIndexOf('/') + 1) + ":" + line;

@@ -1,10 +1,14 @@
 package glomers.bench.node;
 
+import glomers.bench.network.Packet;
 import glomers.bench.node.Origin.Frame;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Collects the origins of a run's messages. Confined to the event loop's thread. */
@@ -20,6 +24,9 @@ public final class OriginLog {
   /** Lets the many messages that have equal stacks share one list. */
   private final Map<List<Frame>, List<Frame>> stacks = new HashMap<>();
 
+  private final HandlerLines handlers = new HandlerLines();
+  private final Set<Frame> reached = new HashSet<>();
+  private final Map<String, Frame> crashes = new TreeMap<>();
   private boolean areInputsReliable = true;
 
   void add(long messageId, Origin origin) {
@@ -27,6 +34,36 @@ public final class OriginLog {
       origins.putIfAbsent(
           messageId, origin.at(stacks.computeIfAbsent(origin.stack(), stack -> stack)));
     }
+  }
+
+  /**
+   * Records that a node has reached the top of a stack.
+   *
+   * @param input the message that started the running handler, if it is known
+   */
+  public void reach(List<Frame> stack, Optional<Packet> input) {
+    reached.addAll(stack);
+    input.ifPresent(one -> handlers.add(one.id(), one.type(), stack));
+  }
+
+  /** Records the line of a node's exception or exit, unless the node has had an earlier one. */
+  public void crash(String node, Frame line) {
+    reached.add(line);
+    crashes.putIfAbsent(node, line);
+  }
+
+  /** Returns a line of each message's handler, by message ID. */
+  public Map<Long, Frame> handlers() {
+    return areInputsReliable ? handlers.byInput() : Map.of();
+  }
+
+  public Map<String, Frame> crashes() {
+    return crashes;
+  }
+
+  /** Returns the lines that the nodes have reported apart from sending. */
+  public Set<Frame> reached() {
+    return reached;
   }
 
   /**

@@ -3,10 +3,12 @@ package glomers.bench.recording;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.node.Origin;
 import glomers.bench.node.Origin.Frame;
+import glomers.bench.node.OriginLog;
 import glomers.bench.text.PlainText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -16,11 +18,17 @@ import java.util.stream.Stream;
  * The origins of a run's messages, with the source text that the nodes ran.
  *
  * @param byMessage the known origins, by message ID
+ * @param handlers a line that the receiver of a message ran for it, by message ID
+ * @param crashes the line of each node's first exception or exit, by node
  * @param text the lines around every recorded frame, by file and line number
  */
-public record Origins(Map<Long, Origin> byMessage, Map<String, Map<Integer, String>> text) {
+public record Origins(
+    Map<Long, Origin> byMessage,
+    Map<Long, Frame> handlers,
+    Map<String, Frame> crashes,
+    Map<String, Map<Integer, String>> text) {
 
-  public static final Origins NONE = new Origins(Map.of(), Map.of());
+  public static final Origins NONE = new Origins(Map.of(), Map.of(), Map.of(), Map.of());
 
   /** The code that computes a message usually precedes the line that sends it. */
   private static final int LINES_BEFORE = 8;
@@ -52,7 +60,41 @@ public record Origins(Map<Long, Origin> byMessage, Map<String, Map<Integer, Stri
             .put(number, PlainText.line(JsonSummary.cut(line, MAX_LINE_CHARS)));
       }
     }
-    return new Origins(byMessage, text);
+    return new Origins(byMessage, Map.of(), Map.of(), text);
+  }
+
+  /** Copies a log's facts with their source text; see {@link #quoting(Map, Stream, Function)}. */
+  public static Origins quoting(
+      OriginLog log, Stream<Origin> others, Function<String, List<String>> reader) {
+    Origin reached = Origin.UNKNOWN.at(List.copyOf(log.reached()));
+    Origins sends = quoting(log.byMessage(), Stream.concat(others, Stream.of(reached)), reader);
+    return new Origins(sends.byMessage, log.handlers(), log.crashes(), sends.text);
+  }
+
+  /**
+   * Names a line, with as many of its file's folders as distinguish that file from the other
+   * recorded files.
+   */
+  public String place(Frame frame) {
+    String file = frame.file();
+    int slash = file.lastIndexOf('/');
+    while (slash > 0 && filesEndingIn(file.substring(slash)).count() > 1) {
+      slash = file.lastIndexOf('/', slash - 1);
+    }
+    return file.substring(slash + 1) + ":" + frame.line();
+  }
+
+  /** Finds a recorded line by the name of its file; empty if that is ambiguous. */
+  public Optional<Frame> find(String fileName, int line) {
+    List<String> files =
+        filesEndingIn("/" + fileName).filter(file -> text.get(file).containsKey(line)).toList();
+    return files.size() == 1
+        ? Optional.of(new Frame(files.getFirst(), line, ""))
+        : Optional.empty();
+  }
+
+  private Stream<String> filesEndingIn(String suffix) {
+    return text.keySet().stream().filter(file -> file.endsWith(suffix));
   }
 
   public Origin of(long messageId) {

@@ -196,7 +196,7 @@ public final class TestRun {
   private Origins quote(OriginLog log, Map<String, List<BlockedThread>> blockedThreads) {
     Stream<Origin> waits =
         blockedThreads.values().stream().flatMap(List::stream).map(BlockedThread::origin);
-    return Origins.quoting(log.byMessage(), waits, test.program()::sourceLines);
+    return Origins.quoting(log, waits, test.program()::sourceLines);
   }
 
   private static OptionalDouble higher(OptionalDouble one, OptionalDouble other) {

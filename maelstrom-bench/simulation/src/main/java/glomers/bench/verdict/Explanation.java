@@ -46,6 +46,7 @@ public record Explanation(
     FAILED_REQUEST,
     SHARED_KEY,
     DELAY,
+    COARSE_CLOCK,
     OTHER
   }
 

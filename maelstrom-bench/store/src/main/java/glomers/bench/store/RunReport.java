@@ -7,6 +7,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.checker.Subject;
 import glomers.bench.checker.Subject.Item;
+import glomers.bench.explain.Snippet;
 import glomers.bench.explain.Trace;
 import glomers.bench.explain.Trace.Arrow;
 import glomers.bench.explain.Trace.Line;
@@ -16,9 +17,11 @@ import glomers.bench.json.Json;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.recording.HistoryWriter;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.RunVerdict;
 import java.io.IOException;
@@ -105,6 +108,12 @@ public record RunReport(
     json.put("fault-count", result.faults().size());
     json.setAll(Json.tree(verdict.results()));
     putAnomalies(json, verdict, traces);
+    if (verdict.hasSymptom() && !result.origins().equals(Origins.NONE)) {
+      ArrayNode source = json.putArray("source");
+      run.trace()
+          .snippets()
+          .forEach(one -> source.add(String.join("\n", one.lines(Snippet.MAX_LINES))));
+    }
     ObjectNode options = Json.object();
     Flags.values(run.options())
         .forEach((name, value) ->
@@ -134,7 +143,12 @@ public record RunReport(
     verdict.evidence().lines().forEach(json.putArray("evidence")::add);
     verdict.evidence().events().stream()
         .findFirst()
-        .ifPresent(first -> json.put("onset-nanos", first.timeNanos()));
+        .ifPresent(first -> {
+          json.put("onset-nanos", first.timeNanos());
+          if (first instanceof Event.Sent sent) {
+            json.put("onset-message", sent.message().id());
+          }
+        });
     ArrayNode diagnostics = json.putArray("remarks");
     for (Diagnostic diagnostic :
         Stream.concat(

@@ -13,10 +13,16 @@ import java.util.TreeMap;
 /**
  * The contents of {@code origins.json}, which stores each distinct stack once.
  *
+ * @param handlers the index of the stack that has only the line of a message's handler, by message
+ *     ID
  * @param text the source text, by file and line number
  */
 record StoredOrigins(
-    List<List<Frame>> stacks, List<Sent> messages, Map<String, Map<Integer, String>> text) {
+    List<List<Frame>> stacks,
+    List<Sent> messages,
+    Map<Long, Integer> handlers,
+    Map<String, Frame> crashes,
+    Map<String, Map<Integer, String>> text) {
 
   /**
    * The origin of a message.
@@ -35,13 +41,21 @@ record StoredOrigins(
           messages.add(
               new Sent(id, indexes.get(origin.stack()), origin.input(), origin.isAfterTimer()));
         });
-    return new StoredOrigins(List.copyOf(indexes.keySet()), messages, origins.text());
+    Map<Long, Integer> handlers = new TreeMap<>();
+    origins
+        .handlers()
+        .forEach((id, line) ->
+            handlers.put(id, indexes.computeIfAbsent(List.of(line), _ -> indexes.size())));
+    return new StoredOrigins(
+        List.copyOf(indexes.keySet()), messages, handlers, origins.crashes(), origins.text());
   }
 
   Origins toOrigins() {
     Map<Long, Origin> byMessage = new TreeMap<>();
     messages.forEach(one ->
         byMessage.put(one.id, new Origin(stacks.get(one.stack), one.input, one.isAfterTimer)));
-    return new Origins(byMessage, text);
+    Map<Long, Frame> lines = new TreeMap<>();
+    handlers.forEach((id, stack) -> lines.put(id, stacks.get(stack).getFirst()));
+    return new Origins(byMessage, lines, crashes, text);
   }
 }

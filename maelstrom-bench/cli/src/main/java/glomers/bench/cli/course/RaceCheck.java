@@ -94,7 +94,7 @@ final class RaceCheck {
     Origins text =
         Origins.quoting(Map.of(), Stream.of(Origin.UNKNOWN.at(frames)), program::sourceLines);
     List<Snippet> snippets =
-        frames.getFirst().equals(frames.getLast())
+        frames.getFirst().withoutFunction().equals(frames.getLast().withoutFunction())
             ? List.of(
                 Snippet.of(
                     frames.getFirst(),

@@ -430,7 +430,8 @@ final class SolutionCheck {
   private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
     ProgramSource program = solution.runtimes.start();
     TestFlags flags = solution.flags;
-    Settings given = solution.given.withDefault(RULES, RuleSet.MAELSTROM);
+    Settings given =
+        challenge.withClock(solution.given.withDefault(RULES, RuleSet.MAELSTROM), program.clock());
     long seed = flags.seed == null ? FIRST_SEED : flags.seed;
     Function<Settings, SeedTest> test =
         settings ->

@@ -27,6 +27,8 @@ class Task:
         self.number = next(_numbers)
         # The calls that continue the task's own stack, such as those that started the task.
         self.outer_calls: list[stacks.Call] = []
+        # The lines that the task has reported since it last parsed a message.
+        self.reached: set[tuple[str, int]] = set()
 
 
 running: dict[int, Task] = defaultdict(Task)  # by thread
@@ -82,7 +84,25 @@ def _parse(frame: FrameType) -> None:
     """Recognizes a message by the ID with which the bench starts each line of input."""
     if match := re.compile(r'\{"id":(\d+),.*"dest"').match(frame.f_locals["s"], frame.f_locals["idx"]):
         _current().outer_calls = []
+        _current().reached.clear()
         report("parse", _current().number, match[1])
+        # The function that parses a message often handles it too, without ever returning.
+        for outer in filter(stacks.is_own, stacks.of_thread(frame)):
+            outer.f_trace, outer.f_trace_lines = _reach, True
+
+
+def _reach(frame: FrameType, _event: str, _argument: object) -> Any:
+    """Traces a function of the program itself."""
+    task, line = _current(), (frame.f_code.co_filename, frame.f_lineno)
+    if line not in task.reached:
+        task.reached.add(line)
+        stacks.report_stack(stacks.own_calls(stacks.of_thread(frame)), "reach", task.number)
+
+
+def _return_to_library(frame: FrameType) -> None:
+    """Makes a return statement count as the sender, because the course's library sends the reply that a handler returns."""
+    _current().outer_calls = stacks.own_calls([frame])
+    _reach(frame, "return", None)
 
 
 def _output(frame: FrameType) -> None:
@@ -174,6 +194,8 @@ def _trace(frame: FrameType, _event: str, _argument: object) -> Any:
     if frame.f_code.co_name == "run" and caller.f_code.co_name in ("_bootstrap_inner", "_worker") and not stacks.is_own(caller):
         return _run_job(frame) if "self" in frame.f_locals else None
     if caller.f_code.co_filename.endswith(stacks.COURSE_LIBRARY) and stacks.is_own(frame) and not stacks.is_own(caller):
-        # That library sends the reply that a handler returns, so the return statement counts as the sender.
-        return _on_return(frame, lambda _: setattr(_current(), "outer_calls", stacks.own_calls([frame])))
+        return _on_return(frame, lambda _: _return_to_library(frame))
+    if stacks.is_own(frame) and not frame.f_code.co_name.startswith("<"):
+        frame.f_trace_lines = False
+        return _reach
     return None

@@ -96,6 +96,9 @@ func lockstepRecordParse(data []byte) {
 		text = text[1:] // a Decoder keeps the end of the previous line
 	}
 	if !lockstepHasPrefix(text, prefix) || !lockstepContains(text, `"dest"`) {
+		if lockstepRecordsOrigins {
+			lockstepRecordStack("reach")
+		}
 		return
 	}
 	end := len(prefix)
@@ -106,6 +109,7 @@ func lockstepRecordParse(data []byte) {
 		lockstepNoteSetup(text)
 	}
 	if lockstepRecordsOrigins {
+		lockstepParseCount++
 		lockstepSendEvent("parse", getg().goid, text[len(prefix):end], "")
 	}
 }
@@ -120,4 +124,39 @@ func lockstepRecordWrite(data []byte) {
 	lockstepAddresses[depth] = getg().gopc
 	systemstack(func() { lockstepSendCalls(lockstepAddresses[:depth+1], false) })
 	lockstepRecord("write")
+}
+
+func lockstepRecordStack(name string) {
+	depth := callers(0, lockstepAddresses[:])
+	systemstack(func() { lockstepSendCalls(lockstepAddresses[:depth], false) })
+	lockstepRecord(name)
+}
+
+// The number of messages that the program has parsed.
+var lockstepParseCount uint64
+
+// The yield points that were reported last, so that a loop reports each only once.
+var lockstepReached [61]lockstepReach
+
+type lockstepReach struct {
+	point                 *lockstepPoint
+	goroutine, parseCount uint64
+}
+
+func lockstepRecordReach(point *lockstepPoint) {
+	if !lockstepRecordsOrigins || point == nil {
+		return
+	}
+	reach := lockstepReach{point, getg().goid, lockstepParseCount}
+	if last := &lockstepReached[uintptr(unsafe.Pointer(point))%uintptr(len(lockstepReached))]; *last != reach {
+		*last = reach
+		lockstepRecordStack("reach")
+	}
+}
+
+// lockstepRecordExit skips the main goroutine, which usually only passes on the library's error.
+func lockstepRecordExit() {
+	if lockstepRecordsOrigins && getg().goid != 1 {
+		lockstepRecordStack("exit")
+	}
 }

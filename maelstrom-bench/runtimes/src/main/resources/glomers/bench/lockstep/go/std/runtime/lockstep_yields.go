@@ -103,6 +103,7 @@ func lockstepPreempt(kind int) {
 	raceContext := lockstepEnterOverlay()
 	point := lockstepCurrentPoint(kind)
 	getg().racectx = raceContext
+	lockstepRecordReach(point)
 	lockstepYields.isEnabled = true
 	if point != nil && point.pauseNanos > 0 &&
 		point.preemptions < lockstepMaxPreemptions && point.dueNanos <= faketime {

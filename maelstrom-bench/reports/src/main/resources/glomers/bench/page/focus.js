@@ -1,0 +1,50 @@
+"use strict";
+
+/* exported foldSmallFailure, markFocus, unfold */
+
+/* Directs the reader to a failure's decisive event, and folds the sections that a small failure does not need. */
+
+/** The trace of a run with at most this many operations leaves little for the other sections to add. */
+const MAX_SMALL_OPERATIONS = 30;
+
+/**
+ * Highlights the line of a moment. Several lines may have that time, such as a message and what its sender logged.
+ * @param {TimelineLine[]} lines
+ * @param {number} nanos
+ * @param {number} [messageId] the message that the failure's explanation is about
+ */
+function markFocus(lines, nanos, messageId) {
+  const candidates = lines.filter((line) => line["time-nanos"] === nanos);
+  const marked =
+    candidates.find((line) => line.messages?.some((id) => id === messageId)) ??
+    candidates.find((line) => line.amiss) ??
+    candidates.find((line) => !line.isLog) ??
+    candidates[0];
+  if (marked) {
+    marked.isFocus = true;
+  }
+}
+
+/**
+ * Folds all sections of a small failure but the first. Their headings then replace the table of contents.
+ * @param {string} verdict
+ * @param {number} operationCount
+ */
+function foldSmallFailure(verdict, operationCount) {
+  if (!["invalid", "crashed"].includes(verdict) || operationCount > MAX_SMALL_OPERATIONS) {
+    return;
+  }
+  for (const section of [...document.querySelectorAll("main > section, footer")].slice(1)) {
+    const [heading, ...contents] = section.children;
+    section.append(element("details", { class: "folded" }, element("summary", {}, heading), ...contents));
+  }
+  document.getElementById("contents")?.setAttribute("hidden", "");
+  const unfoldTarget = () => unfold(document.getElementById(location.hash.slice(1)));
+  addEventListener("hashchange", unfoldTarget);
+  unfoldTarget();
+}
+
+/** @param {Element | null} section */
+function unfold(section) {
+  section?.querySelector(".folded")?.setAttribute("open", "");
+}
