@@ -1,37 +1,97 @@
 package glomers.bench.plan;
 
+import glomers.bench.client.Invocation;
 import glomers.bench.json.Json;
 import glomers.bench.network.Services;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
+import glomers.bench.workload.Workload;
+import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the fields of a plan file that are probably mistyped, although the plan can run. */
 final class PlanWarnings {
+  private static final int SAMPLED_OPERATIONS = 50;
+
   private PlanWarnings() {}
 
   /**
-   * Returns a phrase for each unknown or missing option, for each empty decision, and for the first
-   * decision about each unknown node.
+   * Returns a phrase for each unknown or missing option, for the first unusual input of each type
+   * of operation, and for decisions that have no effect.
    */
   static List<String> in(JsonNode file, TestOptions options) {
     List<String> warnings = new ArrayList<>();
     JsonNode given = file.path("options").deepCopy();
     StoredOptions.upgrade(given);
     compareKeys("options", given, Json.tree(options), warnings);
+    checkInputs(file.path("operations"), options, warnings);
+    checkDecisions(file.path("decisions"), options, warnings);
+    return warnings;
+  }
+
+  /** Compares the JSON type of each operation's input with those that the workload generates. */
+  private static void checkInputs(JsonNode operations, TestOptions options, List<String> warnings) {
+    Map<String, List<JsonNode>> samples = sampleInputs(options.workload());
+    for (int index = 0; index < operations.size(); index++) {
+      JsonNode operation = operations.get(index);
+      String function = operation.path("ask").asString("");
+      JsonNode input = operation.has("with") ? operation.get("with") : Json.nothing();
+      List<JsonNode> usual = samples.getOrDefault(function, List.of(input));
+      if (usual.stream().noneMatch(sample -> sample.getNodeType() == input.getNodeType())) {
+        warnings.add(
+            "operations[%s].with is %s, but %s takes %s"
+                .formatted(
+                    index,
+                    input.isNull() ? "missing" : typeOf(input),
+                    function,
+                    usual.getFirst().isNull() ? "no input" : typeOf(usual.getFirst())));
+        samples.remove(function);
+      }
+    }
+  }
+
+  private static String typeOf(JsonNode value) {
+    return "a JSON " + value.getNodeType().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns inputs that the workload generates, by the type of operation. */
+  private static Map<String, List<JsonNode>> sampleInputs(String name) {
+    TestOptions options = TestOptions.defaults(name, 1).with("--concurrency 2");
+    Workload workload = Workloads.create(options);
+    var random = new Random(0);
+    Map<String, List<JsonNode>> inputs = new HashMap<>();
+    for (int i = 0; i < SAMPLED_OPERATIONS; i++) {
+      Invocation sample = workload.next(0, i % options.load().concurrency(), random);
+      inputs.computeIfAbsent(sample.function(), _ -> new ArrayList<>()).add(sample.input());
+    }
+    return inputs;
+  }
+
+  private static void checkDecisions(
+      JsonNode decisions, TestOptions options, List<String> warnings) {
     Set<String> named = new HashSet<>(options.nodes());
-    JsonNode decisions = file.path("decisions");
     for (int index = 0; index < decisions.size(); index++) {
-      if (Set.of("about", "number", "isCopy").containsAll(decisions.get(index).propertyNames())) {
+      JsonNode decision = decisions.get(index);
+      if (Set.of("about", "number", "isCopy").containsAll(decision.propertyNames())) {
         warnings.add(
             "decisions[%s] lacks a field such as isLost, so it has no effect".formatted(index));
       }
-      for (String node : nodesIn(decisions.get(index).path("about").asString(""))) {
+      String subject = decision.path("about").asString("");
+      if (subject.contains(">") && decision.path("number").asLong(0) < 0) {
+        warnings.add(
+            "decisions[%s].number is negative, so the decision has no effect; messages are numbered from 0"
+                .formatted(index));
+      }
+      for (String node : nodesIn(subject)) {
         if (named.add(node)) {
           warnings.add(
               "decisions[%s].about: unknown node '%s', so the decision has no effect; known: %s"
@@ -39,7 +99,6 @@ final class PlanWarnings {
         }
       }
     }
-    return warnings;
   }
 
   private static void compareKeys(

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
+import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultSpan;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.run.SeedTest;
+import glomers.bench.seed.SeedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +21,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an error in an edited plan is reported with its location. */
@@ -193,6 +199,40 @@ final class PlanFileTest {
     String plan =
         text().replaceFirst("\"" + list + "\": \\[", "$0null,").replace("null,]", "null]");
     assertThat(complaint(plan)).isEqualTo(list + "[0] must not be null");
+  }
+
+  @Test
+  void an_input_that_is_missing_or_has_another_type_gets_a_warning() {
+    assertThat(warnings(text().replace(",\"with\":7", "")))
+        .containsExactly("operations[0].with is missing, but broadcast takes a JSON number");
+    assertThat(warnings(text().replace("\"with\":7", "\"with\":\"7\"")))
+        .containsExactly("operations[0].with is a JSON string, but broadcast takes a JSON number");
+  }
+
+  @ParameterizedTest
+  @MethodSource("glomers.bench.workload.Workloads#names")
+  void a_plan_that_the_bench_wrote_gets_no_warning(String workload) {
+    TestOptions options =
+        TestOptions.defaults(workload, 2)
+            .with("--concurrency 4 --time-limit 1 --rate 100 --value-bytes 64");
+    ProgramSource refusing =
+        SmallNode.program(node ->
+            Stream.of(
+                    "echo generate broadcast add read write cas txn send poll list_committed_offsets"
+                        .split(" "))
+                .forEach(
+                    type -> node.on(type, request -> request.reply("type", "error", "code", 11))));
+    Plan plan =
+        SeedRun.recorded(new SeedTest(options, refusing, List.of())).record().plan().orElseThrow();
+
+    assertThat(plan.operations()).isNotEmpty();
+    assertThat(warnings(PlanFile.write(plan))).isEmpty();
+  }
+
+  @Test
+  void a_decision_about_a_negative_message_number_gets_a_warning() {
+    assertThat(complaint(deciding("{\"about\":\"n0>n1\",\"number\":-1,\"isLost\":true}")))
+        .startsWith("decisions[0].number is negative");
   }
 
   @Test
