@@ -103,6 +103,20 @@ final class GoCommandsTest {
             "\nVALID  2 passes");
   }
 
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_suite_goes_on_if_lockstep_refuses_one_of_its_programs_during_a_run() throws IOException {
+    String options = "-w unique-ids --node-count 1 --time-limit 1 --rate 20 --bin " + EXPERIMENTS;
+    Path list =
+        Files.write(
+            folder.resolve("list.txt"),
+            List.of("first | " + options + " -- random", "second | " + options + " -- spins"));
+
+    BenchCli bench = BenchCli.run("suite --simulate --runs 1 " + list);
+
+    assertThat(bench.out()).as(bench.toString()).contains("2 of 2 valid");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"go1.21.13", "go1.99.0", "devel go1.26-abcdef"})
   void an_untested_go_gets_one_line_and_processes_on_a_mac(String version) throws Exception {

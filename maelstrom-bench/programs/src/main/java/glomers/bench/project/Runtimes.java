@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The runtimes of one program, best first. Every command starts its nodes through this list, and
@@ -50,6 +51,9 @@ public final class Runtimes implements Policy.Fallback {
 
   /** The launcher of the latest build; null before the first build. */
   private NodeLauncher launcher;
+
+  /** The program on the current runtime; null before the first start. */
+  private ProgramSource program;
 
   private Runtimes(
       List<Target> targets,
@@ -167,8 +171,18 @@ public final class Runtimes implements Policy.Fallback {
     return launcher;
   }
 
+  /** Returns the program on the current runtime. Call it after a start. */
+  public ProgramSource program() {
+    return program;
+  }
+
   /** Builds and loads the program for the first runtime that accepts it. */
   public ProgramSource start() {
+    program = load();
+    return program;
+  }
+
+  private ProgramSource load() {
     Target target = targets.getFirst();
     if (target == Target.PROCESSES) {
       boolean isBuilt = launcher != null && launcher.program().process().isPresent();
@@ -188,12 +202,24 @@ public final class Runtimes implements Policy.Fallback {
 
   /** Performs a command, and starts it again with the next runtime if a run is refused. */
   public <T> T perform(Function<ProgramSource, T> command) {
-    ProgramSource program = start();
+    start();
+    return perform(List.of(this), () -> command.apply(program));
+  }
+
+  /**
+   * Performs a command that tests several started programs. If a run is refused, its program moves
+   * to the next runtime, and the command starts again.
+   */
+  public static <T> T perform(List<Runtimes> started, Supplier<T> command) {
     while (true) {
       try {
-        return command.apply(program);
+        return command.get();
       } catch (Guest.Unsupported refusal) {
-        program = afterRefusal(refusal);
+        started.stream()
+            .filter(one -> started.size() == 1 || refusal.concerns(one.program))
+            .findFirst()
+            .orElseThrow(() -> refusal)
+            .afterRefusal(refusal);
       }
     }
   }

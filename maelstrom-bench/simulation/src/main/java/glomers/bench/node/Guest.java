@@ -111,6 +111,7 @@ public interface Guest {
 
     private final String reason;
     private String remedy = "";
+    private transient ProgramSource program;
 
     public Unsupported(String explanation) {
       super(explanation);
@@ -137,6 +138,17 @@ public interface Guest {
       var refusal = new Unsupported(reason, "To simulate it, " + remedy + ".");
       refusal.remedy = remedy;
       return refusal;
+    }
+
+    /** Records which of a command's programs was refused, and returns this refusal. */
+    public Unsupported of(ProgramSource refused) {
+      program = refused;
+      return this;
+    }
+
+    /** Returns whether this refusal was recorded for the given program. */
+    public boolean concerns(ProgramSource other) {
+      return program == other;
     }
 
     /** Returns the change after which the same runtime accepts the program, if one is known. */

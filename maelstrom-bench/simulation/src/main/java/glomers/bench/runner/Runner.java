@@ -53,8 +53,11 @@ public final class Runner {
       return RunObserver.NONE;
     }
 
-    /** Receives an attempt whose run is about to be repeated, on the caller's thread. */
-    default void repeats(Finished attempt, Ruling ruling) {}
+    /**
+     * Receives an attempt whose outcome does not count, on the caller's thread. The ruling repeats
+     * its run, or gives the run another outcome.
+     */
+    default void overruled(Finished attempt, Ruling ruling) {}
   }
 
   private final Policy policy;
@@ -176,8 +179,9 @@ public final class Runner {
           addWaitingFailure();
         }
       } catch (Guest.Unsupported e) {
-        refusal = e;
-        decide(remaining().findFirst().orElseThrow().refused(e));
+        Trial refused = remaining().findFirst().orElseThrow();
+        refusal = e.of(refused.test().program());
+        decide(refused.refused(e));
       }
     }
   }
@@ -207,12 +211,15 @@ public final class Runner {
       waiting.remove(run.trial());
     }
     Ruling ruling = Ruling.after(repeated, run.attempt(), mayUseProcesses());
+    if (!ruling.equals(new Ruling.Accept(run.outcome()))) {
+      tally.addWarnings(run.outcome());
+      listener.overruled(run, ruling);
+    }
     if (ruling instanceof Ruling.Accept(SeedOutcome outcome)) {
       add(run.accepting(outcome));
       return true;
     }
     repeated.add(run.attempt());
-    listener.repeats(run, ruling);
     if (ruling instanceof Ruling.NextRuntime) {
       nextRuntime = Optional.of(runtimeAfter(run.attempt().ending()));
     }

@@ -79,7 +79,22 @@ public final class Tally {
     }
     failedByOtherRules += outcome.isValidByOtherRules() ? 0 : 1;
     notRepeatable += outcome.isRepeatable() ? 0 : 1;
-    outcome.details().ifPresent(details -> add(outcome.seed(), details));
+    outcome.details().ifPresent(this::add);
+    addWarnings(outcome);
+  }
+
+  /** Adds only the warnings and exceptions of an attempt, which do not affect the verdict. */
+  void addWarnings(SeedOutcome outcome) {
+    long seed = outcome.seed();
+    outcome
+        .details()
+        .ifPresent(details -> {
+          details
+              .warnings()
+              .forEach((type, sentence) ->
+                  warnings.merge(type, new Example(seed, sentence, 1), Example::and));
+          details.exceptions().ifPresent(more -> add(seed, more));
+        });
   }
 
   private void add(long seed, LoggedExceptions more) {
@@ -93,13 +108,8 @@ public final class Tally {
     runsWithExceptions++;
   }
 
-  private void add(long seed, SeedOutcome.Details details) {
+  private void add(SeedOutcome.Details details) {
     requests = requests.plus(details.requests());
-    details
-        .warnings()
-        .forEach(
-            (type, sentence) -> warnings.merge(type, new Example(seed, sentence, 1), Example::and));
-    details.exceptions().ifPresent(more -> add(seed, more));
     details.models().ifPresent(more -> models = Optional.of(models.map(more::and).orElse(more)));
   }
 

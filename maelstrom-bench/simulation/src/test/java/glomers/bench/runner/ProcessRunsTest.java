@@ -39,7 +39,7 @@ final class ProcessRunsTest {
   private static final double BUSY = 0.99;
   private static final int SHRINK_SECONDS = 3_600;
 
-  private final List<Ruling> repeats = new ArrayList<>();
+  private final List<Ruling> rulings = new ArrayList<>();
   private final List<Finished> finished = new ArrayList<>();
   private final AtomicBoolean isAlone = new AtomicBoolean();
 
@@ -59,8 +59,8 @@ final class ProcessRunsTest {
           }
 
           @Override
-          public void repeats(Finished attempt, Ruling ruling) {
-            repeats.add(ruling);
+          public void overruled(Finished attempt, Ruling ruling) {
+            rulings.add(ruling);
             isAlone.set(true);
           }
         });
@@ -156,7 +156,7 @@ final class ProcessRunsTest {
             ECHO.with("--time-limit 100000000 --rate 0.000001"),
             new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
 
-    assertThat(repeats).containsExactly(new Ruling.NextRuntime());
+    assertThat(rulings).containsExactly(new Ruling.NextRuntime());
     assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
     assertThat(result.validity()).isEqualTo(Validity.VALID);
   }
@@ -213,7 +213,7 @@ final class ProcessRunsTest {
   @Test
   void timeouts_on_a_busy_machine_are_repeated_alone_and_do_not_count() {
     Result result = check(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO));
-    assertThat(repeats).containsOnly(new Ruling.RepeatAlone());
+    assertThat(rulings).containsOnly(new Ruling.RepeatAlone());
     assertThat(result.repeatedAttempts().getFirst().summary())
         .contains("seed 1", "99 % busy machine");
     assertThat(result.validity()).isEqualTo(Validity.VALID);
@@ -221,10 +221,32 @@ final class ProcessRunsTest {
   }
 
   @Test
+  void a_pass_shows_the_exceptions_of_an_attempt_that_was_repeated() {
+    ProgramSource throwingUnderLoad =
+        SmallNode.program(node ->
+            node.on(
+                "echo",
+                request -> {
+                  if (isAlone.get()) {
+                    request.reply("echo", request.get("echo"));
+                  } else {
+                    node.log("Traceback (most recent call last):");
+                    node.log("  File \"node.py\", line 7, in echo");
+                    node.log("TimeoutError: too slow");
+                  }
+                }));
+
+    Result result = check(test(throwingUnderLoad, BUSY, ECHO));
+
+    assertThat(result.validity()).isEqualTo(Validity.VALID);
+    assertThat(result.tally().warnings()).anyMatch(line -> line.contains("TimeoutError: too slow"));
+  }
+
+  @Test
   void slow_nodes_fail_on_an_idle_machine_and_get_no_verdict_on_an_overloaded_one() {
     assertThat(check(test(slowEcho(() -> 1_000, ""), IDLE, ECHO)).validity())
         .isEqualTo(Validity.INVALID);
-    assertThat(repeats).isEmpty();
+    assertThat(rulings).isEmpty();
 
     Result busy = check(test(slowEcho(() -> 1_000, ""), BUSY, ECHO));
     assertThat(busy.validity()).isEqualTo(Validity.UNKNOWN);
@@ -248,13 +270,13 @@ final class ProcessRunsTest {
     assertThat(check(test(slowEcho(() -> 1_000, "!"), BUSY, ECHO)).validity())
         .isEqualTo(Validity.INVALID);
     assertThat(check(test(flooding(0), BUSY, PARTITIONED)).validity()).isEqualTo(Validity.INVALID);
-    assertThat(repeats).isEmpty();
+    assertThat(rulings).isEmpty();
   }
 
   @Test
   void a_loss_among_slow_nodes_on_a_busy_machine_is_repeated_alone() {
     Result result = check(test(flooding(600), BUSY, PARTITIONED));
-    assertThat(repeats).hasSize(1);
+    assertThat(rulings).hasSize(1);
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
   }
 
@@ -264,6 +286,8 @@ final class ProcessRunsTest {
     Result result = check(test.withProgram(new ImitatedProcesses(flooding(600), BUSY, true)));
     assertThat(result.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(result.failures().getFirst().outcome().reason()).contains("other programs", "lost");
+    assertThat(rulings)
+        .containsExactly(new Ruling.RepeatAlone(), new Ruling.Accept(finished.getLast().outcome()));
   }
 
   @Test
@@ -389,7 +413,7 @@ final class ProcessRunsTest {
               }
 
               @Override
-              public void repeats(Finished attempt, Ruling ruling) {
+              public void overruled(Finished attempt, Ruling ruling) {
                 hasEnded.join();
                 isAlone.set(true);
               }

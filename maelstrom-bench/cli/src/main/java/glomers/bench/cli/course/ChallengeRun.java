@@ -3,6 +3,7 @@ package glomers.bench.cli.course;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.LogPrinter;
 import glomers.bench.cli.output.RunWatch;
 import glomers.bench.course.Challenge;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
 
 /** Checks one program against one challenge, and prints the progress of each stage. */
 final class ChallengeRun implements Runner.Listener {
@@ -42,6 +44,7 @@ final class ChallengeRun implements Runner.Listener {
   private final Challenge challenge;
   private final Terminal terminal;
   private final TestFlags flags;
+  private final Supplier<FailureOutput> output;
   private final boolean printsStages;
 
   private Finished last;
@@ -55,12 +58,19 @@ final class ChallengeRun implements Runner.Listener {
   /**
    * Creates the check.
    *
+   * @param output returns the output for the program's current runtime
    * @param printsStages whether to print a line for each finished stage
    */
-  ChallengeRun(Challenge challenge, Terminal terminal, TestFlags flags, boolean printsStages) {
+  ChallengeRun(
+      Challenge challenge,
+      Terminal terminal,
+      TestFlags flags,
+      Supplier<FailureOutput> output,
+      boolean printsStages) {
     this.challenge = challenge;
     this.terminal = terminal;
     this.flags = flags;
+    this.output = output;
     this.printsStages = printsStages;
   }
 
@@ -87,15 +97,10 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   @Override
-  public void repeats(Finished run, Ruling ruling) {
-    if (run.attempt().ending()
-        != RunAttempt.Ending.REFUSED) { // the next runtime announces a refusal
-      terminal.println(
-          format(
-              "  %-13s %s, %s",
-              ruling instanceof Ruling.RepeatAlone ? "retry alone" : "retry",
-              run.trial().series().name(),
-              run.attempt().summary()));
+  public void overruled(Finished run, Ruling ruling) {
+    // The next runtime announces a refusal.
+    if (run.attempt().ending() != RunAttempt.Ending.REFUSED) {
+      output.get().showOverruled(run, ruling);
     }
   }
 

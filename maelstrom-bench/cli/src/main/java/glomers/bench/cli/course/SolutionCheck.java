@@ -105,7 +105,7 @@ final class SolutionCheck {
             .orElseGet(() -> project.choose(challenge.id()));
     announce(challenge, choice);
     Solution solution = prepare(challenge, choice);
-    var run = new ChallengeRun(challenge, terminal, solution.flags, true);
+    ChallengeRun run = newRun(challenge, solution, true);
     Result result = check(challenge, solution, run);
     String rules =
         solution.given.get(RULES).equals(Optional.of(RuleSet.ALL))
@@ -207,6 +207,11 @@ final class SolutionCheck {
         && (log.isEmpty() || log.stream().anyMatch(line -> USAGE.matcher(line.text()).find()));
   }
 
+  private ChallengeRun newRun(Challenge challenge, Solution solution, boolean printsStages) {
+    return new ChallengeRun(
+        challenge, terminal, solution.flags, () -> output(solution), printsStages);
+  }
+
   private FailureOutput output(Solution solution) {
     return new FailureOutput(
         terminal, TestedProgram.of(solution.runtimes.launcher()), solution.flags.store());
@@ -302,7 +307,7 @@ final class SolutionCheck {
     Result result;
     try {
       solution = prepare(challenge, choice);
-      run = new ChallengeRun(challenge, terminal, solution.flags, false);
+      run = newRun(challenge, solution, false);
       result = check(challenge, solution, run);
     } catch (ProjectException | UsageException | LaunchException | Guest.Unsupported e) {
       if (printedOnce.add(e.getMessage())) {

@@ -8,7 +8,10 @@ import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Summary;
 import glomers.bench.node.LoggedExceptions;
 import glomers.bench.page.PageWriter;
+import glomers.bench.run.SeedTest;
+import glomers.bench.runner.Finished;
 import glomers.bench.runner.Result;
+import glomers.bench.runner.Ruling;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
@@ -126,19 +129,40 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
 
   /** Saves the files of a failed run, and returns their folder; empty if nothing was saved. */
   public Optional<Path> save(Result.Failure failure) {
-    if (store.isEmpty() || failure.run().isEmpty()) {
-      return Optional.empty();
-    }
-    SeedRun run = failure.run().get();
+    return store.flatMap(_ -> failure.run()).flatMap(run -> save(failure.trial().test(), run));
+  }
+
+  /**
+   * Prints an attempt whose outcome does not count. An attempt with processes is also saved,
+   * because its seed does not reproduce it.
+   */
+  public void showOverruled(Finished attempt, Ruling ruling) {
+    SeedTest test = attempt.trial().test();
+    String label =
+        switch (ruling) {
+          case Ruling.RepeatAlone _ -> "retry alone";
+          case Ruling.NextRuntime _ -> "retry";
+          case Ruling.Accept _ -> "not counted";
+        };
+    terminal.println(
+        PlainText.format(
+            "  %-13s %s, %s", label, attempt.trial().series().name(), attempt.attempt().summary()));
+    attempt
+        .run()
+        .filter(_ -> store.isPresent() && !test.isSimulated())
+        .map(SeedRun::record)
+        .map(record -> record.withPlan(record.plan().orElseGet(test::toPlan)))
+        .flatMap(record -> save(test, SeedRun.check(record, _ -> {})))
+        .ifPresent(
+            folder -> terminal.println("  its report    " + folder.resolve(PageWriter.NAME)));
+  }
+
+  private Optional<Path> save(SeedTest test, SeedRun run) {
     try {
-      Path folder = RunFolder.create(store.get(), run.options().workload()).path();
+      Path folder = RunFolder.create(store.orElseThrow(), run.options().workload()).path();
       new RunFiles()
           .keep(
-              folder,
-              program.testCommand(failure.trial().test()),
-              run,
-              run.record().plan().orElseThrow(),
-              List.of());
+              folder, program.testCommand(test), run, run.record().plan().orElseThrow(), List.of());
       return Optional.of(folder);
     } catch (IOException e) {
       terminal.println(RunFiles.NOT_WRITTEN + e);

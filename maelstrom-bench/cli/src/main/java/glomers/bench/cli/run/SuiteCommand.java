@@ -110,17 +110,25 @@ public final class SuiteCommand extends Subcommand {
 
   private Validity simulated(List<Scenario> scenarios) {
     long firstSeed = seed == null ? 1 : seed;
+    Map<Path, LoadedProgram> loaded = new HashMap<>();
+    List<Subject> subjects =
+        scenarios.stream().map(scenario -> load(scenario, firstSeed, loaded)).toList();
+    return Runtimes.perform(
+        subjects.stream().map(Subject::runtimes).toList(), () -> simulate(subjects, firstSeed));
+  }
+
+  private Validity simulate(List<Subject> subjects, long firstSeed) {
+    List<Scenario> scenarios = subjects.stream().map(Subject::scenario).toList();
     int seeds = runs == null ? DEFAULT_RUNS : runs;
     var output =
         new SweepOutput(
             terminal,
             "suite %08x --seed %d --runs %d".formatted(scenarios.hashCode(), firstSeed, seeds));
-    Map<Path, LoadedProgram> loaded = new HashMap<>();
     List<Series> all = new ArrayList<>();
-    for (Scenario scenario : scenarios) {
-      Subject subject = load(scenario, firstSeed, loaded);
-      all.add(Series.ofSeeds(scenario.name(), subject.test, seeds, limits(scenario)));
-      output.expect(scenario.name(), seeds, all.getLast().limits(), subject.program);
+    for (Subject subject : subjects) {
+      Scenario scenario = subject.scenario;
+      all.add(Series.ofSeeds(scenario.name(), subject.test(), seeds, limits(scenario)));
+      output.expect(scenario.name(), seeds, all.getLast().limits(), subject.program());
     }
     Policy policy = Policy.SWEEP.limitedTo(sweeping.shard(true)); // all shards default to seed 1
     output.announce(all.size() + " scenarios", firstSeed, seeds, policy.shard());
@@ -150,7 +158,16 @@ public final class SuiteCommand extends Subcommand {
     return result.validity();
   }
 
-  private record Subject(SeedTest test, TestedProgram program) {}
+  private record Subject(
+      Scenario scenario, TestFlags flags, TestOptions options, Runtimes runtimes) {
+    SeedTest test() {
+      return new SeedTest(options, runtimes.program(), flags.arguments);
+    }
+
+    TestedProgram program() {
+      return flags.program(runtimes);
+    }
+  }
 
   private static Subject load(Scenario scenario, long seed, Map<Path, LoadedProgram> loaded) {
     TestFlags flags = flags(scenario, false);
@@ -159,8 +176,8 @@ public final class SuiteCommand extends Subcommand {
       TestOptions options = flags.read(seed);
       Runtimes runtimes = flags.runtimes();
       runtimes.shareClasses(loaded);
-      return new Subject(
-          new SeedTest(options, runtimes.start(), flags.arguments), flags.program(runtimes));
+      runtimes.start();
+      return new Subject(scenario, flags, options, runtimes);
     } catch (UsageException | LaunchException | Guest.Unsupported e) {
       throw wrong(scenario, e.getMessage());
     }

@@ -8,7 +8,6 @@ import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.node.LoadedProgram;
-import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Runtimes;
 import glomers.bench.run.SeedTest;
@@ -58,22 +57,32 @@ public final class TradeOffCommand extends Subcommand {
     flags.simulate = true;
 
     TestOptions options = flags.read(flags.seed != null ? flags.seed : 1);
-    int runs = flags.runs == null ? DEFAULT_RUNS : flags.runs;
     Map<Path, LoadedProgram> loaded = new HashMap<>();
+    values = values.stream().distinct().toList();
+    List<Runtimes> variants = values.stream().map(value -> start(value, loaded)).toList();
+    variants.getFirst().program().diagnostic().ifPresent(this::print);
+    return Runtimes.perform(variants, () -> compare(options, variants));
+  }
+
+  private Runtimes start(String value, Map<Path, LoadedProgram> loaded) {
+    List<String> arguments =
+        Stream.concat(flags.arguments.stream(), Stream.of(option, value)).toList();
+    Runtimes runtimes = Programs.simulators(flags.bin, arguments, flags.nodeOptions());
+    runtimes.shareClasses(loaded);
+    runtimes.start();
+    return runtimes;
+  }
+
+  /** Simulates the program with each value, prints the table, and returns the exit status. */
+  private int compare(TestOptions options, List<Runtimes> variants) {
+    int runs = flags.runs == null ? DEFAULT_RUNS : flags.runs;
     var output = new SweepOutput(terminal, "");
     List<Series> series = new ArrayList<>();
     List<SeedLine.Test> keys = new ArrayList<>();
-    values = values.stream().distinct().toList();
-    for (String value : values) {
-      List<String> arguments =
-          Stream.concat(flags.arguments.stream(), Stream.of(option, value)).toList();
-      Runtimes runtimes = Programs.simulators(flags.bin, arguments, flags.nodeOptions());
-      runtimes.shareClasses(loaded);
-      ProgramSource program = runtimes.start();
-      program.diagnostic().filter(_ -> series.isEmpty()).ifPresent(this::print);
-      series.add(
-          Series.ofSeeds(
-              option + " " + value, new SeedTest(options, program, arguments), runs, Limits.NONE));
+    for (int i = 0; i < values.size(); i++) {
+      Runtimes runtimes = variants.get(i);
+      var test = new SeedTest(options, runtimes.program(), runtimes.arguments());
+      series.add(Series.ofSeeds(option + " " + values.get(i), test, runs, Limits.NONE));
       keys.add(output.expect(series.getLast().name(), runs, Limits.NONE, flags.program(runtimes)));
     }
     Result result = output.record(Optional.empty(), () -> Runner.run(series, Policy.SWEEP, output));
