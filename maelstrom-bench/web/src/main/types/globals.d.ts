@@ -106,8 +106,14 @@ interface SyntaxProblem extends Error {
   offset?: number;
 }
 
+interface AcornNode {
+  type: string;
+  loc: Record<"start" | "end", { line: number }>;
+}
+
 /** Parses JavaScript (compile.js). Throws a `SyntaxProblem`. */
-declare function parse(text: string): object;
+declare function parse(text: string): AcornNode;
+declare function childrenOf(node: AcornNode): Iterable<AcornNode>;
 /** Loads a script of the site, once (worker.js). */
 declare function load(name: string): Promise<unknown>;
 

@@ -115,13 +115,37 @@ const lineOfAdvice = ({ lines, word, kind }, text) =>
   lines.find((line) => word && text.split("\n")[line - 1]?.includes(word)) || (kind === "rejection" && callerOutsideHelpers(lines.join(), text)) || lines[0];
 
 /**
+ * Returns whether a line is part of a loop that can run forever.
+ * @param {AcornNode} node
+ * @param {number} line
+ * @returns {boolean}
+ */
+const isInLoop = (node, line) =>
+  node.loc.start.line <= line && line <= node.loc.end.line && (/^(While|DoWhile|For)Statement$/.test(node.type) || [...childrenOf(node)].some((child) => isInLoop(child, line)));
+
+/**
+ * Returns the line that keeps sending a message: the innermost caller inside a loop, or else the innermost outside the helpers.
+ * @param {string} stack line numbers, innermost first and separated by commas
+ * @param {string} text the program
+ */
+function lineOfLoop(stack, text) {
+  const sender = callerOutsideHelpers(stack, text);
+  try {
+    const root = parse(text);
+    return stack.split(",").map(Number).find((line) => isInLoop(root, line)) ?? sender;
+  } catch {
+    return sender; // the program is TypeScript
+  }
+}
+
+/**
  * Returns the advice of a reply, or else points to the line that keeps sending messages.
  * @param {Pick<Reply, "advice" | "loop">} reply
  * @param {string} text the program
  * @returns {Reply["advice"]}
  */
 function adviceOf({ advice, loop }, text) {
-  const line = loop && callerOutsideHelpers(loop, text);
+  const line = loop && lineOfLoop(loop, text);
   return advice ?? (line ? { text: "This line keeps sending messages.", lines: [line] } : undefined);
 }
 

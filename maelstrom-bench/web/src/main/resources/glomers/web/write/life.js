@@ -184,7 +184,7 @@ function nodejs(program, lineCount, prelude, parts) {
       this.#value = value;
       this.#settler = life?.inputs?.current;
       if (state === "rejected" && !(value instanceof Error) && !origins.has(value)) {
-        origins.set(value, { line: lineIn(new Error()), creation: this.#creation });
+        origins.set(value, { rejection: new Error(), creation: this.#creation });
       }
       if (state === "rejected" && this.#waiting.length === 0) {
         rejected.add(this);
@@ -897,7 +897,7 @@ function nodejs(program, lineCount, prelude, parts) {
     /** Logs the error that ends the process, and tells the reader where it came from. */
     #report(error, isRejection) {
       const isError = error instanceof Error;
-      endLine = isError ? lineIn(error) : origins.get(error)?.line;
+      endLine = isError ? lineIn(error) : (origins.get(error)?.line ?? lineIn(origins.get(error)?.rejection ?? {}));
       const what = isError ? headlineOf(error) : shown(error).slice(0, 200);
       this.errors += `${isError ? stackOf(error) : `Error: ${isRejection ? "unhandled rejection with" : "uncaught"} ${what}`}\n`;
       const isBug = [TypeError, ReferenceError, SyntaxError, RangeError].some((Type) => error instanceof Type);

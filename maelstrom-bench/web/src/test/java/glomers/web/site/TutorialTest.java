@@ -203,6 +203,13 @@ final class TutorialTest {
   }
 
   @Test
+  void a_loop_is_marked_and_not_the_function_that_sends_for_it() throws Exception {
+    tutorial.open("5b");
+    tutorial.write(site.run("current.solution").replace("return log.length;", ""));
+    assertThat(tutorial.check()).contains("Line 7: This line keeps sending");
+  }
+
+  @Test
   void a_missing_await_is_marked_at_the_call_and_not_in_the_helpers() throws Exception {
     tutorial.open("3c");
     tutorial.write(site.run("current.solution").replace("return await rpc", "return rpc"));
