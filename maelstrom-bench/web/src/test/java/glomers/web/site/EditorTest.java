@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the editor and its verdicts on a reader's program, in a real browser. */
 final class EditorTest {
 
-  private static final String FINISHED = "Goal reached|Full report|Not checked|limits";
+  private static final String FINISHED = "Goal (not )?reached|Full report|Not checked|limits";
 
   private static SiteBrowser site;
 
