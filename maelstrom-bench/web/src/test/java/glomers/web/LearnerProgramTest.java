@@ -206,8 +206,13 @@ final class LearnerProgramTest {
 
     JsonNode answer = Json.parse(line.substring(line.indexOf(' ')));
     assertThat(answer.path("size").asString()).isEqualTo(expected.getFirst());
-    assertThat(answer.path("report").asString())
-        .contains(expected.subList(1, expected.size() - 1).stream().map(String::strip).toList());
+    // The page marks source lines in its editor, so its report neither names nor quotes them.
+    List<String> withoutSource =
+        expected.subList(1, expected.size() - 1).stream()
+            .map(one -> one.replaceAll("\\[node\\.js:\\d+]", "").replaceAll(" +", " ").strip())
+            .filter(one -> !one.matches("-->.*|(> )?\\d+ \\|.*"))
+            .toList();
+    assertThat(answer.path("report").asString().replaceAll(" +", " ")).contains(withoutSource);
   }
 
   @Test

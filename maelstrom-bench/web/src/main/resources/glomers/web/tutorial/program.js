@@ -171,12 +171,8 @@ async function compileProgram() {
   let script;
   let problem;
   try {
-    let code = await withoutAnyTypes(text);
-    if (screen.probes) {
-      parse(code); // so that a syntax error is never reported in the probes
-      code += `\n;${screen.probes}`;
-    }
-    script = workerText(code, await (compiledBench ??= loadCompiledBench()));
+    const probes = screen.probes ? `\n;${screen.probes}` : "";
+    script = workerText((await withoutAnyTypes(text)) + probes, await (compiledBench ??= loadCompiledBench()));
   } catch (error) {
     problem = /** @type {SyntaxProblem} */ (error);
   }
