@@ -2,7 +2,9 @@ package glomers.bench.cli;
 
 import static glomers.bench.program.TestPrograms.lineWith;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.launch.Tracing;
 import glomers.bench.program.TestPrograms;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,8 +67,16 @@ final class GoRacesTest {
 
   @Test
   void ids_from_the_clock_collide_as_on_a_mac() {
-    assertThat(BenchCli.run(CHECK + "clock").out())
-        .contains("INVALID", "duplicate-id", "that of macOS every microsecond")
+    assertThat(
+            BenchCli.run(
+                    "2 %s --no-store --preempt never --time-limit 5 --shrink-seconds 600 -- clock"
+                        .formatted(NODE))
+                .out())
+        .contains(
+            "INVALID",
+            "duplicate-id",
+            "With a clock that counts nanoseconds, the same run passes",
+            "macOS ticks every microsecond")
         .doesNotContain("race detector");
   }
 
@@ -80,5 +90,16 @@ final class GoRacesTest {
         .singleElement()
         .asString()
         .contains("race detector", "no-such-compiler");
+  }
+
+  @Test
+  void a_traced_program_has_a_coarse_clock_too() {
+    assumeTrue(Tracing.isAvailable(), "programs cannot be traced here");
+    assertThat(
+            BenchCli.run(
+                    "test -w unique-ids --simulate --trace --seed 1 --node-count 2 --time-limit 1 --rate 100 --clock-tick 1000000000 --no-shrink --bin %s --store %s -- clock"
+                        .formatted(NODE, folder))
+                .out())
+        .containsPattern("duplicate-id: .*\\d000000000");
   }
 }

@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that the failure of a Java node quotes its source, on the screen and in the stored run. */
+/** Tests that the failure of a node quotes its source, on the screen and in the stored run. */
 @Tag("thorough")
 final class SourceLinesTest {
 
@@ -48,5 +50,54 @@ final class SourceLinesTest {
     assertThat(run.trace().snippets().getFirst().lines(2).getLast()).contains(REPLY);
     TracedMessage reply = stored.messages().getLast();
     assertThat(stored.origins().of(reply.id()).input()).hasValue(reply.id() - 1);
+  }
+
+  /**
+   * Tests a copy of a fixture in a folder whose name has a space, and with Windows line endings.
+   */
+  private String screen(String fixture, String command, String bug) throws IOException {
+    if (fixture.endsWith(".go")) {
+      TestPrograms.assumeLockstepGo();
+    } else {
+      TestPrograms.assumeInstalled("python3");
+    }
+    Path source = Files.createDirectory(folder.resolve("my nodes")).resolve(fixture);
+    Files.writeString(source, Files.readString(TestPrograms.find(fixture)).replace("\n", "\r\n"));
+    return BenchCli.run(
+            command, source.toString(), "--store", folder.resolve("store").toString(), "--", bug)
+        .out();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "handlers.go, overwrite, reached this line while handling gossip",
+    "handlers.py, overwrite, reached this line while handling gossip",
+    "handlers.go, crash, failed here",
+    "handlers.py, crash, failed here",
+    "handlers.go, exit, exited here"
+  })
+  void a_line_that_sends_nothing_is_quoted(String fixture, String bug, String label)
+      throws IOException {
+    String place = TestPrograms.lineWith(bug, TestPrograms.find(fixture));
+
+    assertThat(
+            screen(
+                fixture,
+                "test -w broadcast --simulate --seed 1 --node-count 2 --time-limit 2 --bin",
+                bug))
+        .containsPattern("--> " + place + ": n\\d " + label)
+        .containsPattern("(?m)\\| .*(//|#) " + bug + "$");
+  }
+
+  @Test
+  void a_run_over_the_limit_quotes_its_busiest_line() throws IOException {
+    String place = TestPrograms.lineWith("gossip", TestPrograms.find("handlers.go"));
+
+    assertThat(screen("handlers.go", "3d --no-quick --time-limit 1", "repeat"))
+        .contains(
+            "exceeds the course's limit",
+            "- " + place + " sent ",
+            "and 4 times in all",
+            "--> " + place);
   }
 }

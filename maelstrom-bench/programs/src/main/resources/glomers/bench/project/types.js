@@ -35,9 +35,20 @@ function compile(file) {
 function worksAsCommonJs(file) {
   try {
     vm.compileFunction(compile(file));
-    return true;
+    return !needsEsModule(file);
   } catch {
     return false;
+  }
+}
+
+/** A function would accept the compiled "await (0, node.run)()" as a call, but a static block reserves that word. */
+function needsEsModule(file) {
+  const code = compile(file).replace(/^#!.*/, '');
+  try {
+    vm.compileFunction(`(class { static { ${code}\n} })`);
+    return false;
+  } catch (error) {
+    return /^Unexpected reserved word|await|import\.meta/.test(error.message);
   }
 }
 
@@ -52,7 +63,13 @@ function register() {
     }
   };
   for (const extension of ['.ts', '.mts', '.cts']) {
-    Module._extensions[extension] = (module, file) => module._compile(compile(file), file);
+    Module._extensions[extension] = (module, file) => {
+      if (needsEsModule(file)) {
+        console.error('TypeScript with top-level await or import.meta needs Node.js 22.18 or newer.');
+        process.exit(1);
+      }
+      module._compile(compile(file), file);
+    };
   }
   // The loader of ES modules would bypass these hooks. The prelude's main thread must not run the program.
   if (!process.env.LOCKSTEP) Module.runMain = (main = process.argv[1]) => void Module._load(main, null, true);

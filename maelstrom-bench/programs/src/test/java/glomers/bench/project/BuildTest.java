@@ -4,6 +4,7 @@ import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.bench.program.TestPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,6 +107,20 @@ final class BuildTest {
         process.stdout.write(new Reply('echo').type); // echo_ok
         """);
     assertThat(buildAndRun("1")).isEqualTo("echo_ok");
+  }
+
+  @Test
+  void a_top_level_await_of_an_imported_function_runs_or_names_the_node_that_it_needs()
+      throws IOException {
+    assumeInstalled("node");
+    repository.write("package.json", "{\"type\": \"module\"}");
+    repository.linkNpmPackage("typescript");
+    repository.write(
+        "src/echo.ts",
+        "#!/usr/bin/env node\nimport { setTimeout } from 'node:timers/promises';\nawait setTimeout(1);\nconsole.log('echo_ok');\n");
+    assertThat(TestPrograms.output(new ProcessBuilder(build("1").toString())))
+        .containsAnyOf("echo_ok", "needs Node.js 22.18")
+        .doesNotContain("await is not defined");
   }
 
   @Test

@@ -1,11 +1,23 @@
 "use strict";
 
-/* exported foldSmallFailure, markFocus, unfold */
+/* exported foldSmallFailure, markFocus, showFinding, unfold */
 
 /* Directs the reader to a failure's decisive event, and folds the sections that a small failure does not need. */
 
 /** The trace of a run with at most this many operations leaves little for the other sections to add. */
 const MAX_SMALL_OPERATIONS = 30;
+
+/**
+ * Shows the first anomaly below a verdict that names only its cause.
+ * @param {string} description
+ */
+function showFinding(description) {
+  const finding = document.getElementById("finding");
+  if (finding && !document.getElementById("sentence")?.textContent?.includes(description)) {
+    finding.append(element("strong", {}, "Anomaly: "), description);
+    finding.hidden = false;
+  }
+}
 
 /**
  * Highlights the line of a moment. Several lines may have that time, such as a message and what its sender logged.

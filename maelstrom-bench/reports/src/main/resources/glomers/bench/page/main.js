@@ -11,6 +11,9 @@
   for (const section of document.querySelectorAll("main > section")) {
     byId("contents").append(element("a", { href: `#${section.id}` }, section.querySelector("h2").textContent));
   }
+  if (run.results.verdict === "invalid" && run.results.anomalies.length > 0) {
+    showFinding(headline(run.results.anomalies[0]));
+  }
   showCode(run.results.source ?? []);
   foldSmallFailure(run.results.verdict, run.operations.length);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redrawPlots);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
 import glomers.bench.node.Origin;
 import glomers.bench.recording.Origins;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the HTML report in a real browser. */
@@ -61,6 +64,14 @@ final class PageInBrowserTest {
 
   private static void open(FinishedRun run) throws IOException, InterruptedException {
     browser.open(PageWriter.write(run, OptionalDouble.empty()));
+    unfold();
+  }
+
+  /** Opens the folded sections, and waits until they have been drawn. */
+  private static void unfold() {
+    evaluate("[...document.querySelectorAll('.folded > summary')].map(one => one.click()).length");
+    evaluate(
+        "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done))))");
   }
 
   private static JsonNode evaluate(String expression) {
@@ -129,10 +140,42 @@ final class PageInBrowserTest {
     String text = "document.getElementById('messages').innerText";
     assertThat(evaluate(text).asString()).doesNotContain("node.js");
 
-    evaluate("[...document.querySelectorAll('#messages summary')].map(one => one.click()).length");
+    evaluate(
+        "[...document.querySelectorAll('#messages .lines summary')].map(one => one.click()).length");
 
     assertThat(evaluate(text).asString())
         .contains("Sent at node.js:2", "1 | before", ">    2 | " + HOSTILE);
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {390, 1366})
+  void a_small_failure_has_its_code_on_the_first_screen_and_folds_the_rest(int width)
+      throws IOException, InterruptedException {
+    browser.emulate(width, 700, false, false);
+    FinishedRun run = Pages.withTextEverywhere(directory, "hello");
+    run.results()
+        .putArray("source")
+        .add("  --> node.js:2: n0 sent it\n       1 | before\n  >    2 | " + HOSTILE);
+    TracedMessage named = run.messages().getFirst();
+    run.results().put("onset-nanos", named.sentNanos()).put("onset-message", named.id());
+    List<LogLine> logs = List.of(new LogLine(named.sentNanos(), named.src(), "sending"));
+    browser.open(
+        PageWriter.write(
+            new FinishedRun(
+                run.folder(), run.results(), run.history(), run.faults(), run.messages(), logs),
+            OptionalDouble.empty()));
+
+    assertThat(evaluate("document.getElementById('code').textContent").asString())
+        .contains("node.js:2", HOSTILE);
+    assertThat(
+            evaluate("document.getElementById('code').getBoundingClientRect().bottom").asDouble())
+        .isLessThan(700);
+    assertThat(evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(width);
+    assertThat(evaluate("document.getElementById('messages').innerText").asString().strip())
+        .isEqualTo("Timeline");
+    assertThat(evaluate("document.querySelector('#messages .focus .ends').textContent").asString())
+        .isEqualTo(named.src() + " → " + named.dest());
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -256,7 +299,7 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.withTextEverywhere(directory, "1 of 214 operations is needed."));
-    assertThat(evaluate("document.getElementById('origin').innerText").asString())
+    assertThat(evaluate("document.getElementById('origin').textContent").asString())
         .contains("reduced from the original run", "1 of 214 operations is needed.");
     assertThat(evaluate("document.querySelector('#origin a').getAttribute('href')").asString())
         .isEqualTo("../index.html");
@@ -280,6 +323,7 @@ final class PageInBrowserTest {
     try (StoreServer server =
         new StoreServer(store, "localhost", 0, Path::toString, Optional.empty())) {
       browser.open(URI.create(server.address() + "broadcast/" + run.getFileName() + "/"));
+      unfold();
       assertThat(browser.complaints()).isEmpty();
       assertThat(paintedPixels(".plot.latency canvas")).isGreaterThan(1_000);
       assertThat(evaluate("document.querySelectorAll('#messages path').length").asInt())
@@ -322,7 +366,7 @@ final class PageInBrowserTest {
     for (boolean isPhone : new boolean[] {false, true}) {
       browser.emulate(isPhone ? 390 : 1280, 844, isPhone, false);
       open(Pages.withTextEverywhere(directory, "hello"));
-      JsonNode line = placeOf("document.querySelector('#messages summary')");
+      JsonNode line = placeOf("document.querySelector('#messages .lines summary')");
       double[] place = {line.get(0).asDouble(), line.get(1).asDouble()};
       if (isPhone) {
         browser.touch(place);
@@ -330,13 +374,14 @@ final class PageInBrowserTest {
         browser.mouse(place[0], place[1], true);
       }
       assertThat(
-              evaluate("document.querySelector('#messages details').closest('li').innerText")
+              evaluate("document.querySelector('#messages .lines details').closest('li').innerText")
                   .asString())
           .contains("n0 → n1", "arrived after 2.00 ms", "\"value\":\"hello\"");
     }
-    evaluate("document.querySelectorAll('#messages summary')[1].focus()");
+    evaluate("document.querySelectorAll('#messages .lines summary')[1].focus()");
     browser.key(" ");
-    assertThat(evaluate("document.querySelectorAll('#messages details')[1].open").asBoolean())
+    assertThat(
+            evaluate("document.querySelectorAll('#messages .lines details')[1].open").asBoolean())
         .isTrue();
   }
 

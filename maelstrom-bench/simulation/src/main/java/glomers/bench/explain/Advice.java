@@ -3,9 +3,7 @@ package glomers.bench.explain;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
-import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.workload.WorkloadKind;
@@ -14,9 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -86,7 +82,7 @@ public record Advice(String sentence, Section section) {
                 .flatMap(_ ->
                     advice(
                         "A poll must stop at an offset that is assigned but not yet stored.",
-                        Section.LOGS)))
+                        Section.LIN_KV)))
         .or(() ->
             explanations.stream()
                 .filter(Advice::isShown)
@@ -111,12 +107,7 @@ public record Advice(String sentence, Section section) {
 
   /** Returns whether an explanation's messages are those that the advice on its topic speaks of. */
   private static boolean fitsItsAdvice(Explanation explanation, RecordedRun run) {
-    Set<TracedMessage> named =
-        explanation.events().stream()
-            .flatMap(event ->
-                event instanceof Event.Sent sent ? Stream.of(sent.message()) : Stream.empty())
-            .collect(Collectors.toSet());
-    List<Message> messages = run.messages().filter(one -> named.contains(one.traced())).toList();
+    List<Message> messages = run.messagesOf(explanation);
     return switch (explanation.topic()) {
       case LOOP -> messages.stream().noneMatch(Message::isToService);
       case REPETITION ->

@@ -214,7 +214,7 @@ final class Causes {
     }
   }
 
-  private static String capitalized(String clause) {
+  static String capitalized(String clause) {
     boolean startsWithName = Character.isDigit(clause.charAt(1)) || clause.matches("\\w+-\\w+ .*");
     return startsWithName ? clause : Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
   }

@@ -98,16 +98,25 @@ public final class Explainer {
     Optional<Explanation> fact = wrongReply.isPresent() ? Facts.ofAbort(failed.recorded()) : found;
     List<Explanation> explanations =
         Stream.of(cause, wrongReply, fact).flatMap(Optional::stream).toList();
+    List<String> exception = LogExcerpt.exception(failed, explanations);
+    List<String> table = cause.isPresent() ? List.of() : MessageTable.lines(failed.recorded());
+    List<String> log = LogExcerpt.of(failed, wrongReply.or(() -> fact));
+    // Without messages between servers, the table only repeats the operations.
     List<List<String>> sections =
-        List.of(
-            LogExcerpt.exception(failed, explanations),
-            cause.isPresent() ? List.of() : MessageTable.lines(failed.recorded()),
-            LogExcerpt.of(failed, wrongReply.or(() -> fact)));
+        failed.recorded().serverMessageCount() == 0
+            ? List.of(exception, log, table)
+            : List.of(exception, table, log);
     Evidence evidence =
         new Evidence(
             explanations,
             needed.stream().flatMap(one -> one.events().stream()).toList(),
-            needed.stream().filter(one -> one.events().isEmpty()).map(Disturbance::text).toList(),
+            needed.stream()
+                .filter(one -> one.events().isEmpty())
+                .map(Disturbance::text)
+                .filter(note ->
+                    cause.stream()
+                        .noneMatch(one -> one.sentence().contains(Causes.capitalized(note))))
+                .toList(),
             sections);
     RunVerdict explained =
         failed.anomalyBeforeAbort().map(verdict::startingWith).orElse(verdict).with(evidence);

@@ -5,6 +5,8 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.node.Origin;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,6 +65,18 @@ final class RecordedRun {
       messages = MessageLog.link(result.messages());
     }
     return messages.stream();
+  }
+
+  /** Returns the messages that an explanation is about, in its order. */
+  List<Message> messagesOf(Explanation explanation) {
+    return explanation.events().stream()
+        .flatMap(event ->
+            messages()
+                .filter(
+                    one -> event instanceof Event.Sent sent && sent.message().equals(one.traced()))
+                .findFirst()
+                .stream())
+        .toList();
   }
 
   /** Returns the messages that a node sent, in order. */

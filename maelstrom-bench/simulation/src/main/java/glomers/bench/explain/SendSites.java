@@ -38,6 +38,9 @@ public final class SendSites {
    */
   private final Set<Frame> inHandlers = new HashSet<>();
 
+  /** The lines that lead to the reply to {@code init}, such as the loop that reads the input. */
+  private final Set<Frame> dispatching = new HashSet<>();
+
   /** The types of the clients' requests. The handler of {@code send} may have a helper's name. */
   private final Set<String> requestTypes = new HashSet<>();
 
@@ -52,6 +55,9 @@ public final class SendSites {
       List<Frame> stack = origin.stack();
       if (origin.input().isPresent() || origin.isAfterTimer()) {
         inHandlers.addAll(stack);
+      }
+      if (type.equals("init_ok") || type.equals("topology_ok")) {
+        stack.forEach(frame -> dispatching.add(frame.withoutFunction()));
       }
       for (int depth = 0; depth < stack.size(); depth++) {
         typesByFrame
@@ -79,6 +85,18 @@ public final class SendSites {
                 .sorted(byNumberOf(typesByFrame).thenComparing(byNumberOf(callersByFrame))))
         .flatMap(some -> some)
         .findFirst();
+  }
+
+  /** Returns the calls that led to a message's line, innermost first, up to the dispatcher. */
+  Stream<Frame> callers(Origin origin, Frame site) {
+    return origin.stack().stream()
+        .dropWhile(not(site::equals))
+        // The function around a closure has usually only started it.
+        .filter(caller -> !site.function().startsWith(caller.function() + "."))
+        .map(Frame::withoutFunction)
+        .distinct()
+        .skip(1)
+        .takeWhile(not(dispatching::contains));
   }
 
   private static <T> Comparator<Frame> byNumberOf(Map<Frame, Set<T>> sets) {

@@ -1,6 +1,7 @@
 package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
+import static java.util.stream.Collectors.joining;
 
 import glomers.bench.engine.Decisions;
 import glomers.bench.json.JsonSummary;
@@ -9,7 +10,6 @@ import glomers.bench.node.Origin;
 import glomers.bench.node.OriginLog;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.recording.Origins;
-import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 final class Snippets {
 
   private static final int MAX_SNIPPETS = 2;
+  private static final int MAX_CALLERS = 2;
 
   /** The name of a preemption's decision, such as {@code n0/1 at main.go:12}. */
   private static final Pattern PREEMPTION = Pattern.compile("([^/ ]+)\\S* at (.+):(\\d{1,9})");
@@ -48,22 +49,22 @@ final class Snippets {
     snippets.add(snippets.origins.of(OriginLog.REJECTED_LINE), "wrote the rejected line");
     snippets.addCrash();
     explanations.forEach(one -> one.blocked().ifPresent(snippets::add));
-    if (explanations.stream().anyMatch(one -> one.control().isPresent())) {
+    if (explanations.stream().anyMatch(one -> one.topic() == Explanation.Topic.RACE)) {
       snippets.addPreemptions();
     }
-    for (Explanation explanation : explanations) {
-      for (Event event : explanation.events()) {
-        if (event instanceof Event.Sent sent) {
-          run.messages()
-              .filter(one -> one.traced().equals(sent.message()))
-              .findFirst()
-              .ifPresent(snippets::add);
-        }
-      }
-    }
-    if (snippets.byPlace.isEmpty()) {
+    // A preemption or a logged exception does not show where the wrong data came from.
+    int incidental =
+        run.record().failure().isEmpty()
+                && explanations.stream().allMatch(one -> one.blocked().isEmpty())
+            ? snippets.byPlace.size()
+            : 0;
+    List<Message> named =
+        explanations.stream().flatMap(one -> run.messagesOf(one).stream()).toList();
+    named.forEach(snippets::add);
+    named.stream().filter(Message::isBetweenNodes).forEach(snippets::addHandler);
+    if (snippets.byPlace.size() == incidental) {
       for (Message message : decisive) {
-        if (message.isBetweenNodes()) {
+        if (message.isBetweenNodes() && !message.isReply()) {
           snippets.addHandler(message); // the data got as far as that line
         }
         snippets.add(message);
@@ -112,16 +113,13 @@ final class Snippets {
         format("a %s was waiting %s", thread.noun(), thread.reason().phrase()));
   }
 
-  /** Adds the line that sent a message, and the line that received it. */
+  /** Adds the line that sent a message or, for a client's request, the line that handled it. */
   private void add(Message message) {
     run.senderOf(message)
         .ifPresentOrElse(
-            line -> add(line, describe(message)),
-            () -> message.request().ifPresent(this::addHandler));
-    if (message.isFromClient() && message.reply().isPresent()) {
-      add(message.reply().get());
-    } else {
-      addHandler(message);
+            _ -> add(ofSender(run, message)), () -> message.request().ifPresent(this::addHandler));
+    if (message.isFromClient()) {
+      message.reply().ifPresentOrElse(this::add, () -> addHandler(message));
     }
   }
 
@@ -135,7 +133,10 @@ final class Snippets {
                     received.dest(), name(received), received.src())));
   }
 
-  private String describe(Message sent) {
+  /** Quotes the line that sent a message, which must be known. */
+  static Snippet ofSender(RecordedRun run, Message sent) {
+    Origins origins = run.record().origins();
+    Origin.Frame site = run.senderOf(sent).orElseThrow();
     Origin origin = run.handlers().originOf(sent);
     String occasion =
         origin.isAfterTimer()
@@ -145,7 +146,15 @@ final class Snippets {
                 .filter(input -> !input.src().equals(sent.dest()) || !sent.isReply())
                 .map(input -> format(", after receiving %s from %s", name(input), input.src()))
                 .orElse("");
-    return format("%s sent %s to %s%s", sent.src(), name(sent), sent.dest(), occasion);
+    String callers =
+        run.sendSites()
+            .callers(origin, site)
+            .limit(MAX_CALLERS)
+            .map(origins::place)
+            .collect(joining(", from "));
+    String label = format("%s sent %s to %s%s", sent.src(), name(sent), sent.dest(), occasion);
+    return Snippet.of(
+        site, callers.isEmpty() ? label : label + " (called from " + callers + ")", origins);
   }
 
   private static String name(Message message) {
@@ -159,6 +168,10 @@ final class Snippets {
   }
 
   private void add(Origin.Frame frame, String label) {
-    byPlace.putIfAbsent(origins.place(frame), Snippet.of(frame, label, origins));
+    add(Snippet.of(frame, label, origins));
+  }
+
+  private void add(Snippet snippet) {
+    byPlace.putIfAbsent(snippet.place(), snippet);
   }
 }

@@ -163,7 +163,7 @@ record Subjects(List<Item> items) {
   boolean isMissingFrom(Operation read) {
     return element().isPresent()
         && read.function().equals("read")
-        && read.output().isArray()
+        && (read.output().isArray() || read.isOk() && read.output().isNull())
         && read.output().valueStream().noneMatch(this::isValue);
   }
 }

@@ -89,7 +89,13 @@ public final class Summary {
             .map(models -> "  model         " + models.describe())
             .stream()
             .toList();
-    int traceLines = trace.minLength() + (trace.snippets().isEmpty() ? 0 : Snippet.MIN_LINES);
+    // The source of a confirmed cause says more than the counts of other anomalies.
+    int traceLines =
+        trace.snippets().isEmpty()
+            ? trace.minLength()
+            : hasCause(verdict)
+                ? trace.preferredLength() + trace.snippets().size() * Snippet.MAX_LINES
+                : trace.minLength() + Snippet.MIN_LINES;
     unlistedAnomalies(verdict)
         .filter(_ -> lines.size() + model.size() + traceLines + advice.size() < maxLines)
         .ifPresent(lines::add);
@@ -164,6 +170,10 @@ public final class Summary {
     return Math.max(Math.max(share, 2 * room / 3), room - verdict.evidence().lines().size());
   }
 
+  private static boolean hasCause(RunVerdict verdict) {
+    return verdict.evidence().explanations().stream().anyMatch(one -> one.control().isPresent());
+  }
+
   /** Formats a reason as an item of a list. Its further lines are indented below it. */
   private static List<String> item(String reason) {
     return ("  - " + reason.replace("\n", "\n  ")).lines().toList();
@@ -179,6 +189,7 @@ public final class Summary {
         .filter(anomaly -> anomaly.operations().stream().anyMatch(Operation::isOk))
         .filter(anomaly -> anomaly.operations().stream().noneMatch(Operation::isFinal))
         .filter(_ -> verdict.evidence().events().isEmpty() && verdict.evidence().notes().isEmpty())
+        .filter(_ -> !hasCause(verdict))
         .map(TxnTable::of)
         .filter(not(List::isEmpty));
   }

@@ -271,8 +271,8 @@ public final class Tracer {
     // A final read usually only shows the state that earlier messages have left.
     if (WrongReplies.evidence(anomaly).stream().anyMatch(Operation::isFinal)) {
       sources.keySet().stream()
-          .filter(one -> one.isBetweenNodes() && !one.isReply())
-          .min(Comparator.comparing(sources::get))
+          .filter(one -> one.isBetweenNodes() && !one.isReply() || isUpdate(one))
+          .min(Comparator.comparing(Message::isToService).thenComparing(sources::get))
           .ifPresent(decisive::add);
     }
     replies.stream().limit(1).forEach(decisive::add);

@@ -1,6 +1,7 @@
 package glomers.bench.node;
 
 import glomers.bench.node.Origin.Frame;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,29 +17,39 @@ import java.util.TreeMap;
  */
 final class HandlerLines {
 
+  /** Lets all handlers share one object for each line. */
+  private final Map<Frame, Frame> frames = new HashMap<>();
+
   private final Map<Long, SequencedSet<Frame>> linesByInput = new HashMap<>();
   private final Map<Frame, Set<String>> typesByLine = new HashMap<>();
+  private final Map<List<String>, Set<String>> typesByFunction = new HashMap<>();
 
   /** Records that a message's handler has reached the top of a stack. */
   void add(long inputId, String type, List<Frame> stack) {
-    for (Frame call : stack.reversed()) {
-      Frame frame = call.withoutFunction();
-      linesByInput.computeIfAbsent(inputId, _ -> new LinkedHashSet<>()).add(frame);
-      typesByLine.computeIfAbsent(frame, _ -> new HashSet<>()).add(type);
+    for (Frame frame : stack.reversed()) {
+      linesByInput
+          .computeIfAbsent(inputId, _ -> new LinkedHashSet<>())
+          .add(frames.computeIfAbsent(frame, _ -> frame));
+      typesByLine.computeIfAbsent(frame.withoutFunction(), _ -> new HashSet<>()).add(type);
+      typesByFunction.computeIfAbsent(function(frame), _ -> new HashSet<>()).add(type);
     }
   }
 
   /**
-   * Returns each handler's last line that ran for no other type of message, as a dispatcher's or a
-   * helper's lines do.
+   * Returns each handler's last line that ran for no other type of message. It prefers a function
+   * that did not either, because a dispatcher or a helper may have a branch for one type.
    */
   Map<Long, Frame> byInput() {
     Map<Long, Frame> lines = new TreeMap<>();
     linesByInput.forEach((id, reached) ->
         reached.reversed().stream()
-            .filter(line -> typesByLine.get(line).size() == 1)
-            .findFirst()
+            .filter(line -> typesByLine.get(line.withoutFunction()).size() == 1)
+            .min(Comparator.comparingInt(line -> typesByFunction.get(function(line)).size()))
             .ifPresent(line -> lines.put(id, line)));
     return lines;
+  }
+
+  private static List<String> function(Frame frame) {
+    return List.of(frame.file(), frame.function());
   }
 }

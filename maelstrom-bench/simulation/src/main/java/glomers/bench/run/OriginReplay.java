@@ -8,6 +8,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -51,6 +52,17 @@ public final class OriginReplay implements RunObserver {
           : record;
     } catch (Guest.Unsupported | CancellationException e) {
       return record; // the failure can be explained without origins
+    }
+  }
+
+  /** Runs only the beginning of a test, with origins; empty if its runtime records none. */
+  public static Optional<RunRecord> ofBeginning(SeedTest test) {
+    try {
+      return Optional.of(test)
+          .filter(_ -> test.program().recordsOrigins())
+          .map(_ -> test.run(new OriginReplay(MAX_RUNAWAY_MESSAGES), new MessageJournal()));
+    } catch (Guest.Unsupported | CancellationException e) {
+      return Optional.empty();
     }
   }
 

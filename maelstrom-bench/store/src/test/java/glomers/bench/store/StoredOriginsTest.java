@@ -2,6 +2,7 @@ package glomers.bench.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.json.Json;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.Origin;
 import glomers.bench.options.TestOptions;
@@ -62,5 +63,22 @@ final class StoredOriginsTest {
 
     assertThat(read.origins()).isEqualTo(Origins.NONE);
     assertThat(read.blockedThreads().get("n0").getFirst().location()).containsExactly("main.go:2");
+  }
+
+  @Test
+  void handlers_and_crashes_are_stored_and_files_of_one_name_are_told_apart() {
+    var handler = new Origin.Frame("/src/log/server.go", 3, "send");
+    var crash = new Origin.Frame("/src/main/server.go", 1, "");
+    var origins =
+        new Origins(
+            Map.of(),
+            Map.of(7L, handler),
+            Map.of("n1", crash),
+            Map.of(handler.file(), Map.of(3, "a"), crash.file(), Map.of(1, "b")));
+
+    assertThat(Json.convert(Json.tree(StoredOrigins.of(origins)), StoredOrigins.class).toOrigins())
+        .isEqualTo(origins);
+    assertThat(origins.place(handler)).isEqualTo("log/server.go:3");
+    assertThat(origins.find("server.go", 1)).contains(crash);
   }
 }

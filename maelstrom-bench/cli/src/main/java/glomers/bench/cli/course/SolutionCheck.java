@@ -16,6 +16,7 @@ import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
 import glomers.bench.engine.Clock;
+import glomers.bench.explain.BusiestSender;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.launch.NodeOptions;
@@ -35,6 +36,7 @@ import glomers.bench.project.ProjectException;
 import glomers.bench.project.Runtimes;
 import glomers.bench.project.Target;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.OriginReplay;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
@@ -131,6 +133,9 @@ final class SolutionCheck {
     run.weakEvidence().ifPresent(terminal::println);
     result.tally().notes().forEach(terminal::println);
     run.comparison().forEach(terminal::println);
+    if (run.isOverLimit()) {
+      explainTraffic(run);
+    }
     result.stricterFailure().ifPresent(failure -> explainStricter(challenge, failure, solution));
     if (result.validity() != Validity.VALID) {
       return result.validity().exitStatus();
@@ -162,9 +167,16 @@ final class SolutionCheck {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
     if (run.isOverLimit()) { // a single test has no limits, so it would not reproduce this failure
       terminal.println("  - " + failure.outcome().reason());
+      explainTraffic(run);
     } else {
       output(solution).explain(failure, 2, () -> remarks(challenge, failure, solution, run));
     }
+  }
+
+  private void explainTraffic(ChallengeRun run) {
+    OriginReplay.ofBeginning(run.lastTest())
+        .map(BusiestSender::lines)
+        .ifPresent(lines -> lines.forEach(terminal::println));
   }
 
   private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
