@@ -100,4 +100,16 @@ final class SourceLinesTest {
             "and 4 times in all",
             "--> " + place);
   }
+
+  @Test
+  void the_line_of_a_java_exception_is_quoted() throws IOException {
+    String example = Files.readString(TestPrograms.find("RandomSuffix.java"));
+    Path source =
+        Files.writeString(
+            folder.resolve("RandomSuffix.java"),
+            example.replaceFirst("context\\.reply[^;]*;", "Integer.parseInt(\"x\"); // THROWS\n"));
+
+    assertThat(BenchCli.run("2 --no-store", source.toString()).out())
+        .contains("--> " + TestPrograms.lineWith("THROWS", source), "// THROWS");
+  }
 }
