@@ -17,7 +17,7 @@ const DEFAULT_NODES = 3;
  * The causes that the cluster shows for a run that consists of moves. Moves hold each message back by a fraction of a
  * millisecond, so a cause about timing would only list those delays.
  */
-const CAUSES_OF_MOVES = ["loss", "duplication", "restart", "no-replication", "no-reply", "storm", "growth"];
+const CAUSES_OF_MOVES = ["protocol", "loss", "duplication", "restart", "no-replication", "no-reply", "storm", "growth"];
 
 /** @type {Set<string>} The screens whose programs do not run by themselves, because they may have exhausted the memory. */
 const suspended = new Set();

@@ -187,7 +187,7 @@ class Harness {
    */
   require(condition, sentence, kind, repeated) {
     if (!condition) {
-      this.#failure = { isFailure: true, cause: sentence, kinds: [kind], loop: this.#callStacks.get(repeated?.body.type) };
+      this.#failure = { isFailure: true, cause: sentence, kinds: [kind], loop: repeated && this.#callStacks.get(repeated.body.type) };
       throw new Error(sentence);
     }
   }
