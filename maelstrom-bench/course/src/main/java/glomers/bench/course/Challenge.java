@@ -249,7 +249,7 @@ public record Challenge(
 
   /**
    * Gives the simulated runs for unique IDs the wall clock of macOS, which counts microseconds. In
-   * the course's scenario, two nodes then read the same time about twenty times.
+   * the course's scenario, two nodes then read the same time about ten times.
    *
    * @param given the user's options, which may choose another clock
    */
