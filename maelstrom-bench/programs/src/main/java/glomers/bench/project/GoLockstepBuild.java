@@ -65,9 +65,15 @@ final class GoLockstepBuild {
               new GoBuild(compile(false), this::compileWithRaceDetector, toolchain.notice())));
     } catch (IOException | ProjectException e) {
       requireCompiles();
-      throw refusal(
-          "it does not build with the bench's changes to Go (%s)"
-              .formatted(String.join(" ", e.getMessage().lines().limit(3).toList())));
+      Guest.Unsupported refusal =
+          refusal(
+              "it does not build with the bench's changes to Go (%s)"
+                  .formatted(String.join(" ", e.getMessage().lines().limit(3).toList())));
+      throw toolchain
+          .changeToTestedRelease()
+          .filter(_ -> e instanceof GoOverlay.Mismatch)
+          .map(change -> Guest.Unsupported.withRemedy(refusal.reason(), change))
+          .orElse(refusal);
     }
   }
 

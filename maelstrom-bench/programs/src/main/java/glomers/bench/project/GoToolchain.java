@@ -144,6 +144,14 @@ record GoToolchain(
         : 0;
   }
 
+  /**
+   * Returns how to select a release that the overlay is known to fit, unless this is that release.
+   */
+  Optional<String> changeToTestedRelease() {
+    return Optional.of("set GOTOOLCHAIN=" + GoOverlay.NEWEST_RELEASE)
+        .filter(_ -> !version.equals(GoOverlay.NEWEST_RELEASE));
+  }
+
   int minor() {
     return number(version, 1);
   }

@@ -87,4 +87,11 @@ final class GoToolchainTest {
     assertThatThrownBy(() -> select(NEXT, "auto", NEXT, NEXT, true))
         .hasMessageContainingAll("in go.mod", "in go.work");
   }
+
+  @Test
+  void a_release_that_the_overlay_does_not_fit_can_be_changed_to_the_tested_one() {
+    assertThat(select("1.24.99", "auto", "1.22", true).changeToTestedRelease())
+        .contains("set GOTOOLCHAIN=" + NEWEST_RELEASE);
+    assertThat(select(NEXT, "auto", "1.22", true).changeToTestedRelease()).isEmpty();
+  }
 }

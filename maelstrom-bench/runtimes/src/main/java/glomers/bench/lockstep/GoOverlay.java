@@ -112,7 +112,7 @@ public final class GoOverlay {
       for (Edit edit : edits.getValue()) {
         Map<String, String> changed = edited(files, edit);
         if (changed.isEmpty()) {
-          throw new IOException(
+          throw new Mismatch(
               "nothing in the package %s matches %s".formatted(edit.inPackage, edit.pattern));
         }
         files.putAll(changed);
@@ -243,6 +243,15 @@ public final class GoOverlay {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Thrown if a toolchain's sources differ from those that the overlay was written for. */
+  public static final class Mismatch extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Mismatch(String message) {
+      super(message);
     }
   }
 }
