@@ -6,11 +6,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** A constraint on a value in a reply, with a description for error messages. */
+/** A constraint on a value in a reply or a plan, with a description for error messages. */
 public record ValueShape(String description, Predicate<JsonNode> isMet) {
 
   public static final ValueShape ANY = new ValueShape("any value", value -> true);
 
+  public static final ValueShape NOT_NULL = new ValueShape("a value", value -> !value.isNull());
   public static final ValueShape INTEGER =
       new ValueShape(
           "a 64-bit integer", value -> value.isIntegralNumber() && value.canConvertToLong());
@@ -43,6 +44,11 @@ public record ValueShape(String description, Predicate<JsonNode> isMet) {
     return new ValueShape(
         "an object in which each value is " + element.description,
         value -> value.isObject() && element.isMetByAll(value));
+  }
+
+  /** Returns the same constraint with another description. */
+  public ValueShape describedAs(String other) {
+    return new ValueShape(other, isMet);
   }
 
   private boolean isMetByAll(JsonNode values) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import glomers.bench.client.Invocation;
+import glomers.bench.client.ValueShape;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
@@ -279,6 +280,7 @@ public final class PlanFile {
         VERSION);
     TestOptions options = options(content.options());
     requireNodes("nodesByClient", options, content.nodesByClient().values());
+    Map<String, ValueShape> inputs = Workloads.create(options).inputs();
     List<PlannedOperation> operations = new ArrayList<>();
     for (Invoked invoked : content.operations()) {
       int client = invoked.client();
@@ -288,6 +290,9 @@ public final class PlanFile {
           operations.size(),
           client);
       Invocation invocation = new Invocation(invoked.ask(), invoked.with().orElse(Json.nothing()));
+      if (!inputs.isEmpty()) {
+        requireInput(operations.size(), invocation, inputs);
+      }
       operations.add(new PlannedOperation(invoked.atSeconds().nanos(), client, invocation));
     }
     operations.sort(Comparator.comparingLong(PlannedOperation::atNanos)); // the sort is stable
@@ -309,6 +314,26 @@ public final class PlanFile {
         decisions,
         content.endSeconds().nanos(),
         ending(content));
+  }
+
+  private static void requireInput(
+      int index, Invocation invocation, Map<String, ValueShape> inputs) {
+    String function = invocation.function();
+    ValueShape shape = inputs.get(function);
+    require(
+        shape != null,
+        "operations[%s].ask: unknown operation '%s'; known: %s",
+        index,
+        function,
+        String.join(", ", new TreeSet<>(inputs.keySet())));
+    JsonNode input = invocation.input();
+    require(
+        shape.isMet().test(input),
+        "operations[%s].with is %s, but %s takes %s",
+        index,
+        input.isNull() ? "missing" : input,
+        function,
+        shape.description());
   }
 
   private static Plan.Ending ending(Content content) {

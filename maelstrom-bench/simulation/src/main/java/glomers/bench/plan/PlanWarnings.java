@@ -1,79 +1,28 @@
 package glomers.bench.plan;
 
-import glomers.bench.client.Invocation;
 import glomers.bench.json.Json;
 import glomers.bench.network.Services;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
-import glomers.bench.workload.Workload;
-import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the fields of a plan file that are probably mistyped, although the plan can run. */
 final class PlanWarnings {
-  private static final int SAMPLED_OPERATIONS = 50;
-
   private PlanWarnings() {}
 
-  /**
-   * Returns a phrase for each unknown or missing option, for the first unusual input of each type
-   * of operation, and for decisions that have no effect.
-   */
+  /** Returns a phrase for each unknown or missing option, and for decisions that have no effect. */
   static List<String> in(JsonNode file, TestOptions options) {
     List<String> warnings = new ArrayList<>();
     JsonNode given = file.path("options").deepCopy();
     StoredOptions.upgrade(given);
     compareKeys("options", given, Json.tree(options), warnings);
-    checkInputs(file.path("operations"), options, warnings);
     checkDecisions(file.path("decisions"), options, warnings);
     return warnings;
-  }
-
-  /** Compares the JSON type of each operation's input with those that the workload generates. */
-  private static void checkInputs(JsonNode operations, TestOptions options, List<String> warnings) {
-    Map<String, List<JsonNode>> samples = sampleInputs(options.workload());
-    for (int index = 0; index < operations.size(); index++) {
-      JsonNode operation = operations.get(index);
-      String function = operation.path("ask").asString("");
-      JsonNode input = operation.has("with") ? operation.get("with") : Json.nothing();
-      List<JsonNode> usual = samples.getOrDefault(function, List.of(input));
-      if (usual.stream().noneMatch(sample -> sample.getNodeType() == input.getNodeType())) {
-        warnings.add(
-            "operations[%s].with is %s, but %s takes %s"
-                .formatted(
-                    index,
-                    input.isNull() ? "missing" : typeOf(input),
-                    function,
-                    usual.getFirst().isNull() ? "no input" : typeOf(usual.getFirst())));
-        samples.remove(function);
-      }
-    }
-  }
-
-  private static String typeOf(JsonNode value) {
-    return "a JSON " + value.getNodeType().name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Returns inputs that the workload generates, by the type of operation. */
-  private static Map<String, List<JsonNode>> sampleInputs(String name) {
-    TestOptions options = TestOptions.defaults(name, 1).with("--concurrency 2");
-    Workload workload = Workloads.create(options);
-    var random = new Random(0);
-    Map<String, List<JsonNode>> inputs = new HashMap<>();
-    for (int i = 0; i < SAMPLED_OPERATIONS; i++) {
-      Invocation sample = workload.next(0, i % options.load().concurrency(), random);
-      inputs.computeIfAbsent(sample.function(), _ -> new ArrayList<>()).add(sample.input());
-    }
-    return inputs;
   }
 
   private static void checkDecisions(

@@ -105,6 +105,11 @@ final class AdditionWorkload implements Workload {
   }
 
   @Override
+  public Map<String, ValueShape> inputs() {
+    return Map.of(dialect.add, dialect == COUNTER ? INTEGER : ValueShape.NOT_NULL, "read", ANY);
+  }
+
+  @Override
   public void invoke(Invocation invocation, Attempt attempt) {
     if (invocation.function().equals(dialect.add)) {
       ObjectNode add =

@@ -29,6 +29,11 @@ final class EchoWorkload implements Workload {
   }
 
   @Override
+  public Map<String, ValueShape> inputs() {
+    return Map.of("echo", ValueShape.NOT_NULL);
+  }
+
+  @Override
   public void invoke(Invocation invocation, Attempt attempt) {
     attempt.call(
         Json.request("echo").set("echo", padding.padded(invocation.input())),

@@ -165,6 +165,26 @@ final class KafkaWorkload implements Workload {
   }
 
   @Override
+  public Map<String, ValueShape> inputs() {
+    var send =
+        new ValueShape(
+            "an object with a key and a msg",
+            input -> isKey(input.path("key")) && input.has("msg"));
+    var assign =
+        new ValueShape(
+            "an object with a list of keys and a Boolean seekToBeginning",
+            input ->
+                input.path("keys").isArray()
+                    && input.get("keys").valueStream().allMatch(KafkaWorkload::isKey)
+                    && input.path("seekToBeginning").isBoolean());
+    return Map.of("send", send, "assign", assign, "poll", ANY, "crash", ANY);
+  }
+
+  private static boolean isKey(JsonNode key) {
+    return key.isString() || key.isNumber();
+  }
+
+  @Override
   public void invoke(Invocation invocation, Attempt attempt) {
     switch (invocation.function()) {
       case "send" -> send(invocation.input(), attempt);

@@ -128,6 +128,18 @@ final class LinKvWorkload implements Workload {
   }
 
   @Override
+  public Map<String, ValueShape> inputs() {
+    ValueShape pair = ValueShape.tuple(ValueShape.ANY, ValueShape.ANY);
+    return Map.of(
+        "read",
+        pair.describedAs("[key, null]"),
+        "write",
+        pair.describedAs("[key, value]"),
+        "cas",
+        ValueShape.tuple(ValueShape.ANY, pair).describedAs("[key, [from, to]]"));
+  }
+
+  @Override
   public void invoke(Invocation invocation, Attempt attempt) {
     JsonNode key = invocation.input().get(0);
     JsonNode asked = invocation.input().get(1);

@@ -88,6 +88,19 @@ final class TxnWorkload implements Workload {
   }
 
   @Override
+  public Map<String, ValueShape> inputs() {
+    return Map.of(
+        "txn",
+        new ValueShape(
+            "a list of [\"r\", key, null] and [\"" + change + "\", key, value]",
+            input -> input.isArray() && input.valueStream().allMatch(this::isAccess)));
+  }
+
+  private boolean isAccess(JsonNode access) {
+    return access.size() == 3 && List.of("r", change).contains(access.path(0).asString(""));
+  }
+
+  @Override
   public void invoke(Invocation invocation, Attempt attempt) {
     ObjectNode request = Json.request("txn");
     ArrayNode txn = request.putArray("txn");

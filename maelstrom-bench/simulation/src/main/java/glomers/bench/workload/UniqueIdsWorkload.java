@@ -25,6 +25,11 @@ final class UniqueIdsWorkload implements Workload {
   }
 
   @Override
+  public Map<String, ValueShape> inputs() {
+    return Map.of("generate", ValueShape.ANY);
+  }
+
+  @Override
   public void invoke(Invocation invocation, Attempt attempt) {
     attempt.call(
         Json.request("generate"),

@@ -4,11 +4,13 @@ import glomers.bench.checker.Checker;
 import glomers.bench.checker.stale.Freshness;
 import glomers.bench.client.Attempt;
 import glomers.bench.client.Invocation;
+import glomers.bench.client.ValueShape;
 import glomers.bench.engine.Decisions;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.Operation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -36,6 +38,14 @@ public interface Workload {
    * @param random this operation's own random generator
    */
   Invocation next(long elapsedNanos, int worker, RandomGenerator random);
+
+  /**
+   * Returns the input that each type of operation needs, to validate plans that were edited by
+   * hand. If the map is empty, any operation is accepted.
+   */
+  default Map<String, ValueShape> inputs() {
+    return Map.of();
+  }
 
   /** Receives a completed operation, for generators that depend on earlier results. */
   default void completed(Operation operation) {}

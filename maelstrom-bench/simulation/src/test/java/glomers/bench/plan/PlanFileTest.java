@@ -201,12 +201,35 @@ final class PlanFileTest {
     assertThat(complaint(plan)).isEqualTo(list + "[0] must not be null");
   }
 
-  @Test
-  void an_input_that_is_missing_or_has_another_type_gets_a_warning() {
-    assertThat(warnings(text().replace(",\"with\":7", "")))
-        .containsExactly("operations[0].with is missing, but broadcast takes a JSON number");
-    assertThat(warnings(text().replace("\"with\":7", "\"with\":\"7\"")))
-        .containsExactly("operations[0].with is a JSON string, but broadcast takes a JSON number");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          broadcast       | brodcast  | 7               | ask: unknown operation 'brodcast'; known: broadcast, read
+          broadcast       | broadcast | null            | with is missing, but broadcast takes a value
+          g-counter       | add       | "3"             | with is "3", but add takes a 64-bit integer
+          lin-kv          | write     | [1]             | with is [1], but write takes [key, value]
+          lin-kv          | read      | 1               | with is 1, but read takes [key, null]
+          lin-kv          | cas       | [1,2]           | with is [1,2], but cas takes [key, [from, to]]
+          kafka           | send      | {"key":"1"}     | with is {"key":"1"}, but send takes an object with a key and a msg
+          kafka           | assign    | "x"             | with is "x", but assign takes an object with a list of keys
+          txn-list-append | txn       | [["apend",1,2]] | with is [["apend",1,2]], but txn takes a list of ["r", key, null] and ["append", key, value]
+          txn-rw-register | txn       | [["r",1]]       | with is [["r",1]], but txn takes a list
+          """)
+  void an_operation_that_no_client_can_perform_is_rejected(
+      String workload, String function, String input, String message) {
+    String plan =
+        text()
+            .replace(
+                "\"ask\":\"broadcast\",\"with\":7",
+                "\"ask\":\"%s\",\"with\":%s".formatted(function, input))
+            .replace("\"workload\":\"broadcast\"", "\"workload\":\"" + workload + "\"");
+
+    assertThatThrownBy(() -> PlanFile.read(plan))
+        .isInstanceOf(PlanFormatException.class)
+        .hasMessageStartingWith("operations[0]." + message);
   }
 
   @ParameterizedTest
