@@ -114,7 +114,9 @@ final class GoCommandsTest {
 
     BenchCli bench = BenchCli.run("suite --simulate --runs 1 " + list);
 
-    assertThat(bench.out()).as(bench.toString()).contains("2 of 2 valid");
+    assertThat(bench.out())
+        .as(bench.toString())
+        .containsSubsequence("refused       second, seed 1", "2 of 2 valid");
   }
 
   @ParameterizedTest

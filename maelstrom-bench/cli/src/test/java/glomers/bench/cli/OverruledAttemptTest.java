@@ -69,5 +69,10 @@ final class OverruledAttemptTest {
             reports.getFirst().toString(),
             "not counted   scenario, seed 1",
             reports.getLast().toString());
+    assertThat(reports.getLast())
+        .content(StandardCharsets.UTF_8)
+        .contains("seed 1 (not counted by its check)");
+    assertThat(BenchCli.run("analyze --store " + store).out())
+        .contains("Its check did not count this run");
   }
 }

@@ -129,7 +129,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
 
   /** Saves the files of a failed run, and returns their folder; empty if nothing was saved. */
   public Optional<Path> save(Result.Failure failure) {
-    return store.flatMap(_ -> failure.run()).flatMap(run -> save(failure.trial().test(), run));
+    return store.flatMap(_ -> failure.run()).flatMap(run -> save(failure.trial().test(), run, ""));
   }
 
   /**
@@ -152,17 +152,21 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         .filter(_ -> store.isPresent() && !test.isSimulated())
         .map(SeedRun::record)
         .map(record -> record.withPlan(record.plan().orElseGet(test::toPlan)))
-        .flatMap(record -> save(test, SeedRun.check(record, _ -> {})))
+        .flatMap(record -> save(test, SeedRun.check(record, _ -> {}), RunFiles.NOT_COUNTED))
         .ifPresent(
             folder -> terminal.println("  its report    " + folder.resolve(PageWriter.NAME)));
   }
 
-  private Optional<Path> save(SeedTest test, SeedRun run) {
+  private Optional<Path> save(SeedTest test, SeedRun run, String titleSuffix) {
     try {
       Path folder = RunFolder.create(store.orElseThrow(), run.options().workload()).path();
-      new RunFiles()
-          .keep(
-              folder, program.testCommand(test), run, run.record().plan().orElseThrow(), List.of());
+      RunFiles.keep(
+          folder,
+          RunFiles.title(run.options()) + titleSuffix,
+          program.testCommand(test),
+          run,
+          run.record().plan().orElseThrow(),
+          List.of());
       return Optional.of(folder);
     } catch (IOException e) {
       terminal.println(RunFiles.NOT_WRITTEN + e);

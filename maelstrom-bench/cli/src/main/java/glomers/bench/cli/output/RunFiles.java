@@ -26,6 +26,9 @@ public final class RunFiles implements RunArchive {
    */
   public static final String NOT_WRITTEN = "Cannot write some of the run's files: ";
 
+  /** Ends the title of an attempt that a check repeated, or whose verdict it withheld. */
+  public static final String NOT_COUNTED = " (not counted by its check)";
+
   /** Creates the archive. JUnit tests of nodes load it as a service, so it must be public. */
   public RunFiles() {}
 
@@ -33,19 +36,25 @@ public final class RunFiles implements RunArchive {
   public Path keep(Path folder, String command, SeedRun run, Plan plan, List<String> takenAway)
       throws IOException {
     TestOptions options = run.options();
-    boolean isWhole = takenAway.isEmpty();
     // The title of a shrunk run omits the time limit and the rate, which no longer apply.
     String title =
-        isWhole
+        takenAway.isEmpty()
             ? title(options)
             : "%s, %s, seed %d (shrunk)"
                 .formatted(options.workload(), RunReport.nodes(options.nodes()), options.seed());
+    return keep(folder, title, command, run, plan, takenAway);
+  }
+
+  /** Saves a run under the given title, and returns the path of its report. */
+  static Path keep(
+      Path folder, String title, String command, SeedRun run, Plan plan, List<String> takenAway)
+      throws IOException {
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
     var report = new RunReport(title, command, isSimulated, run, Optional.of(plan), takenAway);
     RunFolder files = RunFolder.at(folder);
     files.writeLogs(run.record());
     write(report, files);
-    if (!isWhole) {
+    if (!takenAway.isEmpty()) {
       PageWriter.linkToShrunk(folder.resolve(".."));
     }
     return folder.resolve(PageWriter.NAME);

@@ -7,6 +7,7 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Result;
+import glomers.bench.runner.Ruling;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Shard;
 import glomers.bench.seed.SeedPool;
@@ -114,6 +115,18 @@ public final class SweepOutput implements Runner.Listener {
       file = Files.newBufferedWriter(path.get());
     }
     return file;
+  }
+
+  /** Names the test that a simulator has refused, because the refusal names only its program. */
+  @Override
+  public void overruled(Finished attempt, Ruling ruling) {
+    if (ruling instanceof Ruling.NextRuntime && subjects.size() > 1) {
+      terminal.println(
+          "  refused       "
+              + attempt.trial().series().name()
+              + ", seed "
+              + attempt.outcome().seed());
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import static glomers.bench.terminal.UsageException.require;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.cli.output.RunFiles;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.options.TestOptions;
 import glomers.bench.store.FinishedRun;
@@ -56,6 +57,10 @@ public final class AnalyzeCommand extends Subcommand {
     String command = CommandText.of("analyze", "--test", folder.toString());
     int status = check.conclude(run.record(options.get()), folder, command, run.isSimulated());
     run.unrecordedWarnings().forEach(warning -> print("  - " + warning));
+    if (run.results().path("title").asString("").endsWith(RunFiles.NOT_COUNTED)) {
+      print(
+          "  - Its check did not count this run, because the machine was busy or the run stopped early.");
+    }
     return status;
   }
 
