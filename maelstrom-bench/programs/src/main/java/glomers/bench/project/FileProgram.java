@@ -21,7 +21,7 @@ record FileProgram(Path path, List<Path> librarySources) implements Program {
   /** Matches the code with which a script starts a node, and which a mere module lacks. */
   private static final Pattern ENTRY_POINT =
       Pattern.compile(
-          "(?m)^(for|while|main|await)\\b|^\\S.*\\.(run|main|main!|start)\\b|^\\S.*\\bstdin\\b|^[\\w.(]+(\\(.*\\))?[\\w.]*\\(");
+          "(?m)^(for|while|main|await)\\b|^\\S.*\\.(run|main|main!|start)\\b|^(\\S.*)?\\b(stdin|STDIN|ARGF)\\b|^[\\w.(]+(\\(.*\\))?[\\w.]*\\(");
 
   /** Matches the test with which a module checks whether it has been started as a program. */
   private static final Pattern MAIN_GUARD =

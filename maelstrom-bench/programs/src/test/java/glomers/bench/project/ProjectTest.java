@@ -252,6 +252,12 @@ final class ProjectTest {
   }
 
   @Test
+  void a_script_that_reads_its_input_at_the_top_level_is_a_program() {
+    repository.write("echo.rb", "STDIN.each_line do |line|\n  reply line, type: 'echo_ok'\nend\n");
+    assertThat(repository.find("1")).containsExactly("./echo.rb");
+  }
+
+  @Test
   void a_node_that_contains_its_own_test_command_is_not_taken_for_a_test_script() {
     repository.write("echo.rb", "COMMAND = 'test --bin x'\nserve(type: 'echo_ok')\n");
     repository.write("draft.rb", "serve(type: 'echo_ok')\n");
