@@ -52,6 +52,22 @@ public final class OriginLog {
     crashes.putIfAbsent(node, line);
   }
 
+  /**
+   * Returns whether a message ends a chain of the given length, in which each message was sent on
+   * receiving the previous one.
+   */
+  public boolean endsChain(long messageId, int length) {
+    long id = messageId;
+    for (int link = 1; link < length; link++) {
+      Origin origin = origins.getOrDefault(id, Origin.UNKNOWN);
+      if (origin.input().isEmpty() || origin.isAfterTimer()) {
+        return false;
+      }
+      id = origin.input().getAsLong();
+    }
+    return true;
+  }
+
   /** Returns a line of each message's handler, by message ID. */
   public Map<Long, Frame> handlers() {
     return areInputsReliable ? handlers.byInput() : Map.of();

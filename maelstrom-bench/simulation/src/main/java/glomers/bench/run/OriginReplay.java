@@ -5,10 +5,12 @@ import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
+import glomers.bench.node.OriginLog;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -23,11 +25,19 @@ public final class OriginReplay implements RunObserver {
   /** A message storm repeats itself, so its beginning is enough. */
   private static final int MAX_RUNAWAY_MESSAGES = 10_000;
 
-  private final int maxMessages;
-  private EventLoop loop;
-  private boolean hasStopped;
+  /** A chain of this many messages contains several laps of a storm's loop. */
+  private static final int MAX_STORM_CHAIN = 200;
 
-  private OriginReplay(int maxMessages) {
+  private final int maxMessages;
+  private final boolean isStorm;
+  private OriginLog origins;
+  private EventLoop loop;
+
+  /** The number of messages after which the replay ended early; empty if it is complete. */
+  private OptionalLong stoppedAfter = OptionalLong.empty();
+
+  private OriginReplay(int maxMessages, boolean isStorm) {
+    this.isStorm = isStorm;
     this.maxMessages = maxMessages;
   }
 
@@ -43,12 +53,19 @@ public final class OriginReplay implements RunObserver {
         || !record.origins().equals(Origins.NONE)) {
       return record;
     }
-    var observer = new OriginReplay(record.isRunaway() ? MAX_RUNAWAY_MESSAGES : MAX_MESSAGES);
+    boolean isStorm =
+        record
+            .failure()
+            .flatMap(RunRecord.Failure::runaway)
+            .equals(Optional.of(RunRecord.Runaway.STORM));
+    var observer =
+        new OriginReplay(record.isRunaway() ? MAX_RUNAWAY_MESSAGES : MAX_MESSAGES, isStorm);
     try {
       RunRecord replay = test.run(observer, new MessageJournal());
       return observer.matches(record, replay)
           ? record.withOrigins(
-              replay.origins(), (observer.hasStopped ? record : replay).blockedThreads())
+              replay.origins(),
+              (observer.stoppedAfter.isPresent() ? record : replay).blockedThreads())
           : record;
     } catch (Guest.Unsupported | CancellationException e) {
       return record; // the failure can be explained without origins
@@ -60,14 +77,14 @@ public final class OriginReplay implements RunObserver {
     try {
       return Optional.of(test)
           .filter(_ -> test.program().recordsOrigins())
-          .map(_ -> test.run(new OriginReplay(MAX_RUNAWAY_MESSAGES), new MessageJournal()));
+          .map(_ -> test.run(new OriginReplay(MAX_RUNAWAY_MESSAGES, false), new MessageJournal()));
     } catch (Guest.Unsupported | CancellationException e) {
       return Optional.empty();
     }
   }
 
   private boolean matches(RunRecord record, RunRecord replay) {
-    return hasStopped
+    return stoppedAfter.isPresent()
         ? firstSends(record).equals(firstSends(replay))
         : record.messages().equals(replay.messages());
   }
@@ -79,7 +96,7 @@ public final class OriginReplay implements RunObserver {
   private List<String> firstSends(RunRecord record) {
     return record.messages().stream()
         .filter(one -> !one.isCopy())
-        .limit(maxMessages)
+        .limit(stoppedAfter.getAsLong())
         .map(one -> (record.beganNanos() + one.sentNanos()) + " " + one.json().hashCode())
         .toList();
   }
@@ -87,13 +104,13 @@ public final class OriginReplay implements RunObserver {
   @Override
   public void starts(TestRun run) {
     loop = run.loop();
-    run.recordOrigins();
+    origins = run.recordOrigins();
   }
 
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
-    if (packet.id() >= maxMessages) {
-      hasStopped = true;
+    if (packet.id() >= maxMessages || isStorm && origins.endsChain(packet.id(), MAX_STORM_CHAIN)) {
+      stoppedAfter = OptionalLong.of(stoppedAfter.orElse(packet.id()));
       loop.stop();
     }
   }

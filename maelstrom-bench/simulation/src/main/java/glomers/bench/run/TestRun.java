@@ -188,9 +188,10 @@ public final class TestRun {
   }
 
   /** Makes the nodes record origins. Call it before they start. */
-  void recordOrigins() {
+  OriginLog recordOrigins() {
     origins = Optional.of(new OriginLog());
     cluster.recordOrigins(origins.get());
+    return origins.get();
   }
 
   private Origins quote(OriginLog log, Map<String, List<BlockedThread>> blockedThreads) {

@@ -184,9 +184,13 @@ _HOOKS: dict[tuple[str, str], Callable[[FrameType], Any]] = {
     ("asyncio.events", "_run"): _run_callback,
     ("concurrent.futures.thread", "__init__"): _schedule,
 }
+_OBSERVED_NAMES = {"run", *(name for _, name in _HOOKS)}
 
 
 def _trace(frame: FrameType, _event: str, _argument: object) -> Any:
+    code = frame.f_code
+    if code.co_filename in stacks.library_files and code.co_name not in _OBSERVED_NAMES:
+        return None  # nearly all calls end here, so this test comes first
     if hook := _HOOKS.get((frame.f_globals.get("__name__", ""), frame.f_code.co_name)):
         return hook(frame)
     if not (caller := frame.f_back):

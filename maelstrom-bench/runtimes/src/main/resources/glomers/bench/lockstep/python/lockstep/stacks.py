@@ -15,6 +15,9 @@ STANDARD_LIBRARY = os.path.dirname(os.__file__)
 # Maelstrom's own library, which programs copy instead of installing it.
 COURSE_LIBRARY = os.sep + "maelstrom.py"
 
+# The files that is_own() has found to belong to a library.
+library_files: set[str] = set()
+
 
 class Call(NamedTuple):
     line: int
@@ -52,9 +55,14 @@ def of_coroutine(coroutine: Any) -> list[FrameType]:
 
 def is_own(frame: FrameType) -> bool:
     file = frame.f_code.co_filename
+    if file in library_files:
+        return False
     if file.endswith(COURSE_LIBRARY):
         return frame.f_globals.get("__name__") == "__main__"
-    return not file.startswith((PRELUDE, STANDARD_LIBRARY, "<")) and "-packages" + os.sep not in file
+    if file.startswith((PRELUDE, STANDARD_LIBRARY, "<")) or "-packages" + os.sep in file:
+        library_files.add(file)
+        return False
+    return True
 
 
 def own_calls(frames: Iterable[FrameType]) -> list[Call]:
