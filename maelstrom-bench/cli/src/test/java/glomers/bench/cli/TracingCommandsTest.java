@@ -53,6 +53,28 @@ final class TracingCommandsTest {
     assertThat(bench.out()).doesNotContain("VALID", "ABORTED");
   }
 
+  @Tag("thorough")
+  @Test
+  void a_script_whose_handler_starts_a_process_moves_on_to_tracing() throws Exception {
+    TestPrograms.assumeInstalled("python3");
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import json, os, sys
+            for m in map(json.loads, sys.stdin):
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"]}
+                if body["type"] == "generate_ok":
+                    body["id"] = [os.system("true"), m["src"], m["body"]["msg_id"]]
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+            """);
+
+    BenchCli bench = BenchCli.run(SHORT + "--seed 1 --bin " + node);
+
+    assertThat(bench.status()).as(bench.toString()).isZero();
+    assertThat(bench.out()).containsPattern("reproduce .* --trace");
+  }
+
   @Test
   void the_command_that_reproduces_a_race_keeps_the_preemption_policy() throws Exception {
     String test =

@@ -8,6 +8,7 @@ import glomers.bench.launch.Tracing;
 import glomers.bench.linux.TracedProgram;
 import glomers.bench.lockstep.GoBuild;
 import glomers.bench.lockstep.LockstepGoProgram;
+import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
@@ -228,6 +229,10 @@ public final class Runtimes implements Policy.Fallback {
   public ProgramSource afterRefusal(Guest.Unsupported refusal) {
     // WebAssembly supports nothing that another simulator refuses during a run.
     targets.subList(1, targets.size()).remove(Target.WEBASSEMBLY);
+    // Only loading a script reveals whether it runs with a prelude, or is traced already.
+    if (program instanceof LockstepProgram && Tracing.isAvailable()) {
+      targets.add(1, Target.TRACING);
+    }
     return next(refusal, refusal.reason());
   }
 
@@ -255,7 +260,10 @@ public final class Runtimes implements Policy.Fallback {
     if (built.simulation() instanceof BuiltProgram.GoLockstep(GoBuild go)) {
       go.notice().ifPresent(notices);
     }
-    boolean needsOption = target == Target.TRACING && NamedFile.isGoSource(built.file());
+    boolean needsOption =
+        target == Target.TRACING
+            && (NamedFile.isGoSource(built.file())
+                || built.simulation() instanceof BuiltProgram.Scripted);
     var plain = new NodeLauncher(built, arguments, needsOption ? node.tracing() : node);
     launcher = keepsFiles ? plain.keepingFiles() : plain;
     return launcher;

@@ -1,8 +1,11 @@
 package glomers.bench.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.fixture.TestResult;
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.program.TestPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,9 +86,14 @@ final class SimulationParityTest {
     TestPrograms.assumeInstalled(name.startsWith("python") ? "python3" : "node");
     Optional<String> failure = word(program, "fails");
     Optional<String> refusal = word(program, "refused");
-    check(
-        TestResult.of(NamedPrograms.simulated(program), options + " --seed 1"),
-        refusal.map("Simulated nodes have no "::concat).or(() -> failure));
+    ProgramSource simulated = NamedPrograms.simulated(program);
+    if (refusal.isPresent()) {
+      assertThatThrownBy(() -> TestResult.of(simulated, options + " --seed 1"))
+          .isInstanceOf(Guest.Unsupported.class)
+          .hasMessageContaining("n0 needs " + refusal.get());
+    } else {
+      check(TestResult.of(simulated, options + " --seed 1"), failure);
+    }
     check(NamedPrograms.runProcesses(program, options), failure);
   }
 

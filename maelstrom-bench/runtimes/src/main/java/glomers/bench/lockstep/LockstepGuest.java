@@ -35,6 +35,9 @@ final class LockstepGuest extends StreamGuest {
   static final String ALTERNATIVES =
       "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
 
+  /** The start of the error with which a prelude refuses a feature. */
+  private static final String REFUSAL = "Simulated nodes have no ";
+
   private static final String KINDS = "oepiwcsxbtlra";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
   private static final Pattern PLACE = Pattern.compile("File \"(.*)\", line (\\d+)");
@@ -73,6 +76,15 @@ final class LockstepGuest extends StreamGuest {
   /** Whether the node can list blocked threads. */
   private boolean answersQueries;
 
+  /** The feature that the prelude refused last; empty if it has refused none. */
+  private String refusedFeature = "";
+
+  /**
+   * Whether the node has printed that refusal in this turn. A node that then exits needs the
+   * feature, whereas a library that only tries it handles the error.
+   */
+  private boolean hasLoggedRefusal;
+
   LockstepGuest(
       NodeServer server, Path program, NodeFiles files, int process, Machine machine, World world) {
     super(world);
@@ -100,7 +112,9 @@ final class LockstepGuest extends StreamGuest {
     int kind;
     while (KINDS.indexOf(kind = in.read()) >= 0 && kind != 'x') {
       ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-      wantsProcess |= kind == 'p';
+      wantsProcess |=
+          kind == 'p'
+              && new String(content.array(), StandardCharsets.UTF_8).equals("other processes");
       if (kind == 'i') {
         return false; // the node polls for input
       } else if (kind == 'w') {
@@ -160,6 +174,7 @@ final class LockstepGuest extends StreamGuest {
   private String listen(boolean hasInput) throws IOException {
     boolean isActive = hasInput;
     boolean hasPolled = false;
+    hasLoggedRefusal = false;
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
@@ -170,8 +185,8 @@ final class LockstepGuest extends StreamGuest {
       switch (kind) {
         case 'o' -> write(in.readNBytes(length));
         case 'a' -> tasks.accept(readText(length));
-        case 'e' -> errors.write(in.readNBytes(length), 0, length);
-        case 'p' -> {} // the prelude also raises an error in the node
+        case 'e' -> log(in.readNBytes(length));
+        case 'p' -> refusedFeature = readText(length);
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
         case 'w' -> {
@@ -191,10 +206,23 @@ final class LockstepGuest extends StreamGuest {
                 ALTERNATIVES);
         default -> {
           int status = in.readInt();
+          if (hasLoggedRefusal) {
+            throw new Unsupported(
+                "Cannot simulate %s with the prelude: %s needs %s"
+                    .formatted(program, world.output().name(), refusedFeature),
+                "To run it as processes, leave out --simulate." + lastOutput());
+          }
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }
       }
     }
+  }
+
+  private void log(byte[] data) {
+    hasLoggedRefusal |=
+        !refusedFeature.isEmpty()
+            && new String(data, StandardCharsets.UTF_8).contains(REFUSAL + refusedFeature);
+    errors.write(data, 0, data.length);
   }
 
   private void write(byte[] data) {

@@ -50,7 +50,8 @@
  *
  * <ul>
  *   <li>{@code o}, {@code e}: The node wrote the payload to STDOUT or STDERR.
- *   <li>{@code p}: The node tried to start a process, which was refused.
+ *   <li>{@code p}: The prelude refused a call by raising an error in the node. The content names
+ *       the feature, such as {@code other processes}.
  *   <li>{@code i}: The node has polled STDIN and read the clock in this turn. If the node stays
  *       idle, its next turn is later than it requests.
  *   <li>{@code w}: The node is waiting, which ends its turn. The payload is the wake-up time (8

@@ -194,18 +194,33 @@ final class LockstepProgramTest {
           """
           node.py | import nothing      | at node.py:2
           node.py | def f(:             | at node.py:2
-          node.py | import socket; socket.create_connection(('127.0.0.1', 80)) | Simulated nodes have no sockets
           node.py | import time; time.sleep(-1) | non-negative at node.py:2
           node.js | require('nothing')  | Cannot find module 'nothing'
           node.js | const f( = 1        | node.js:2
-          node.js | require('net').connect(80) | Simulated nodes have no sockets
           node.mjs | import x from '@any/thing' | Cannot find package '@any/thing'
-          node.mjs | import './needs-net.cjs' | needs-net.cjs:1
+          node.js | try { require('net').connect(80) } catch { require('nothing') } | Cannot find module 'nothing'
           """)
   void an_error_at_startup_is_reported_with_its_source_line(String name, String line, String place)
       throws IOException {
-    Files.writeString(folder.resolve("needs-net.cjs"), "require('net').connect(80)");
     assertThat(outputOf(name, line)).contains(" exited with status 1 at 0 s", place);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          node.py | import socket; socket.create_connection(('127.0.0.1', 80)) | Simulated nodes have no sockets
+          node.js | require('net').connect(80) | Simulated nodes have no sockets
+          node.mjs | import './needs-net.cjs' | needs-net.cjs:1
+          """)
+  void a_node_that_dies_of_a_refused_call_gets_no_verdict(String name, String line, String output)
+      throws IOException {
+    Files.writeString(folder.resolve("needs-net.cjs"), "require('net').connect(80)");
+    assertThatThrownBy(() -> simulate(name, line))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContainingAll("needs sockets", output);
   }
 
   @Tag("thorough")

@@ -106,6 +106,6 @@ function ask(kind, content = '') {
 
 /** Says what a node cannot have. */
 function refuse(what) {
-  if (what === 'other processes') say('p', '');
+  say('p', what);
   throw new Error('Simulated nodes have no ' + what + ' (on Linux, try --trace)');
 }

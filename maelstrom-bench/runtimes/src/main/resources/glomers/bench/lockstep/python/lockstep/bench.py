@@ -58,8 +58,7 @@ def refuse(what):
 
     def act(*words, **named):
         begin()
-        if what == "other processes":
-            say(b"p", b"")
+        say(b"p", what.encode())
         raise OSError(errno.EPERM, "Simulated nodes have no " + what + " (on Linux, try --trace)")
 
     return act
