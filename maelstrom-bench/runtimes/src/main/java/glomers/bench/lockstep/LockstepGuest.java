@@ -210,7 +210,7 @@ final class LockstepGuest extends StreamGuest {
             throw new Unsupported(
                 "Cannot simulate %s with the prelude: %s needs %s"
                     .formatted(program, world.output().name(), refusedFeature),
-                "To run it as processes, leave out --simulate." + lastOutput());
+                world.output().ending("exited") + " To run it as processes, leave out --simulate.");
           }
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }

@@ -136,7 +136,7 @@ public final class NodeOutput {
   }
 
   /** Describes how the node has just ended, including its first exception. */
-  String ending(String how) {
+  public String ending(String how) {
     return name + " " + how + " at " + now() + exception().map(": "::concat).orElse("") + ".";
   }
 
