@@ -112,4 +112,27 @@ final class SourceLinesTest {
     assertThat(BenchCli.run("2 --no-store", source.toString()).out())
         .contains("--> " + TestPrograms.lineWith("THROWS", source), "// THROWS");
   }
+
+  @Test
+  void a_helper_names_its_callers_and_a_reply_keeps_its_own_line() throws IOException {
+    TestPrograms.assumeLockstepGo();
+    Path source = TestPrograms.find("flood.go");
+
+    assertThat(BenchCli.run("3c --no-store --shrink-seconds 600", source.toString()).out())
+        .containsPattern("acknowledged +\\[flood.go:89]")
+        .containsPattern("--> flood.go:49: .* \\(called from flood.go:57, from flood.go:75\\)");
+  }
+
+  @Test
+  void the_line_of_a_preemption_is_quoted() throws IOException {
+    String screen =
+        screen(
+            "races.go",
+            "test -w unique-ids --simulate --seed 1 --preempt always --node-count 1 --concurrency 4 --rate 500 --time-limit 1 --shrink-seconds 600 --bin",
+            "late-read");
+
+    assertThat(screen)
+        .containsPattern("--> races.go:\\d+: a thread of n0 was preempted")
+        .contains("lock.Unlock()");
+  }
 }

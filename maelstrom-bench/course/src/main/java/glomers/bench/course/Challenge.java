@@ -249,12 +249,16 @@ public record Challenge(
 
   /**
    * Gives the simulated runs for unique IDs the wall clock of macOS, which counts microseconds. In
-   * the course's scenario, two nodes then read the same time about ten times.
+   * the course's scenario, two nodes then read the same time about ten times. That needs the
+   * course's single client for each node, because a simulated node handles queued requests faster
+   * than any real one.
    *
    * @param given the user's options, which may choose another clock
    */
   public Settings withClock(Settings given, Clock clock) {
-    return clock == Clock.VIRTUAL && WorkloadKind.named(workload()) == WorkloadKind.UNIQUE_IDS
+    return clock == Clock.VIRTUAL
+            && WorkloadKind.named(workload()) == WorkloadKind.UNIQUE_IDS
+            && !given.has(CONCURRENCY)
         ? given.withDefault(CLOCK_TICK, MACOS_CLOCK_TICK_NANOS)
         : given;
   }

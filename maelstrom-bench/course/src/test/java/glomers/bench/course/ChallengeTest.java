@@ -5,10 +5,12 @@ import static glomers.bench.options.Setting.NEMESIS;
 import static glomers.bench.options.Setting.NODE_COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.engine.Clock;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Latency;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
@@ -152,5 +154,17 @@ final class ChallengeTest {
     assertThat(challenge("5b").searchSettings().texts())
         .containsEntry("--nemesis", "")
         .containsEntry("--loss", "0");
+  }
+
+  @Test
+  void the_microsecond_clock_applies_only_to_runs_with_one_client_for_each_node() {
+    Challenge ids = challenge("2");
+    Settings crowded = Settings.NONE.with(Setting.CONCURRENCY, Setting.Count.perNode(8));
+
+    assertThat(ids.quickRunsOfSimulation(ids.withClock(Settings.NONE, Clock.VIRTUAL)))
+        .isNotEmpty()
+        .allMatch(run -> run.number(Setting.CLOCK_TICK) == 1_000)
+        .allMatch(run -> run.toOptions().load().concurrency() == run.number(NODE_COUNT));
+    assertThat(ids.withClock(crowded, Clock.VIRTUAL).has(Setting.CLOCK_TICK)).isFalse();
   }
 }

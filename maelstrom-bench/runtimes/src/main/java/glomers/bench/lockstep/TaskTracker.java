@@ -110,6 +110,10 @@ final class TaskTracker {
    */
   private void reach(long task) {
     Origin origin = takeOrigin(task);
+    if (firstInputsByHandler.isEmpty()) {
+      log.reachAtStartup(origin.stack());
+      return;
+    }
     log.reach(
         origin.stack(),
         Optional.ofNullable(firstInputsByHandler.get(state(task).handler))
@@ -179,6 +183,9 @@ final class TaskTracker {
   /** Returns the origin of the message that the node has just completed. */
   Origin sends(String dest, JsonNode body) {
     lineWriter.ifPresent(writer -> {
+      Optional.ofNullable(firstInputsByHandler.get(writer.handler))
+          .filter(input -> Packet.isClient(dest) && input.src().equals(dest))
+          .ifPresent(log::answer);
       if (body.hasNonNull("msg_id") && body.path("in_reply_to").asLong(0) == 0) {
         handlersByOwnRequest.put(new Request(dest, body.path("msg_id")), writer.handler);
       }

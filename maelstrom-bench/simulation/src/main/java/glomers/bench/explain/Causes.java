@@ -14,6 +14,7 @@ import glomers.bench.options.Settings;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
@@ -21,6 +22,7 @@ import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,8 @@ final class Causes {
 
   /** Spacing out more operations than this would make the experiment too long. */
   private static final int MAX_SPACED_OPERATIONS = 12;
+
+  private static final long CRASH_MARGIN_NANOS = 1_000_000_000;
 
   private static final Set<Kind> STALENESS = Set.of(Kind.LAG, Kind.REPLICAS);
 
@@ -89,8 +93,18 @@ final class Causes {
   }
 
   /** Simulates a variant of the plan, and returns the variant if it passes. */
-  private Optional<Plan> passing(Plan control) {
-    Validity validity = control.equals(plan) ? Validity.INVALID : experiment.apply(control);
+  private Optional<Plan> passing(Plan variant) {
+    if (variant.equals(plan)) {
+      return Optional.empty();
+    }
+    // A shrunk run may end just after a crash, which a variant then escapes by merely postponing
+    // it.
+    boolean mayEndTooSoon =
+        !variant.hasFinalPhase()
+            && run.record().failure().filter(RunRecord.Failure::isCrash).isPresent();
+    Plan control =
+        mayEndTooSoon ? variant.withEnd(variant.endNanos() + CRASH_MARGIN_NANOS) : variant;
+    Validity validity = experiment.apply(control);
     // Most checkers cannot pass a run without final reads, which shrinking may have removed.
     return validity == Validity.UNKNOWN && !control.hasFinalPhase()
         ? passing(control.withFinalPhase())
@@ -226,14 +240,34 @@ final class Causes {
     if (tickNanos == 1) {
       return Optional.empty();
     }
+    // Another clock also changes the numbers that are seeded with the time, which may have collided
+    // by chance.
+    boolean mayShareTick = mayShareTick(failed.operations(), tickNanos);
     Explanation fact =
         new Explanation(
-            Topic.COARSE_CLOCK,
-            format("The wall clock ticked every %,d ns.", tickNanos),
+            mayShareTick ? Topic.COARSE_CLOCK : Topic.OTHER,
+            mayShareTick
+                ? format("The wall clock ticked every %,d ns.", tickNanos)
+                : "The failure depends on the exact time that a node read from its wall clock.",
             failed.operations().stream().limit(MAX_NAMED).<Event>map(Event.Invoked::new).toList());
     return passing(
             plan.withOptions(Settings.NONE.with(Setting.CLOCK_TICK, 1).applyTo(plan.options())))
-        .map(control -> confirmed(fact, "With a clock that counts nanoseconds", control));
+        .map(control ->
+            confirmed(
+                fact,
+                mayShareTick
+                    ? "With a clock that counts nanoseconds"
+                    : "With slightly different readings",
+                control));
+  }
+
+  /** Returns whether two of the operations were close enough to read the same time. */
+  private static boolean mayShareTick(List<Operation> operations, int tickNanos) {
+    List<Operation> sorted =
+        operations.stream().sorted(Comparator.comparingLong(Operation::invokedNanos)).toList();
+    return IntStream.range(1, sorted.size())
+        .anyMatch(index ->
+            sorted.get(index).invokedNanos() - tickNanos < sorted.get(index - 1).completedNanos());
   }
 
   private Optional<Explanation> staleReplies() {
@@ -363,6 +397,7 @@ final class Causes {
     long gapNanos = GAPS_NANOS.getLast();
     Optional<Operation> first = run.operations().filter(one -> !one.isFinal()).findFirst();
     if (first.isEmpty()
+        || plan.operations().isEmpty()
         || first.get().invokedNanos() >= gapNanos
         || !plan.faults().isEmpty()
         || run.record().isRunaway()) {

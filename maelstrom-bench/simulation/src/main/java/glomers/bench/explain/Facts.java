@@ -224,7 +224,20 @@ final class Facts {
     if (earlier.isEmpty()) {
       return Optional.empty();
     }
-    Message last = earlier.getLast();
+    // After an error from a service, a handler may still notify its peers without waiting for them.
+    Message last =
+        handlers
+            .trigger(reply)
+            .filter(Message::isError)
+            .flatMap(Message::request)
+            .filter(earlier::contains)
+            .filter(refused ->
+                earlier.stream()
+                        .dropWhile(one -> one != refused)
+                        .skip(1)
+                        .noneMatch(Message::isToService)
+                    && refused.isToService())
+            .orElse(earlier.getLast());
     Optional<Message> result =
         last.reply().filter(one -> one.hasArrived() && one.arrivedNanos() <= reply.sentNanos());
     boolean isMissingKey =
@@ -238,10 +251,11 @@ final class Facts {
             .orElse(handlers.originOf(reply).isAfterTimer());
     String sentence =
         format(
-            "%s replied %s to %s, although the handler's last request, %s to %s, had %s.",
+            "%s replied %s to %s, although the handler's last request%s, %s to %s, had %s.",
             reply.src(),
             reply.text(),
             reply.dest(),
+            last == earlier.getLast() ? "" : " to a service",
             last.text(),
             last.dest(),
             result.map(one -> "failed with " + one.text()).orElse("no reply yet"));

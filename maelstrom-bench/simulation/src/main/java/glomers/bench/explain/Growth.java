@@ -67,7 +67,7 @@ final class Growth {
     String sentence =
         format(
             "The %s messages kept growing. Their length in characters was %s.",
-            largest.type(), sizes);
+            largest.typeName(), sizes);
     Optional<Message> input = input(largest, run);
     String feedback =
         input

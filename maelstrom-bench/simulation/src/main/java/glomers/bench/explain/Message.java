@@ -131,6 +131,11 @@ final class Message {
     return type;
   }
 
+  /** Returns the word that precedes "message" in a sentence about this message's type. */
+  String typeName() {
+    return type.isEmpty() ? "untyped" : JsonSummary.cut(type, MAX_TEXT_CHARS);
+  }
+
   String id() {
     return id;
   }

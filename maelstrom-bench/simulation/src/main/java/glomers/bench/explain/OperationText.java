@@ -60,14 +60,7 @@ final class OperationText {
       case "send" ->
           "send %s to %s".formatted(brief(input.path("msg")), log(bare(input.path("key"))))
               + end(operation, ", acknowledged at offset " + output.path("offset"));
-      case "poll" ->
-          "poll "
-              + some(
-                  input.path("offsets").propertyNames().stream(),
-                  key -> key,
-                  key ->
-                      "%s from offset %s".formatted(log(key), input.path("offsets").path(key))
-                          + end(operation, " → " + entries(output.path("msgs").path(key))));
+      case "poll" -> poll(operation);
       case "assign" ->
           (input.path("seekToBeginning").asBoolean(false)
                   ? "seek to the beginning of "
@@ -88,6 +81,24 @@ final class OperationText {
             + end(operation, answer(operation, value, hasKey ? output.path(1) : output));
       }
     };
+  }
+
+  /** Formats a poll. Jepsen's histories record what a poll returned, but not what it requested. */
+  private String poll(Operation poll) {
+    JsonNode requested = poll.input().path("offsets");
+    JsonNode logs = poll.output().path("msgs");
+    if (requested.isEmpty() && logs.isEmpty()) {
+      return "poll" + end(poll, " → nothing");
+    }
+    return "poll "
+        + some(
+            Stream.concat(requested.propertyNames().stream(), logs.propertyNames().stream())
+                .distinct(),
+            key -> key,
+            key ->
+                log(key)
+                    + (requested.has(key) ? " from offset " + requested.path(key) : "")
+                    + end(poll, " → " + entries(logs.path(key))));
   }
 
   /** Lists a few of the elements that are about the anomaly's keys, and counts the rest. */

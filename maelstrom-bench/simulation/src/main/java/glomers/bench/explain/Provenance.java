@@ -270,7 +270,12 @@ final class Provenance {
 
   private List<Message> sources(Message message) {
     if (message.isFromClient()) {
-      return List.of();
+      // An update may have ended with a refused request, even after it was acknowledged.
+      return run.handlers().sentFor(message).reversed().stream()
+          .filter(Message::isToService)
+          .limit(1)
+          .filter(one -> one.reply().filter(Message::isError).isPresent())
+          .toList();
     }
     if (message.isToService()) {
       return run.accessOf(message).map(this::sourcesOfWrite).orElse(List.of());

@@ -217,13 +217,14 @@ final class RecordedRun {
 
   /**
    * Returns the line that sent a message. A line that sends every handler's reply is left out if
-   * the handler's own line is known.
+   * the handler's own line is known, and cannot be mistaken for the sender of another message.
    */
   Optional<Origin.Frame> senderOf(Message sent) {
     return sendSites()
         .of(result.origins().of(sent.traced().id()))
         .filter(line ->
-            sendSites().sendsOneType(line) || sent.request().flatMap(this::handlerOf).isEmpty());
+            sendSites().sendsOneType(line)
+                || sent.request().flatMap(this::handlerOf).stream().allMatch(sendSites()::sends));
   }
 
   /** Returns a line that the receiver of a message ran for it. */

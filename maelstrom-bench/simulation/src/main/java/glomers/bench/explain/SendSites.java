@@ -104,6 +104,11 @@ public final class SendSites {
         frame -> sets.getOrDefault(frame.withoutFunction(), Set.of()).size());
   }
 
+  /** Returns whether a line is on the stack of any message. */
+  boolean sends(Frame frame) {
+    return typesByFrame.containsKey(frame.withoutFunction());
+  }
+
   boolean sendsOneType(Frame frame) {
     return typesByFrame.getOrDefault(frame.withoutFunction(), Set.of()).size() <= 1;
   }

@@ -4,7 +4,6 @@ import static glomers.bench.text.PlainText.format;
 import static java.util.stream.Collectors.joining;
 
 import glomers.bench.engine.Decisions;
-import glomers.bench.json.JsonSummary;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.node.Origin;
 import glomers.bench.node.OriginLog;
@@ -64,7 +63,9 @@ final class Snippets {
     named.stream().filter(Message::isBetweenNodes).forEach(snippets::addHandler);
     if (snippets.byPlace.size() == incidental) {
       for (Message message : decisive) {
-        if (message.isBetweenNodes() && !message.isReply()) {
+        if (message.isBetweenNodes()
+            && message.request().isEmpty()
+            && run.record().failure().isEmpty()) {
           snippets.addHandler(message); // the data got as far as that line
         }
         snippets.add(message);
@@ -158,9 +159,7 @@ final class Snippets {
   }
 
   private static String name(Message message) {
-    return message.isError() || message.type().isEmpty()
-        ? message.text()
-        : JsonSummary.cut(message.type());
+    return message.isError() || message.type().isEmpty() ? message.text() : message.typeName();
   }
 
   private void add(Origin origin, String label) {

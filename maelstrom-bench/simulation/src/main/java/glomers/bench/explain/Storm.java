@@ -152,7 +152,7 @@ final class Storm {
         new StringBuilder(
             format(
                 "Message storm of %s: %s",
-                size(countOfType(first.type(), run), first.type(), run), first.asSent()));
+                size(countOfType(first.type(), run), first, run), first.asSent()));
     List<Message> shown = lap.subList(0, Math.min(lap.size() - 1, MAX_SHOWN_LAP));
     for (Message next : shown.subList(1, shown.size())) {
       sentence.append(
@@ -162,10 +162,11 @@ final class Storm {
     }
     sentence.append(
         format(
-            ". %s, the loop began again, in a chain of %,d messages.",
+            ". %s, the loop began again, in a chain of %s%,d messages.",
             shown.size() == lap.size() - 1
                 ? "With that"
                 : "After " + count(lap.size() - 1 - shown.size(), "more step"),
+            run.record().isRunaway() ? "at least " : "",
             chain.size()));
     List<Event> events = new ArrayList<>(shown.stream().map(Message::event).toList());
     List<Message> before = chain.subList(0, chain.indexOf(first));
@@ -179,8 +180,8 @@ final class Storm {
   }
 
   /** Describes the size of a storm, of which a full journal has recorded only the beginning. */
-  private static String size(long recorded, String type, RecordedRun run) {
-    return (run.isComplete() ? "" : "at least ") + count(recorded, type + " message");
+  private static String size(long recorded, Message example, RecordedRun run) {
+    return (run.isComplete() ? "" : "at least ") + count(recorded, example.typeName() + " message");
   }
 
   private static long countOfType(String type, RecordedRun run) {
@@ -229,7 +230,7 @@ final class Storm {
             .sorted()
             .toList();
     String sentence =
-        format("Message storm of %s: %s", size(ofType, first.type(), run), first.asSent())
+        format("Message storm of %s: %s", size(ofType, first, run), first.asSent())
             + (copies.size() == 1
                 ? "."
                 : format(", and %s.", count(copies.size() - 1, "more time")))

@@ -14,6 +14,7 @@ import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,8 @@ public final class Summary {
 
   /**
    * Divides the free lines between a trace and the evidence. The path of a wrong value says more
-   * than the evidence, which explains missing replies and crashes better.
+   * than the evidence, which explains missing replies better. The reason for an abort already
+   * quotes the node's log.
    */
   private static int traceLength(Trace trace, RunVerdict verdict, int room) {
     boolean isWrongValue =
@@ -166,7 +168,11 @@ public final class Summary {
         verdict.evidence().sections().stream().limit(1).anyMatch(first -> first.size() == 1)
             ? 1
             : 0; // an exception
-    int share = isWrongValue ? Math.min(trace.preferredLength(), room - reserved) : 0;
+    int wanted =
+        isWrongValue
+            ? trace.preferredLength()
+            : verdict.validity() == Validity.CRASHED ? trace.length(Trace.Relevance.RELATED) : 0;
+    int share = Math.min(wanted, room - reserved);
     return Math.max(Math.max(share, 2 * room / 3), room - verdict.evidence().lines().size());
   }
 

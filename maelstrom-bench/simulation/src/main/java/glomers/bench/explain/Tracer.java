@@ -246,9 +246,27 @@ public final class Tracer {
     last(probes, MAX_WRITES).forEach(one -> builder.add(one, Relevance.RELATED));
   }
 
-  /** Adds what a node received, and did not answer, just before it exited. */
+  /**
+   * Adds what a node received, and did not answer, just before it exited, and what led to the last
+   * of these messages.
+   */
   private void addLastReceived(String node) {
-    for (Message message : last(run.unansweredTail(node), MAX_MESSAGES)) {
+    List<Message> received = last(run.unansweredTail(node), MAX_MESSAGES);
+    for (Message latest : last(received, 1)) {
+      builder.add(latest.traced(), Relevance.REQUIRED);
+      latest
+          .request()
+          .flatMap(run::accessOf)
+          .flatMap(KvAccess::lastWrite)
+          .or(() -> run.handlers().trigger(latest))
+          .ifPresent(source -> {
+            builder.add(source.traced(), Relevance.REQUIRED);
+            if (latest.isReply()) {
+              decisive.add(source);
+            }
+          });
+    }
+    for (Message message : received.reversed()) {
       builder.add(message.traced(), Relevance.RELATED);
       decisive.add(message);
       message.request().ifPresent(request -> builder.add(request.traced(), Relevance.RELATED));
@@ -271,7 +289,7 @@ public final class Tracer {
     // A final read usually only shows the state that earlier messages have left.
     if (WrongReplies.evidence(anomaly).stream().anyMatch(Operation::isFinal)) {
       sources.keySet().stream()
-          .filter(one -> one.isBetweenNodes() && !one.isReply() || isUpdate(one))
+          .filter(one -> one.isBetweenNodes() && one.request().isEmpty() || isUpdate(one))
           .min(Comparator.comparing(Message::isToService).thenComparing(sources::get))
           .ifPresent(decisive::add);
     }

@@ -73,7 +73,8 @@ final class ValuePath {
       return arrivals.values().stream().limit(MAX_DEAD_ENDS).toList();
     }
     if (arrivals.isEmpty() && dropped.isEmpty()) {
-      return firstOnEachLink(node);
+      List<Message> sent = firstOnEachLink(node);
+      return sent.isEmpty() ? lastBeforeWrite() : sent;
     }
     List<Message> ends = arrivals.containsKey(node) ? List.of(arrivals.get(node)) : deadEnds(node);
     return ends.stream()
@@ -126,6 +127,17 @@ final class ValuePath {
         .filter(one -> one.src().equals(write.node()) && !one.isReply() && links.add(one.link()))
         .sorted(Comparator.comparing(one -> !one.dest().equals(reader)))
         .limit(MAX_DEAD_ENDS)
+        .toList();
+  }
+
+  /**
+   * Returns the last data that a writer had received from a peer, which may be why it passed
+   * nothing on.
+   */
+  private List<Message> lastBeforeWrite() {
+    return run.receivedUntil(write.node(), write.completedNanos()).stream()
+        .filter(one -> one.isBetweenNodes() && one.payload().size() > 1)
+        .limit(1)
         .toList();
   }
 }

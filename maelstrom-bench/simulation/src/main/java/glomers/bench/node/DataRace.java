@@ -1,6 +1,7 @@
 package glomers.bench.node;
 
 import glomers.bench.node.Origin.Frame;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -31,16 +32,32 @@ public record DataRace(Access earlier, Access later, boolean isWithSetup) {
     }
   }
 
-  /** Returns one race for each pair of lines, with the races of the setup last. */
+  /**
+   * Returns one race for each pair of lines, with the races of the setup last. The detector
+   * sometimes loses the caller of a map operation, so a race without both own lines yields to one
+   * that has them.
+   */
   public static List<DataRace> distinct(List<DataRace> races) {
     Set<List<String>> seen = new HashSet<>();
     return races.stream()
+        .filter(one -> one.hasOwnLines() || races.stream().noneMatch(one::isLocatedBy))
         .sorted(
             Comparator.comparing(DataRace::isWithSetup)
+                .thenComparing(one -> !one.hasOwnLines())
                 .thenComparing(one -> one.lines().toString())
                 .thenComparing(DataRace::describe))
         .filter(one -> seen.add(one.lines()))
         .toList();
+  }
+
+  private boolean hasOwnLines() {
+    return ExceptionFinder.isOwnGoCode(earlier.frame) && ExceptionFinder.isOwnGoCode(later.frame);
+  }
+
+  private boolean isLocatedBy(DataRace other) {
+    return other.hasOwnLines()
+        && other.isWithSetup == isWithSetup
+        && !Collections.disjoint(lines(), other.lines());
   }
 
   private List<String> lines() {

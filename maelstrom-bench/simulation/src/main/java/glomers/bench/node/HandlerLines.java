@@ -24,12 +24,30 @@ final class HandlerLines {
   private final Map<Frame, Set<String>> typesByLine = new HashMap<>();
   private final Map<List<String>, Set<String>> typesByFunction = new HashMap<>();
 
+  /**
+   * The lines that ran before any message had arrived, such as those that wait for the next one.
+   */
+  private final Set<Frame> startup = new HashSet<>();
+
+  /** The client requests that have their reply, to which later lines have contributed nothing. */
+  private final Set<Long> answered = new HashSet<>();
+
+  void answer(long inputId) {
+    answered.add(inputId);
+  }
+
+  void addStartup(List<Frame> stack) {
+    stack.forEach(frame -> startup.add(frame.withoutFunction()));
+  }
+
   /** Records that a message's handler has reached the top of a stack. */
   void add(long inputId, String type, List<Frame> stack) {
     for (Frame frame : stack.reversed()) {
-      linesByInput
-          .computeIfAbsent(inputId, _ -> new LinkedHashSet<>())
-          .add(frames.computeIfAbsent(frame, _ -> frame));
+      if (!answered.contains(inputId)) {
+        linesByInput
+            .computeIfAbsent(inputId, _ -> new LinkedHashSet<>())
+            .add(frames.computeIfAbsent(frame, _ -> frame));
+      }
       typesByLine.computeIfAbsent(frame.withoutFunction(), _ -> new HashSet<>()).add(type);
       typesByFunction.computeIfAbsent(function(frame), _ -> new HashSet<>()).add(type);
     }
@@ -43,6 +61,7 @@ final class HandlerLines {
     Map<Long, Frame> lines = new TreeMap<>();
     linesByInput.forEach((id, reached) ->
         reached.reversed().stream()
+            .filter(line -> !startup.contains(line.withoutFunction()))
             .filter(line -> typesByLine.get(line.withoutFunction()).size() == 1)
             .min(Comparator.comparingInt(line -> typesByFunction.get(function(line)).size()))
             .ifPresent(line -> lines.put(id, line)));

@@ -21,7 +21,8 @@ public record LogLine(long timeNanos, String node, String text) {
   private static final Pattern STACK_FRAME =
       Pattern.compile(
           "\\s+(at |File \"|from .*:\\d|\\d+: \\S*::|[~^]+$)|\\t(\\S+|/.+)\\.(go|s):\\d|goroutine \\d|created by "
-              + "|(panic|[\\w./-]+\\.[\\w.()*\\[\\]-]+)\\((0x|\\{+0x|\\.\\.\\.|\\)$)|note: run with `RUST_BACKTRACE");
+              + "|(panic|[\\w./-]+\\.[\\w.()*\\[\\]-]+)\\((0x|\\{+0x|\\.\\.\\.|\\)$)"
+              + "|stack backtrace:$|note: .*run with `RUST_BACKTRACE");
 
   private static final Pattern FAILURE =
       Pattern.compile("[^{]*?(err|fail|not |unable)", Pattern.CASE_INSENSITIVE);

@@ -46,6 +46,17 @@ public final class OriginLog {
     input.ifPresent(one -> handlers.add(one.id(), one.type(), stack));
   }
 
+  /** Records that the handler of a client's request has replied. */
+  public void answer(Packet request) {
+    handlers.answer(request.id());
+  }
+
+  /** Records that a node has reached the top of a stack before it has parsed any message. */
+  public void reachAtStartup(List<Frame> stack) {
+    reached.addAll(stack);
+    handlers.addStartup(stack);
+  }
+
   /** Records the line of a node's exception or exit, unless the node has had an earlier one. */
   public void crash(String node, Frame line) {
     reached.add(line);

@@ -19,8 +19,10 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
+import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -402,5 +404,44 @@ final class CausesTest {
     assertThat(SeedRun.recorded(test("echo", 2, "--time-limit 1", forwards)).record().history())
         .isNotEmpty()
         .allMatch(one -> one.isOk() && one.node().equals("n" + one.process()));
+  }
+
+  @Test
+  void a_control_does_not_pass_by_ending_just_before_the_crash() {
+    SeedRun run =
+        SeedRun.recorded(
+            test("echo", 1, "--time-limit 1", node -> node.after(500, () -> node.exit("tick"))));
+    Plan cutShort = run.record().plan().orElseThrow().withOperations(List.of()).withoutFinalPhase();
+    RunRecord record =
+        run.record().withPlan(cutShort.withOptions(cutShort.options().with("--clock-tick 1000")));
+
+    RunVerdict tested =
+        Explainer.tested(
+            RunChecker.check(record),
+            record,
+            control -> control.endNanos() > cutShort.endNanos() ? Validity.CRASHED : Validity.VALID,
+            false);
+
+    assertThat(tested.causes()).noneMatch(sentence -> sentence.contains("passes"));
+  }
+
+  @Test
+  void ids_that_collide_far_apart_are_not_blamed_on_the_resolution_of_the_clock() {
+    RunRecord record =
+        SeedRun.recorded(
+                test(
+                    "unique-ids",
+                    1,
+                    "--time-limit 1 --rate 5 --clock-tick 1000",
+                    node -> node.on("generate", request -> request.reply("id", 4))))
+            .record();
+
+    RunVerdict tested =
+        Explainer.tested(RunChecker.check(record), record, _ -> Validity.VALID, false);
+
+    assertThat(tested.evidence().explanations())
+        .map(Explanation::topic)
+        .containsExactly(Explanation.Topic.OTHER);
+    assertThat(tested.causes().getFirst()).contains("depends on the exact time");
   }
 }

@@ -170,6 +170,15 @@ final class FactsTest {
   }
 
   @Test
+  void a_storm_of_messages_without_a_type_calls_them_untyped() {
+    for (int i = 0; i < 120; i++) {
+      sent(i, "n0", "n1", "{'message':7}");
+    }
+
+    assertThat(scenes.warnings().getFirst()).startsWith("Message storm of 120 untyped messages:");
+  }
+
+  @Test
   void gossip_four_times_a_second_is_not_a_storm() {
     repeat(250);
     assertThat(scenes.warnings()).isEmpty();
@@ -242,6 +251,75 @@ final class FactsTest {
         .contains(
             "n0 replied “add_ok” to c1, although the handler's last request",
             "to=2 → error 22 [node.py:20]");
+  }
+
+  @Test
+  void a_later_message_to_a_peer_does_not_hide_a_refused_cas() {
+    scenes.succeeded(1, 0, "n0", "add", "1", "null");
+    sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
+    sent(1, "n0", "seq-kv", "{'type':'cas','key':'sum','from':0,'to':1,'msg_id':1}");
+    scenes.after(0, 20);
+    sent(2, "seq-kv", "n0", "{'type':'error','code':22,'in_reply_to':1}");
+    sent(2, "n0", "n1", "{'type':'notify','msg_id':2}");
+    scenes.after(2, 21);
+    sent(2, "n0", "c0", "{'type':'add_ok','in_reply_to':1}");
+    scenes.after(2, 22).finalOk(200, 2, "n0", "read", "null", "0");
+
+    assertThat(scenes.report(wrongSum()))
+        .contains("although the handler's last request to a service, “cas");
+  }
+
+  @Test
+  void a_cas_that_was_refused_after_the_acknowledgement_is_quoted() {
+    scenes.succeeded(1, 0, "n0", "add", "1", "null");
+    sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
+    sent(1, "n0", "c0", "{'type':'add_ok','in_reply_to':1}");
+    sent(2, "n0", "seq-kv", "{'type':'cas','key':'sum','from':0,'to':1,'msg_id':1}");
+    scenes.after(0, 20);
+    sent(3, "seq-kv", "n0", "{'type':'error','code':22,'in_reply_to':1}");
+    scenes.finalOk(200, 2, "n0", "read", "null", "0");
+
+    assertThat(scenes.trace(wrongSum()).snippets())
+        .map(Snippet::place)
+        .containsExactly("node.py:20");
+  }
+
+  @Test
+  void a_writer_that_passes_nothing_on_is_shown_with_its_last_update() {
+    sent(1, "n1", "n0", "{'type':'gossip','values':[3,4]}");
+    scenes
+        .succeeded(2, 0, "n0", "broadcast", "7", "null")
+        .finalOk(200, 1, "n1", "read", "null", "[]");
+
+    assertThat(scenes.amongOthers().report(lost())).contains("0.001 s n1 → n0 gossip [3 4]");
+  }
+
+  private Trace traceOfExit(String node) {
+    return scenes.exited(node).trace(scenes.anomaly("none", ""));
+  }
+
+  @Test
+  void the_shortest_trace_of_a_crash_has_the_write_that_the_node_had_just_read() {
+    read(0, "n1", 0);
+    write(1, "n1", 4);
+    write(2, "n1", 5);
+    read(3, "n0", 5);
+
+    assertThat(String.join("\n", traceOfExit("n0").text(0)))
+        .contains("value=5", "read_ok 5")
+        .doesNotContain("value=4");
+  }
+
+  @Test
+  void a_crash_after_an_unexpected_reply_quotes_the_message_that_prompted_it() {
+    sent(1, "n0", "n1", "{'type':'gossip'}");
+    scenes.after(-1, 30);
+    sent(2, "n1", "n0", "{'type':'gossip_ok','in_reply_to':0}");
+    scenes.after(0, 40);
+
+    assertThat(traceOfExit("n0").snippets())
+        .map(Snippet::place)
+        .containsExactly("node.py:30", "node.py:40");
   }
 
   @Test

@@ -41,6 +41,18 @@ final class TracerTest {
   }
 
   @Test
+  void an_imported_poll_shows_its_result_without_a_requested_offset() {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(0, 1, "n1", "poll", "{}", "{\"msgs\":{\"k\":[[0,10],[2,12]]}}")
+            .succeeded(5, 1, "n1", "poll", "{}", "{\"msgs\":{}}");
+
+    assertThat(scenes.trace(scenes.anomaly("int-poll-skip", "A poll skips 11.", 0, 1)).lines())
+        .extracting(Trace.Line::what)
+        .containsExactly("poll k → 10 at offset 0, 12 at offset 2", "poll → nothing");
+  }
+
+  @Test
   void unrelated_messages_and_final_reads_are_left_out() {
     Scenes scenes = lostBroadcast();
     for (int i = 0; i < 3; i++) {

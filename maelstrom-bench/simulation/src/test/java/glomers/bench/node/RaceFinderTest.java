@@ -44,6 +44,14 @@ final class RaceFinderTest {
   }
 
   @Test
+  void a_report_that_lacks_an_own_line_yields_to_one_that_has_both() {
+    String withoutCaller = REPORT.replace("main.(*server).read()", "runtime.mapiterinit()");
+
+    assertThat(races(withoutCaller)).hasSize(1);
+    assertThat(races(withoutCaller + REPORT)).isEqualTo(races(REPORT));
+  }
+
+  @Test
   void the_races_of_the_setup_come_last() {
     String ofSetup =
         REPORT.replace("main.main()", "runtime.lockstepSetupHandler()").replace(":31", ":11");
