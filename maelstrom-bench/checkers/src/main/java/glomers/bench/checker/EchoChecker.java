@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that every reply equals its request. As in Maelstrom, a missing reply is also a violation,
- * unless the client had stopped waiting for it.
+ * Checks that every reply equals its request. A missing reply is also a violation, unless the
+ * client had stopped waiting for it. Maelstrom's checker skips a request that timed out.
  */
 public final class EchoChecker implements Checker {
 
