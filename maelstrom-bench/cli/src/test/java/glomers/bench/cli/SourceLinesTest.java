@@ -52,6 +52,39 @@ final class SourceLinesTest {
     assertThat(stored.origins().of(reply.id()).input()).hasValue(reply.id() - 1);
   }
 
+  @Tag("thorough")
+  @Test
+  void a_storm_is_traced_to_its_own_loop_although_a_harmless_chain_began_earlier()
+      throws IOException {
+    TestPrograms.assumeInstalled("node");
+    Path node =
+        Files.writeString(
+            folder.resolve("node.js"),
+            """
+            require('readline').createInterface({ input: process.stdin }).on('line', line => {
+              const { src, dest, body } = JSON.parse(line);
+              const send = (to, reply) => console.log(JSON.stringify({ src: dest, dest: to, body: reply }));
+              if (body.type === 'token') {
+                if (body.left > 0) send(src, { type: 'token', left: body.left - 1 });
+                else send(src, { type: 'gossip' });
+              } else if (body.type === 'gossip') {
+                send(src, { type: 'gossip' }); // LOOP
+              } else {
+                send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, messages: body.type === 'read' ? [] : undefined });
+                if (body.message === 0) send(dest === 'n0' ? 'n1' : 'n0', { type: 'token', left: 300 });
+              }
+            });
+            """);
+
+    BenchCli bench =
+        BenchCli.run(
+            "test -w broadcast --simulate --seed 1 --node-count 2 --time-limit 2 --rate 10 --no-shrink --no-store --bin "
+                + node);
+
+    assertThat(bench.out())
+        .contains("gossip messages", "in a chain of at least", TestPrograms.lineWith("LOOP", node));
+  }
+
   /**
    * Tests a copy of a fixture in a folder whose name has a space, and with Windows line endings.
    */

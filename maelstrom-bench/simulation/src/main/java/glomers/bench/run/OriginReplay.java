@@ -1,6 +1,7 @@
 package glomers.bench.run;
 
 import glomers.bench.engine.EventLoop;
+import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
@@ -8,9 +9,12 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.OriginLog;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -25,19 +29,25 @@ public final class OriginReplay implements RunObserver {
   /** A message storm repeats itself, so its beginning is enough. */
   private static final int MAX_RUNAWAY_MESSAGES = 10_000;
 
-  /** A chain of this many messages contains several laps of a storm's loop. */
-  private static final int MAX_STORM_CHAIN = 200;
+  /** A chain of this many messages indicates a loop. */
+  private static final int LOOP_CHAIN = 50;
+
+  /** This many of a storm's messages contain several laps of its loop. */
+  private static final int MAX_LOOP_MESSAGES = 300;
+
+  private static final int STORM_SAMPLE = 500;
 
   private final int maxMessages;
-  private final boolean isStorm;
+  private final Optional<String> stormType;
   private OriginLog origins;
   private EventLoop loop;
+  private int loopMessages;
 
   /** The number of messages after which the replay ended early; empty if it is complete. */
   private OptionalLong stoppedAfter = OptionalLong.empty();
 
-  private OriginReplay(int maxMessages, boolean isStorm) {
-    this.isStorm = isStorm;
+  private OriginReplay(int maxMessages, Optional<String> stormType) {
+    this.stormType = stormType;
     this.maxMessages = maxMessages;
   }
 
@@ -53,13 +63,9 @@ public final class OriginReplay implements RunObserver {
         || !record.origins().equals(Origins.NONE)) {
       return record;
     }
-    boolean isStorm =
-        record
-            .failure()
-            .flatMap(RunRecord.Failure::runaway)
-            .equals(Optional.of(RunRecord.Runaway.STORM));
     var observer =
-        new OriginReplay(record.isRunaway() ? MAX_RUNAWAY_MESSAGES : MAX_MESSAGES, isStorm);
+        new OriginReplay(
+            record.isRunaway() ? MAX_RUNAWAY_MESSAGES : MAX_MESSAGES, stormType(record));
     try {
       RunRecord replay = test.run(observer, new MessageJournal());
       return observer.matches(record, replay)
@@ -77,10 +83,34 @@ public final class OriginReplay implements RunObserver {
     try {
       return Optional.of(test)
           .filter(_ -> test.program().recordsOrigins())
-          .map(_ -> test.run(new OriginReplay(MAX_RUNAWAY_MESSAGES, false), new MessageJournal()));
+          .map(_ ->
+              test.run(
+                  new OriginReplay(MAX_RUNAWAY_MESSAGES, Optional.empty()), new MessageJournal()));
     } catch (Guest.Unsupported | CancellationException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the most frequent type among the last messages of a run that ended in a storm. */
+  private static Optional<String> stormType(RunRecord record) {
+    if (!record
+        .failure()
+        .flatMap(RunRecord.Failure::runaway)
+        .equals(Optional.of(RunRecord.Runaway.STORM))) {
+      return Optional.empty();
+    }
+    Map<String, Integer> counts = new TreeMap<>();
+    record.messages().reversed().stream()
+        .limit(STORM_SAMPLE)
+        .forEach(one ->
+            counts.merge(JsonSummary.body(one.json()).path("type").asString(""), 1, Integer::sum));
+    return counts.keySet().stream().max(Comparator.comparing(counts::get));
+  }
+
+  /** Requires the storm's own type, because a harmless exchange can form a long chain too. */
+  private boolean isInStormLoop(Packet packet) {
+    return stormType.filter(type -> type.equals(packet.type())).isPresent()
+        && origins.endsChain(packet.id(), LOOP_CHAIN);
   }
 
   private boolean matches(RunRecord record, RunRecord replay) {
@@ -109,7 +139,8 @@ public final class OriginReplay implements RunObserver {
 
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
-    if (packet.id() >= maxMessages || isStorm && origins.endsChain(packet.id(), MAX_STORM_CHAIN)) {
+    loopMessages += isInStormLoop(packet) ? 1 : 0;
+    if (packet.id() >= maxMessages || loopMessages >= MAX_LOOP_MESSAGES) {
       stoppedAfter = OptionalLong.of(stoppedAfter.orElse(packet.id()));
       loop.stop();
     }
