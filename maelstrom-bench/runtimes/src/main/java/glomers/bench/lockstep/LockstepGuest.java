@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  */
 final class LockstepGuest extends StreamGuest {
 
-  /** Advice to show if a Go program cannot be simulated in lockstep. */
+  /** Advice to show if a program cannot be simulated in lockstep. */
   static final String ALTERNATIVES =
       "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
 
@@ -78,12 +78,6 @@ final class LockstepGuest extends StreamGuest {
 
   /** The feature that the prelude refused last; empty if it has refused none. */
   private String refusedFeature = "";
-
-  /**
-   * Whether the node has printed that refusal in this turn. A node that then exits needs the
-   * feature, whereas a library that only tries it handles the error.
-   */
-  private boolean hasLoggedRefusal;
 
   LockstepGuest(
       NodeServer server, Path program, NodeFiles files, int process, Machine machine, World world) {
@@ -174,7 +168,6 @@ final class LockstepGuest extends StreamGuest {
   private String listen(boolean hasInput) throws IOException {
     boolean isActive = hasInput;
     boolean hasPolled = false;
-    hasLoggedRefusal = false;
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
@@ -185,7 +178,7 @@ final class LockstepGuest extends StreamGuest {
       switch (kind) {
         case 'o' -> write(in.readNBytes(length));
         case 'a' -> tasks.accept(readText(length));
-        case 'e' -> log(in.readNBytes(length));
+        case 'e' -> errors.write(in.readNBytes(length), 0, length);
         case 'p' -> refusedFeature = readText(length);
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
@@ -206,11 +199,11 @@ final class LockstepGuest extends StreamGuest {
                 ALTERNATIVES);
         default -> {
           int status = in.readInt();
-          if (hasLoggedRefusal) {
+          if (hasLoggedRefusal()) {
             throw new Unsupported(
                 "Cannot simulate %s with the prelude: %s needs %s"
                     .formatted(program, world.output().name(), refusedFeature),
-                world.output().ending("exited") + " To run it as processes, leave out --simulate.");
+                world.output().ending("exited") + " " + ALTERNATIVES);
           }
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }
@@ -218,11 +211,17 @@ final class LockstepGuest extends StreamGuest {
     }
   }
 
-  private void log(byte[] data) {
-    hasLoggedRefusal |=
-        !refusedFeature.isEmpty()
-            && new String(data, StandardCharsets.UTF_8).contains(REFUSAL + refusedFeature);
-    errors.write(data, 0, data.length);
+  /**
+   * Returns whether the stack trace in the node's log is that of a refused call. A library that
+   * only tries a feature handles the error.
+   */
+  private boolean hasLoggedRefusal() {
+    return !refusedFeature.isEmpty()
+        && world
+            .output()
+            .exception()
+            .filter(text -> text.contains(REFUSAL + refusedFeature))
+            .isPresent();
   }
 
   private void write(byte[] data) {

@@ -198,7 +198,7 @@ final class LockstepProgramTest {
           node.js | require('nothing')  | Cannot find module 'nothing'
           node.js | const f( = 1        | node.js:2
           node.mjs | import x from '@any/thing' | Cannot find package '@any/thing'
-          node.js | try { require('net').connect(80) } catch { require('nothing') } | Cannot find module 'nothing'
+          node.js | try { require('net').connect(80) } catch (e) { console.error(e.message); require('nothing') } | Cannot find module 'nothing'
           """)
   void an_error_at_startup_is_reported_with_its_source_line(String name, String line, String place)
       throws IOException {
