@@ -258,9 +258,18 @@ public record Challenge(
   public Settings withClock(Settings given, Clock clock) {
     return clock == Clock.VIRTUAL
             && WorkloadKind.named(workload()) == WorkloadKind.UNIQUE_IDS
-            && !given.has(CONCURRENCY)
+            && !hasMoreClientsThanNodes(given)
         ? given.withDefault(CLOCK_TICK, MACOS_CLOCK_TICK_NANOS)
         : given;
+  }
+
+  private boolean hasMoreClientsThanNodes(Settings given) {
+    return given.has(CONCURRENCY)
+        && scenarios().values().stream()
+            .map(scenario -> scenario.overriddenBy(given))
+            .anyMatch(run ->
+                run.get(CONCURRENCY).orElseThrow().among((int) run.number(NODE_COUNT)).longValue()
+                    > run.number(NODE_COUNT));
   }
 
   /** Returns the run for a race detector. */

@@ -166,5 +166,7 @@ final class ChallengeTest {
         .allMatch(run -> run.number(Setting.CLOCK_TICK) == 1_000)
         .allMatch(run -> run.toOptions().load().concurrency() == run.number(NODE_COUNT));
     assertThat(ids.withClock(crowded, Clock.VIRTUAL).has(Setting.CLOCK_TICK)).isFalse();
+    Settings usual = Settings.NONE.with(Setting.CONCURRENCY, Setting.Count.perNode(1));
+    assertThat(ids.withClock(usual, Clock.VIRTUAL).has(Setting.CLOCK_TICK)).isTrue();
   }
 }

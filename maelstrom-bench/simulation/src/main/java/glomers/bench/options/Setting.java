@@ -75,7 +75,8 @@ public record Setting<T>(String name) {
       return new Count(value, true);
     }
 
-    Number among(int nodes) {
+    /** Returns the count in a cluster of the given size. */
+    public Number among(int nodes) {
       return isPerNode ? value.longValue() * nodes : value;
     }
   }
