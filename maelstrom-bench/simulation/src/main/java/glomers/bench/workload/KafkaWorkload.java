@@ -176,7 +176,7 @@ final class KafkaWorkload implements Workload {
             input ->
                 input.path("keys").isArray()
                     && input.get("keys").valueStream().allMatch(KafkaWorkload::isKey)
-                    && input.path("seekToBeginning").isBoolean());
+                    && input.path("seekToBeginning").asBooleanOpt().isPresent());
     return Map.of("send", send, "assign", assign, "poll", ANY, "crash", ANY);
   }
 

@@ -132,7 +132,7 @@ final class LinKvWorkload implements Workload {
     ValueShape pair = ValueShape.tuple(ValueShape.ANY, ValueShape.ANY);
     return Map.of(
         "read",
-        pair.describedAs("[key, null]"),
+        new ValueShape("[key, null]", input -> input.has(0)),
         "write",
         pair.describedAs("[key, value]"),
         "cas",

@@ -55,9 +55,11 @@ public final class AnalyzeCommand extends Subcommand {
       return checkHistory(run, check);
     }
     String command = CommandText.of("analyze", "--test", folder.toString());
-    int status = check.conclude(run.record(options.get()), folder, command, run.isSimulated());
+    boolean isCounted = !run.results().path("title").asString("").endsWith(RunFiles.NOT_COUNTED);
+    String source = folder + (isCounted ? "" : RunFiles.NOT_COUNTED);
+    int status = check.conclude(run.record(options.get()), source, command, run.isSimulated());
     run.unrecordedWarnings().forEach(warning -> print("  - " + warning));
-    if (run.results().path("title").asString("").endsWith(RunFiles.NOT_COUNTED)) {
+    if (!isCounted) {
       print(
           "  - Its check did not count this run, because the machine was busy or the run stopped early.");
     }
