@@ -305,11 +305,15 @@ final class Facts {
     return Optional.empty();
   }
 
-  /** Describes a link that carried nothing from a given message until the anomaly had occurred. */
+  /**
+   * Describes a link that carried nothing from a given message until the anomaly had occurred. In a
+   * run that the bench aborted for its traffic, the sender may not have stopped.
+   */
   static Optional<String> silenceAfter(Message last, FailedRun failed) {
     if (last.isReply()
         || last.traced().isCopy()
         || !last.isBetweenNodes()
+        || failed.recorded().record().isRunaway()
         || failed.recorded().hasForgedSenders()) {
       return Optional.empty();
     }

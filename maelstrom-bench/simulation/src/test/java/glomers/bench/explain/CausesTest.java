@@ -236,6 +236,32 @@ final class CausesTest {
 
   @Test
   @Tag("thorough")
+  void a_node_that_resends_until_the_run_is_aborted_is_not_called_silent() {
+    Consumer<SmallNode> floodsAfterLoss =
+        gossips((node, send) -> {
+          var isReachable = new AtomicBoolean();
+          node.ask(node.others.getFirst(), _ -> isReachable.set(true), "read");
+          node.after(
+              100,
+              () -> {
+                for (int i = 0; i < (isReachable.get() ? 1 : 20_000); i++) {
+                  send.run();
+                }
+              });
+        });
+    assertThat(
+            shrunkScreen(
+                test(
+                    "broadcast",
+                    2,
+                    "--time-limit 1 --rate 10 --nemesis partition --nemesis-interval 1000",
+                    floodsAfterLoss)))
+        .contains("Message storm", "partition dropped")
+        .doesNotContain("sent nothing more");
+  }
+
+  @Test
+  @Tag("thorough")
   void the_silence_after_several_dropped_messages_names_the_last_of_them() {
     Consumer<SmallNode> triesTwice =
         gossips((node, send) -> {
