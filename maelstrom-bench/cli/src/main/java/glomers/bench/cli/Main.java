@@ -21,6 +21,7 @@ import glomers.bench.cli.stored.ServeCommand;
 import glomers.bench.course.Course;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
+import glomers.bench.plan.PlanFormatException;
 import glomers.bench.project.ProjectException;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
@@ -145,6 +146,7 @@ public final class Main implements Runnable {
           if (e instanceof UsageException
               || e instanceof ProjectException
               || e instanceof LaunchException
+              || e instanceof PlanFormatException
               || e instanceof Guest.Unsupported) {
             ShutdownHook.blockIfTerminating();
             err.println(e.getMessage());

@@ -96,6 +96,16 @@ final class PlanTest {
   }
 
   @Test
+  void an_operation_that_no_client_can_perform_is_a_usage_error() throws IOException {
+    String plan =
+        Files.readString(smallest())
+            .replace("\"workload\":\"broadcast\"", "\"workload\":\"kafka\"");
+    BenchCli stopped = replayed(Files.writeString(directory.resolve("kafka.json"), plan));
+    assertThat(stopped.status()).as(stopped.toString()).isEqualTo(254);
+    assertThat(stopped.err()).contains("ask: unknown operation 'broadcast'");
+  }
+
+  @Test
   void a_sweep_prints_its_verdict_and_trace_even_if_the_store_is_unwritable() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "no folder");
     BenchCli sweep =

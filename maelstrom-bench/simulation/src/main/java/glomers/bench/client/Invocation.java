@@ -1,5 +1,8 @@
 package glomers.bench.client;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -8,4 +11,28 @@ import tools.jackson.databind.JsonNode;
  * @param function the kind of operation, for example {@code send}
  * @param input its argument; JSON null if it has none
  */
-public record Invocation(String function, JsonNode input) {}
+public record Invocation(String function, JsonNode input) {
+
+  /**
+   * Describes the field of a plan, {@code ask} or {@code with}, that does not suit a workload.
+   *
+   * @param inputs the input of each of the workload's functions; empty to allow any operation
+   */
+  public Optional<String> flaw(Map<String, ValueShape> inputs) {
+    if (inputs.isEmpty()) {
+      return Optional.empty();
+    }
+    ValueShape shape = inputs.get(function);
+    if (shape == null) {
+      return Optional.of(
+          "ask: unknown operation '%s'; known: %s"
+              .formatted(function, String.join(", ", new TreeSet<>(inputs.keySet()))));
+    }
+    if (shape.isMet().test(input)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "with is %s, but %s takes %s"
+            .formatted(input.isNull() ? "missing or null" : input, function, shape.description()));
+  }
+}

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import glomers.bench.client.Invocation;
-import glomers.bench.client.ValueShape;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
@@ -243,8 +242,8 @@ public final class PlanFile {
   /**
    * Reads a plan that the user may have edited.
    *
-   * @param warnings receives each option that is missing, and each field that has no effect. The
-   *     plans of earlier releases may have both, so they are not errors
+   * @param warnings receives each field that is probably mistyped. Earlier releases replay such
+   *     plans, so these are not errors
    * @throws PlanFormatException if the text is not a valid plan
    */
   public static Plan read(String text, Consumer<String> warnings) {
@@ -280,7 +279,6 @@ public final class PlanFile {
         VERSION);
     TestOptions options = options(content.options());
     requireNodes("nodesByClient", options, content.nodesByClient().values());
-    Map<String, ValueShape> inputs = Workloads.create(options).inputs();
     List<PlannedOperation> operations = new ArrayList<>();
     for (Invoked invoked : content.operations()) {
       int client = invoked.client();
@@ -290,9 +288,6 @@ public final class PlanFile {
           operations.size(),
           client);
       Invocation invocation = new Invocation(invoked.ask(), invoked.with().orElse(Json.nothing()));
-      if (!inputs.isEmpty()) {
-        requireInput(operations.size(), invocation, inputs);
-      }
       operations.add(new PlannedOperation(invoked.atSeconds().nanos(), client, invocation));
     }
     operations.sort(Comparator.comparingLong(PlannedOperation::atNanos)); // the sort is stable
@@ -314,26 +309,6 @@ public final class PlanFile {
         decisions,
         content.endSeconds().nanos(),
         ending(content));
-  }
-
-  private static void requireInput(
-      int index, Invocation invocation, Map<String, ValueShape> inputs) {
-    String function = invocation.function();
-    ValueShape shape = inputs.get(function);
-    require(
-        shape != null,
-        "operations[%s].ask: unknown operation '%s'; known: %s",
-        index,
-        function,
-        String.join(", ", new TreeSet<>(inputs.keySet())));
-    JsonNode input = invocation.input();
-    require(
-        shape.isMet().test(input),
-        "operations[%s].with is %s, but %s takes %s",
-        index,
-        input.isNull() ? "missing" : input,
-        function,
-        shape.description());
   }
 
   private static Plan.Ending ending(Content content) {
@@ -440,11 +415,7 @@ public final class PlanFile {
       JsonNode value = line.values().get(key);
       Optional<Kind> kind = Stream.of(Kind.values()).filter(one -> one.key.equals(key)).findFirst();
       require(kind.isPresent(), "%s: unknown key '%s'", place + key, key);
-      require(
-          value.isNumber() || value.isBoolean() && digits(kind.get()) == 0,
-          "%s must not be %s",
-          place + key,
-          value);
+      require(value.isNumber() || value.isBoolean(), "%s must not be %s", place + key, value);
       try {
         long decided =
             value.isNumber()

@@ -8,4 +8,9 @@ public final class PlanFormatException extends RuntimeException {
   PlanFormatException(String message) {
     super(message);
   }
+
+  /** Reports a flaw that shows only when the plan is replayed. */
+  public PlanFormatException(String message, Throwable cause) {
+    super(message, cause);
+  }
 }

@@ -1,28 +1,49 @@
 package glomers.bench.plan;
 
+import glomers.bench.client.Invocation;
+import glomers.bench.client.ValueShape;
 import glomers.bench.json.Json;
 import glomers.bench.network.Services;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
+import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the fields of a plan file that are probably mistyped, although the plan can run. */
+/** Finds the fields of a plan file that are probably mistyped, although the plan is accepted. */
 final class PlanWarnings {
   private PlanWarnings() {}
 
-  /** Returns a phrase for each unknown or missing option, and for decisions that have no effect. */
+  /** Returns a phrase for each such option, operation and decision. */
   static List<String> in(JsonNode file, TestOptions options) {
     List<String> warnings = new ArrayList<>();
     JsonNode given = file.path("options").deepCopy();
     StoredOptions.upgrade(given);
     compareKeys("options", given, Json.tree(options), warnings);
+    checkOperations(file.path("operations"), options, warnings);
     checkDecisions(file.path("decisions"), options, warnings);
     return warnings;
+  }
+
+  /** Reports each flaw once, at the first operation that has it. */
+  private static void checkOperations(
+      JsonNode operations, TestOptions options, List<String> warnings) {
+    Map<String, ValueShape> inputs = Workloads.create(options).inputs();
+    Set<String> reported = new HashSet<>();
+    for (int index = 0; index < operations.size(); index++) {
+      JsonNode operation = operations.get(index);
+      String place = "operations[" + index + "].";
+      new Invocation(
+              operation.path("ask").asString(""), operation.optional("with").orElse(Json.nothing()))
+          .flaw(inputs)
+          .filter(reported::add)
+          .ifPresent(flaw -> warnings.add(place + flaw));
+    }
   }
 
   private static void checkDecisions(
@@ -33,6 +54,13 @@ final class PlanWarnings {
       if (Set.of("about", "number", "isCopy").containsAll(decision.propertyNames())) {
         warnings.add(
             "decisions[%s] lacks a field such as isLost, so it has no effect".formatted(index));
+      }
+      for (String key : decision.propertyNames()) {
+        if (key.endsWith("Millis") && decision.get(key).isBoolean()) {
+          warnings.add(
+              "decisions[%s].%s is %s, but should be a number"
+                  .formatted(index, key, decision.get(key)));
+        }
       }
       String subject = decision.path("about").asString("");
       if (subject.contains(">") && decision.path("number").asLong(0) < 0) {

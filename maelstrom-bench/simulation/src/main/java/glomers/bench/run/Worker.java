@@ -10,6 +10,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
+import glomers.bench.plan.PlanFormatException;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
@@ -72,8 +73,31 @@ final class Worker {
    * @param finalRound its round in the final phase; 0 outside that phase
    */
   void invoke(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
-    waiting.add(() -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd)));
+    waiting.add(() ->
+        runClientCode(
+            invocation,
+            () -> client.invoke(invocation, new OpenOperation(invocation, finalRound, onEnd))));
     invokeNext();
+  }
+
+  /**
+   * Runs a workload's code for an operation. An edited plan may hold a malformed operation, and
+   * whether a client can perform it also depends on the node's reply.
+   *
+   * @throws PlanFormatException if the code fails and the operation is malformed
+   */
+  private void runClientCode(Invocation invocation, Runnable code) {
+    try {
+      code.run();
+    } catch (PlanFormatException ofNextOperation) {
+      throw ofNextOperation;
+    } catch (RuntimeException e) {
+      String flaw = invocation.flaw(run.workload.inputs()).orElseThrow(() -> e);
+      throw new PlanFormatException(
+          "Client %d cannot perform an operation of the plan (%s). Correct or remove that operation."
+              .formatted(id, flaw),
+          e);
+    }
   }
 
   /** Returns the current client, and the latest client that gave up on a request. */
@@ -90,7 +114,7 @@ final class Worker {
 
   /** The operation in progress. */
   private final class OpenOperation implements Client.Attempt {
-    private final String function;
+    private final Invocation invocation;
     private final int finalRound;
     private final Consumer<Operation> onEnd;
     private final int index = run.beginOperation(this::unfinished);
@@ -109,7 +133,7 @@ final class Worker {
     private int requests;
 
     OpenOperation(Invocation invocation, int finalRound, Consumer<Operation> onEnd) {
-      this.function = invocation.function();
+      this.invocation = invocation;
       this.input = invocation.input();
       this.finalRound = finalRound;
       this.onEnd = onEnd;
@@ -127,7 +151,7 @@ final class Worker {
           index,
           process,
           target,
-          function,
+          invocation.function(),
           input,
           invokedNanos,
           outcome,
@@ -166,7 +190,7 @@ final class Worker {
               .flaw(answer)
               .ifPresentOrElse(
                   flaw -> unknown(ErrorKind.MALFORMED_REPLY, flaw + ": " + answer),
-                  () -> onReply.accept(answer));
+                  () -> runClientCode(invocation, () -> onReply.accept(answer)));
         }
         case Result.Refused refusal -> refused(refusal);
         case Result.TimedOut(String stray) -> {
@@ -202,7 +226,7 @@ final class Worker {
      * operation is idempotent.
      */
     private void fail(boolean isDefinite, ErrorKind kind, String error) {
-      boolean isFailure = isDefinite || run.workload.isIdempotent(function);
+      boolean isFailure = isDefinite || run.workload.isIdempotent(invocation.function());
       end(isFailure ? Outcome.FAIL : Outcome.INFO, Json.nothing(), kind, error);
     }
 
@@ -223,7 +247,7 @@ final class Worker {
 
     private void end(Outcome outcome, JsonNode output, ErrorKind errorKind, String error) {
       if (!isOpen) {
-        throw new IllegalStateException("a " + function + " completed twice");
+        throw new IllegalStateException("a " + invocation.function() + " completed twice");
       }
       isOpen = false;
       Operation operation =
@@ -244,7 +268,7 @@ final class Worker {
           0,
           () -> {
             isBusy = false;
-            onEnd.accept(operation);
+            runClientCode(invocation, () -> onEnd.accept(operation));
             invokeNext();
           });
     }

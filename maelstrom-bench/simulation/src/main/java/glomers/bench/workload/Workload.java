@@ -40,7 +40,7 @@ public interface Workload {
   Invocation next(long elapsedNanos, int worker, RandomGenerator random);
 
   /**
-   * Returns the input that each type of operation needs, to validate plans that were edited by
+   * Returns the input that each type of operation needs, to warn about plans that were edited by
    * hand. If the map is empty, any operation is accepted.
    */
   default Map<String, ValueShape> inputs() {

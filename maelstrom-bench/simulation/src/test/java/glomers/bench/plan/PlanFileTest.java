@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.node.ProgramSource;
@@ -155,7 +156,7 @@ final class PlanFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"true", "-1", "1e30", "\"long\""})
+  @ValueSource(strings = {"-1", "1e30", "\"long\""})
   void an_invalid_time_of_a_decision_is_reported_with_its_path(String value) {
     assertThatThrownBy(() ->
             PlanFile.read(
@@ -208,7 +209,7 @@ final class PlanFileTest {
       textBlock =
           """
           broadcast       | brodcast  | 7               | ask: unknown operation 'brodcast'; known: broadcast, read
-          broadcast       | broadcast | null            | with is missing, but broadcast takes a value
+          broadcast       | broadcast | null            | with is missing or null, but broadcast takes a value
           g-counter       | add       | "3"             | with is "3", but add takes a 64-bit integer
           lin-kv          | write     | [1]             | with is [1], but write takes [key, value]
           lin-kv          | read      | 1               | with is 1, but read takes [key, null]
@@ -218,18 +219,78 @@ final class PlanFileTest {
           txn-list-append | txn       | [["apend",1,2]] | with is [["apend",1,2]], but txn takes a list of ["r", key, null] and ["append", key, value]
           txn-rw-register | txn       | [["r",1]]       | with is [["r",1]], but txn takes a list
           """)
-  void an_operation_that_no_client_can_perform_is_rejected(
+  void a_malformed_operation_is_kept_and_gets_a_warning(
       String workload, String function, String input, String message) {
-    String plan =
-        text()
-            .replace(
-                "\"ask\":\"broadcast\",\"with\":7",
-                "\"ask\":\"%s\",\"with\":%s".formatted(function, input))
-            .replace("\"workload\":\"broadcast\"", "\"workload\":\"" + workload + "\"");
+    String plan = invoking(workload, function, input);
 
-    assertThatThrownBy(() -> PlanFile.read(plan))
+    assertThat(PlanFile.read(plan).operations().getFirst().invocation())
+        .isEqualTo(new Invocation(function, Json.parse(input)));
+    assertThat(warnings(plan)).singleElement().asString().startsWith("operations[0]." + message);
+  }
+
+  private static String invoking(String workload, String function, String input) {
+    return text()
+        .replace(
+            "\"ask\":\"broadcast\",\"with\":7",
+            "\"ask\":\"%s\",\"with\":%s".formatted(function, input))
+        .replace("\"workload\":\"broadcast\"", "\"workload\":\"" + workload + "\"");
+  }
+
+  private static SeedRun replay(String plan) {
+    ProgramSource accepting =
+        SmallNode.program(node -> {
+          node.on("broadcast", request -> request.reply());
+          node.on("add", request -> request.reply());
+          node.on("cas", request -> request.reply());
+          node.on("send", request -> request.reply("offset", 0));
+          node.on("txn", request -> request.reply("txn", Json.parse("[[\"w\",1,null]]")));
+        });
+    return SeedRun.recorded(
+        SeedTest.of(
+            PlanFile.read(plan.replace("\"hasFinalPhase\": true", "\"hasFinalPhase\": false")),
+            accepting));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          broadcast | broadcast | null
+          g-counter | add       | 2.0
+          lin-kv    | cas       | [0,[1,2,3]]
+          lin-kv    | swap      | [0,[1,2]]
+          """)
+  void a_malformed_operation_is_replayed_as_in_earlier_releases(
+      String workload, String function, String input) {
+    Operation replayed = replay(invoking(workload, function, input)).record().history().getFirst();
+
+    assertThat(replayed.isOk()).isTrue();
+    assertThat(replayed.input()).isEqualTo(Json.parse(input));
+  }
+
+  /** The client fails before its request, on the reply, or after the operation has completed. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kafka           | sent | null      | ask: unknown operation
+          lin-kv          | cas  | [0]       | with is [0], but cas takes
+          txn-rw-register | txn  | [["w",1]] | with is [["w",1]], but txn takes
+          kafka           | send | {"msg":1} | with is {"msg":1}, but send takes
+          """)
+  void an_operation_that_the_client_cannot_perform_stops_the_replay(
+      String workload, String function, String input, String message) {
+    assertThatThrownBy(() -> replay(invoking(workload, function, input)))
         .isInstanceOf(PlanFormatException.class)
-        .hasMessageStartingWith("operations[0]." + message);
+        .hasMessageContainingAll("cannot perform an operation of the plan", message);
+  }
+
+  @Test
+  void a_boolean_in_place_of_a_time_gets_a_warning() {
+    assertThat(warnings(deciding("{\"about\":\"n0>n1\",\"number\":0,\"travelMillis\":false}")))
+        .containsExactly("decisions[0].travelMillis is false, but should be a number");
   }
 
   @ParameterizedTest
