@@ -1,10 +1,14 @@
 package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.flag.ShellWords;
+import glomers.bench.page.Browser;
+import glomers.bench.program.TestPrograms;
 import glomers.txn.TxnProgram;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,11 +42,17 @@ final class PrintedCommandsTest {
   private static final String WRONG = "answer=',\"echo\":\"no\"'";
   private static final String TEST = "test -w echo --node-count 1 --time-limit 1";
 
+  private final PlayingCommand server = new PlayingCommand();
   private Path directory;
 
   @BeforeEach
   void createDirectory(@TempDir Path parent) throws IOException {
     directory = Files.createDirectory(parent.resolve("Ann's $olutions"));
+  }
+
+  @AfterEach
+  void stopServer() {
+    server.stop();
   }
 
   private String node(String commands) throws IOException {
@@ -56,12 +67,11 @@ final class PrintedCommandsTest {
             .toArray(String[]::new));
   }
 
-  /** Returns the arguments that a shell makes of the first command after the given text. */
-  private static List<String> words(BenchCli bench, String label) throws IOException {
+  /** Returns the arguments that a shell makes of the first command after a label. */
+  private static List<String> words(String text, String label) throws IOException {
     Matcher command =
-        Pattern.compile(Pattern.quote(label) + ".*?maelstrom-bench (.*)")
-            .matcher(bench.out() + bench.err());
-    assertThat(command.find()).as("%s in %s", label, bench).isTrue();
+        Pattern.compile(Pattern.quote(label) + ".*?maelstrom-bench (.*)").matcher(text);
+    assertThat(command.find()).as("%s in %s", label, text).isTrue();
     Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + command.group(1)).start();
     return new ArrayList<>(List.of(shell.inputReader().readAllAsString().split("\0")));
   }
@@ -69,7 +79,11 @@ final class PrintedCommandsTest {
   /** Runs a printed command, with options that only shorten it or keep it from saving files. */
   private static BenchCli paste(BenchCli bench, String label, String... options)
       throws IOException {
-    List<String> words = words(bench, label);
+    return paste(bench.out() + bench.err(), label, options);
+  }
+
+  private static BenchCli paste(String text, String label, String... options) throws IOException {
+    List<String> words = words(text, label);
     words.addAll(1, List.of(options));
     BenchCli pasted = BenchCli.run(words.removeFirst(), words.toArray(String[]::new));
     assertThat(pasted.err()).isEmpty();
@@ -82,17 +96,12 @@ final class PrintedCommandsTest {
     BenchCli check = run("1", node(WRONG));
     BenchCli replay = paste(check, "  reproduce ", "--no-store");
     assertThat(paste(replay, "  reproduce ").out()).contains("wrong-echo");
-    List<String> play = words(check, "  play ");
+    List<String> play = words(check.out(), "  play ");
     assertThat(play).startsWith("play", "--bin");
-    var server = new PlayingCommand();
-    try {
-      assertThat(
-              server.play(
-                  directory, Path.of(play.get(2)), play.stream().skip(3).toArray(String[]::new)))
-          .hasScheme("http");
-    } finally {
-      server.stop();
-    }
+    assertThat(
+            server.play(
+                directory, Path.of(play.get(2)), play.stream().skip(3).toArray(String[]::new)))
+        .hasScheme("http");
   }
 
   @ParameterizedTest
@@ -210,5 +219,92 @@ final class PrintedCommandsTest {
     Files.writeString(directory.resolve("run-my node.sh"), "#!/bin/sh\nexit 3\n");
     assertThat(paste(BenchCli.run("1 -C", directory.toString()), "\n  ", "--no-store").out())
         .contains("Recorded ./run-my node.sh", "status 3");
+  }
+
+  @Test
+  void a_node_that_cannot_be_measured_is_tested() throws IOException {
+    Path exits = ShellNode.write(directory, "exit 3");
+    BenchCli perf = BenchCli.run("perf --nodes 1 --messages 1 --runs 1 --bin", exits.toString());
+    assertThat(paste(perf, "echo node, run:", "--no-store").out()).contains("status 3");
+  }
+
+  @Test
+  void the_reports_of_a_test_of_an_analysis_and_of_a_history_are_reproduced() throws Exception {
+    run(TEST + " --simulate --no-shrink --bin", node(WRONG));
+    Path tested = directory.resolve("store/latest").toRealPath();
+    BenchCli.run("analyze --test", tested.toString(), "--store", directory + "/analyzed");
+    BenchCli.run("check -w echo", tested + "/history.jsonl", "--store", directory + "/checked");
+
+    try (Browser browser = browser()) {
+      for (String store : List.of("store", "analyzed", "checked")) {
+        browser.open(directory.resolve(store + "/latest/index.html").toUri());
+        assertThat(
+                paste(text(browser, "#repeat .command code"), "", "--store", directory + "/again")
+                    .out())
+            .contains("wrong-echo");
+      }
+    }
+  }
+
+  @Test
+  void a_played_run_is_reproduced_and_its_missing_report_is_generated() throws Exception {
+    Path program = Path.of(node(WRONG));
+    String[] options =
+        Stream.concat(Stream.of("-w", "echo"), ARGUMENTS.stream()).toArray(String[]::new);
+    URI address = server.play(directory, program, options);
+    try (Browser browser = browser()) {
+      browser.open(address);
+      server.after(browser, "document.querySelector('.call').click()");
+      server.after(browser, "document.getElementById('save').click()");
+      assertThat(paste(text(browser, "#kept pre"), "", "--no-store", "--no-shrink").out())
+          .contains("wrong-echo");
+
+      Path saved = directory.resolve("store/latest").toRealPath();
+      Files.delete(saved.resolve("index.html"));
+      URI listing = address.resolve("/echo/" + saved.getFileName() + "/");
+      String command =
+          browser
+              .evaluate(
+                  """
+                  fetch('%s')
+                    .then(response => response.text())
+                    .then(html => new DOMParser().parseFromString(html, 'text/html').querySelector('p code').textContent)
+                  """
+                      .formatted(listing))
+              .asString();
+      paste(command, "", "--around", "0");
+      assertThat(saved.resolve("index.html")).exists();
+    }
+  }
+
+  @Test
+  void the_node_that_the_playground_offers_is_played() throws Exception {
+    TestPrograms.assumeInstalled("python3");
+    Path program = ProgramFolder.naming(TxnProgram.class, directory.resolve("bin"));
+    try (Browser browser = browser()) {
+      browser.open(server.play(directory, program, "-w", "txn-rw-register"));
+      List<String> play = words(text(browser, "#own pre:last-of-type"), "");
+      Path offered =
+          Files.writeString(directory.resolve(play.removeLast()), text(browser, "#own pre"));
+      assertThat(List.of(play.removeFirst(), play.removeLast())).containsExactly("play", "--bin");
+      server.stop();
+
+      browser.open(server.play(directory, offered, play.toArray(String[]::new)));
+      server.after(browser, "document.querySelector('.call').click()");
+      assertThat(browser.evaluate("run.view.choices.length").asInt()).isOne();
+    }
+  }
+
+  private Browser browser() throws IOException, InterruptedException {
+    assumeTrue(Browser.installed().isPresent(), "there is no Chromium to open the page in");
+    return new Browser(
+        Browser.installed().orElseThrow(),
+        Files.createDirectory(directory.resolveSibling("profile")));
+  }
+
+  private static String text(Browser browser, String selector) {
+    return browser
+        .evaluate("document.querySelector('%s').textContent".formatted(selector))
+        .asString();
   }
 }
