@@ -21,6 +21,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,7 +77,7 @@ final class LockstepGuest extends StreamGuest {
   /** Whether the node can list blocked threads. */
   private boolean answersQueries;
 
-  /** The feature that the prelude refused last; empty if it has refused none. */
+  /** The feature that the prelude refused last; empty if no refusal can explain an exit. */
   private String refusedFeature = "";
 
   LockstepGuest(
@@ -186,6 +187,9 @@ final class LockstepGuest extends StreamGuest {
           long dueNanos = in.readLong();
           wakeUpNanos = backoff.wakeUpNanos(world.nanoTime(), dueNanos, hasPolled && !isActive);
           wantsInput = in.readBoolean() || wakeUpNanos > dueNanos;
+          if (wantsInput && loggedRefusal().isPresent()) {
+            refusedFeature = ""; // the node has survived the exception
+          }
           return "";
         }
         case 'c' -> answer(world.disk().onChange().number());
@@ -199,11 +203,11 @@ final class LockstepGuest extends StreamGuest {
                 ALTERNATIVES);
         default -> {
           int status = in.readInt();
-          if (hasLoggedRefusal()) {
+          if (loggedRefusal().orElse(null) instanceof String exception) {
             throw new Unsupported(
                 "Cannot simulate %s with the prelude: %s needs %s"
                     .formatted(program, world.output().name(), refusedFeature),
-                world.output().ending("exited") + " " + ALTERNATIVES);
+                "The node exited with " + exception + ". " + ALTERNATIVES);
           }
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }
@@ -212,16 +216,15 @@ final class LockstepGuest extends StreamGuest {
   }
 
   /**
-   * Returns whether the stack trace in the node's log is that of a refused call. A library that
-   * only tries a feature handles the error.
+   * Returns the node's last exception if a refused call raised it. A library that only tries a
+   * feature handles the error.
    */
-  private boolean hasLoggedRefusal() {
-    return !refusedFeature.isEmpty()
-        && world
-            .output()
-            .exception()
+  private Optional<String> loggedRefusal() {
+    return refusedFeature.isEmpty()
+        ? Optional.empty()
+        : world.output().lastExceptionChain().stream()
             .filter(text -> text.contains(REFUSAL + refusedFeature))
-            .isPresent();
+            .findFirst();
   }
 
   private void write(byte[] data) {

@@ -198,7 +198,7 @@ final class LockstepProgramTest {
           node.js | require('nothing')  | Cannot find module 'nothing'
           node.js | const f( = 1        | node.js:2
           node.mjs | import x from '@any/thing' | Cannot find package '@any/thing'
-          node.js | try { require('net').connect(80) } catch (e) { console.error(e.message); require('nothing') } | Cannot find module 'nothing'
+          node.js | try { require('net').connect(80) } catch (e) { console.error(e); require('nothing') } | Cannot find module 'nothing'
           """)
   void an_error_at_startup_is_reported_with_its_source_line(String name, String line, String place)
       throws IOException {
@@ -214,6 +214,7 @@ final class LockstepProgramTest {
           node.py | import socket; socket.create_connection(('127.0.0.1', 80)) | Simulated nodes have no sockets
           node.js | require('net').connect(80) | Simulated nodes have no sockets
           node.mjs | import './needs-net.cjs' | needs-net.cjs:1
+          node.js | console.error(new Error('handled')); require('net').connect(80) | Simulated nodes have no sockets
           """)
   void a_node_that_dies_of_a_refused_call_gets_no_verdict(String name, String line, String output)
       throws IOException {
@@ -221,6 +222,34 @@ final class LockstepProgramTest {
     assertThatThrownBy(() -> simulate(name, line))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContainingAll("needs sockets", output);
+  }
+
+  private static final String HANDLES_REFUSAL =
+      """
+      import socket, sys, traceback
+      try:
+          socket.create_connection(("127.0.0.1", 80))
+      except OSError:
+          %s
+      %s
+      """;
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(strings = {"raise KeyError()", "input(); sys.exit(1)"})
+  void a_node_that_survives_a_refused_call_is_blamed_for_its_own_exit(String bug)
+      throws IOException {
+    assertThat(outputOf("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", bug)))
+        .contains("exited with status 1");
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_node_that_wraps_a_refusal_in_another_exception_gets_no_verdict() {
+    assertThatThrownBy(() ->
+            simulate("node.py", HANDLES_REFUSAL.formatted("raise RuntimeError('no database')", "")))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContaining("needs sockets");
   }
 
   @Tag("thorough")

@@ -126,6 +126,11 @@ public final class NodeOutput {
     return exceptions.first();
   }
 
+  /** Returns the last exception in the node's STDERR, preceded by those that led to it. */
+  public List<String> lastExceptionChain() {
+    return exceptions.lastChain();
+  }
+
   public Optional<LoggedExceptions> loggedExceptions() {
     return exception()
         .map(first -> new LoggedExceptions(exceptions.count(), name, first, firstExceptionNanos));
