@@ -53,11 +53,14 @@ record TestLine(
       Pattern.compile(
           "^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
 
-  private static final Pattern TEST = Pattern.compile("(?<![^\\s\"'`,=])test(?=\\s|[\"']?,)");
+  private static final Pattern TEST = Pattern.compile("(?<![^\\s\"'`,=])test(?=[\"']?[\\s,])");
 
   /** Matches the start of a line that has opened a string, as in JSON, YAML or source code. */
   private static final Pattern OPEN_STRING =
       Pattern.compile("(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+(\")[^\"]*+|.*[=(:]\\s*(')[^']*+");
+
+  /** Matches an option whose value is a command substitution in backticks. */
+  private static final Pattern BACKTICK_VALUE = Pattern.compile("( --[\\w-]+[ =]+)`([^`]*)`");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$|[<{]\\w|\\{\\{");
 
@@ -111,6 +114,14 @@ record TestLine(
       return after.substring(1).replaceAll("^,|,(?=\\s*[\"'])|(?<=[\"']),|[\\])]+[^\"']*$", " ");
     }
     String text = after.replace("`pwd`", "$PWD");
+    boolean isInlineCode = before.contains("`");
+    if (!isInlineCode) {
+      text = BACKTICK_VALUE.matcher(text).replaceAll("$1\\$($2)");
+    }
+    if (text.matches(
+        "[\"'].*")) { // each word is quoted, as in Clojure's (shell "maelstrom" "test" …)
+      return text.substring(1).replaceFirst("(?<=[\"'])[\\])]+$", "");
+    }
     Matcher open = OPEN_STRING.matcher(before);
     if (!open.matches()) {
       return text;

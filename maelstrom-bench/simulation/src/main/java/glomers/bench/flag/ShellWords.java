@@ -21,13 +21,15 @@ public final class ShellWords {
         "[|&;`]+|\\d?>+",
         "'([^']*)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|(\\$\\((?:[^()]++|\\([^()]*+\\))*+\\)|[^\\s\\h|&;`'\"])"),
     /**
-     * That of suites and of the choice file, in which bars separate columns, and a backslash is an
-     * ordinary character. The curly quotes of word processors count at the start of a word or
-     * value.
+     * That of the choice file, in which bars separate columns, and a backslash is an ordinary
+     * character. The curly quotes of word processors count at the start of a word or value.
      */
     COLUMNS(
         "\\|\\|?",
-        "'([^']*)'|\"([^\"]*)\"|(?<![^\\h|=])(?:[“„]([^“”]*)[”“]|‘([^’]*)’)|((?<=[^\\h|])[“„‘]|[^\\s\\h|'\"“„‘])");
+        "'([^']*)'|\"([^\"]*)\"|(?<![^\\h|=])(?:[“„]([^“”]*)[”“]|‘([^’]*)’)|((?<=[^\\h|])[“„‘]|[^\\s\\h|'\"“„‘])"),
+
+    /** That of suites, which has columns too, but only ASCII spaces and straight quotes. */
+    SUITE("\\|", "'([^']*)'|\"([^\"]*)\"|([^\\s|'\"])");
 
     private final Pattern operator;
 
@@ -61,7 +63,7 @@ public final class ShellWords {
 
   private ShellWords() {}
 
-  /** Quotes a word, if necessary, so that it is read back unchanged in either syntax. */
+  /** Quotes a word, if necessary, so that it is read back unchanged in every syntax. */
   public static String quote(String word) {
     return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\"'\"'") + "'";
   }

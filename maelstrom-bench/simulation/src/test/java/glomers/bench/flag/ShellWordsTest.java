@@ -47,6 +47,7 @@ final class ShellWordsTest {
     assertThat(inShell(line)).isEqualTo(WORDS);
     assertThat(parsed(line, Syntax.SHELL)).isEqualTo(WORDS);
     assertThat(parsed(line, Syntax.COLUMNS)).isEqualTo(WORDS);
+    assertThat(parsed(line, Syntax.SUITE)).isEqualTo(WORDS);
   }
 
   @ParameterizedTest

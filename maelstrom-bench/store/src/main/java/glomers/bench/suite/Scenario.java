@@ -44,10 +44,10 @@ public record Scenario(String name, List<String> arguments, List<String> limits)
 
   private static Scenario parse(String line, int number) {
     List<List<String>> parts = new ArrayList<>(List.of(new ArrayList<>()));
-    for (Token token : ShellWords.split(line, Syntax.COLUMNS)) {
+    for (Token token : ShellWords.split(line, Syntax.SUITE)) {
       require(token.kind() != ShellWords.Kind.UNCLOSED, number, "has an unclosed quote");
-      if (token.kind() == ShellWords.Kind.OPERATOR) {
-        token.source().chars().forEach(_ -> parts.add(new ArrayList<>()));
+      if (token.isBar()) {
+        parts.add(new ArrayList<>());
       } else {
         parts.getLast().add(token.value());
       }

@@ -53,6 +53,14 @@ final class ScenarioTest {
   }
 
   @Test
+  void typographic_spaces_and_quotes_are_ordinary_characters() {
+    List<String> words = List.of("--bin", "my\u3000dir/a\u00a0b", "--", "‘tis", "“hi”", "k=‘v’");
+    assertThat(Scenario.list(List.of("a | " + String.join(" ", words))))
+        .extracting(Scenario::arguments)
+        .containsExactly(words);
+  }
+
+  @Test
   void a_duplicate_scenario_name_is_rejected() {
     assertThatThrownBy(() -> Scenario.list(List.of("a | x", "b | x", "a | x")))
         .hasMessage("Line 3 of the list repeats the name 'a'.");
