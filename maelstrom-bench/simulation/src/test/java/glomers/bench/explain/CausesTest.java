@@ -440,14 +440,19 @@ final class CausesTest {
     Plan cutShort = run.record().plan().orElseThrow().withOperations(List.of()).withoutFinalPhase();
     RunRecord record =
         run.record().withPlan(cutShort.withOptions(cutShort.options().with("--clock-tick 1000")));
+    List<Plan> controls = new ArrayList<>();
 
     RunVerdict tested =
         Explainer.tested(
             RunChecker.check(record),
             record,
-            control -> control.endNanos() > cutShort.endNanos() ? Validity.CRASHED : Validity.VALID,
+            control -> {
+              controls.add(control);
+              return control.endNanos() > cutShort.endNanos() ? Validity.CRASHED : Validity.VALID;
+            },
             false);
 
+    assertThat(controls).isNotEmpty();
     assertThat(tested.causes()).noneMatch(sentence -> sentence.contains("passes"));
   }
 
