@@ -255,11 +255,7 @@ public final class PlanFile {
       String place = e.getLocation() == null ? "the plan" : "line " + e.getLocation().getLineNr();
       throw new PlanFormatException(place + ": " + Json.flaw(e));
     }
-    for (String list : List.of("arguments", "operations", "faults", "decisions")) {
-      for (int index = 0; index < json.path(list).size(); index++) {
-        require(!json.path(list).path(index).isNull(), "%s[%s] must not be null", list, index);
-      }
-    }
+    requireElements(json);
     try {
       Plan plan = plan(MAPPER.treeToValue(json, Content.class));
       PlanWarnings.in(json, plan.options()).forEach(warnings);
@@ -270,6 +266,30 @@ public final class PlanFile {
     } catch (JacksonException e) {
       throw new PlanFormatException(Json.flaw(e, json));
     }
+  }
+
+  /** Rejects nulls in lists and maps, which the mapper would let through. */
+  private static void requireElements(JsonNode json) {
+    for (String key : List.of("arguments", "nodesByClient", "operations", "faults", "decisions")) {
+      requireNoNulls(key, json.path(key));
+    }
+    for (int index = 0; index < json.path("faults").size(); index++) {
+      JsonNode fault = json.path("faults").path(index);
+      String place = "faults[" + index + "].";
+      requireNoNulls(place + "nodes", fault.path("nodes"));
+      requireNoNulls(place + "unheard", fault.path("unheard"));
+      fault
+          .path("unheard")
+          .forEachEntry((node, senders) -> requireNoNulls(place + "unheard." + node, senders));
+    }
+  }
+
+  private static void requireNoNulls(String place, JsonNode listOrMap) {
+    for (int index = 0; index < listOrMap.size(); index++) {
+      require(!listOrMap.path(index).isNull(), "%s[%s] must not be null", place, index);
+    }
+    listOrMap.forEachEntry(
+        (key, value) -> require(!value.isNull(), "%s.%s must not be null", place, key));
   }
 
   private static Plan plan(Content content) {

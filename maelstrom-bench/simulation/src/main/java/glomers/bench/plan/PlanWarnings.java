@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 final class PlanWarnings {
   private PlanWarnings() {}
 
-  /** Returns a phrase for each such option, operation and decision. */
+  /** Returns a phrase for each option, operation and decision that is probably mistyped. */
   static List<String> in(JsonNode file, TestOptions options) {
     List<String> warnings = new ArrayList<>();
     JsonNode given = file.path("options").deepCopy();
@@ -42,7 +42,7 @@ final class PlanWarnings {
               operation.path("ask").asString(""), operation.optional("with").orElse(Json.nothing()))
           .flaw(inputs)
           .filter(reported::add)
-          .ifPresent(flaw -> warnings.add(place + flaw));
+          .ifPresent(flaw -> warnings.add(place + flaw + ". The verdict may be wrong"));
     }
   }
 

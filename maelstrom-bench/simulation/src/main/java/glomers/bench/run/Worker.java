@@ -94,8 +94,8 @@ final class Worker {
     } catch (RuntimeException e) {
       String flaw = invocation.flaw(run.workload.inputs()).orElseThrow(() -> e);
       throw new PlanFormatException(
-          "Client %d cannot perform an operation of the plan (%s). Correct or remove that operation."
-              .formatted(id, flaw),
+          "Client %d cannot perform an operation of the plan at %s. Correct or remove it: operations[…].%s."
+              .formatted(id, Seconds.of(run.elapsedNanos()), flaw),
           e);
     }
   }

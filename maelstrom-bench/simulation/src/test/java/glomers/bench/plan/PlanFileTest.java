@@ -287,6 +287,20 @@ final class PlanFileTest {
         .hasMessageContainingAll("cannot perform an operation of the plan", message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "nodes":[null]          | nodes[0]
+          "unheard":{"n0":null}   | unheard.n0
+          "unheard":{"n0":[null]} | unheard.n0[0]
+          """)
+  void a_null_in_a_fault_is_named(String field, String path) {
+    String plan = text().replaceFirst("\"faults\": \\[", "$0{" + field + "},");
+    assertThat(complaint(plan)).isEqualTo("faults[0]." + path + " must not be null");
+  }
+
   @Test
   void a_boolean_in_place_of_a_time_gets_a_warning() {
     assertThat(warnings(deciding("{\"about\":\"n0>n1\",\"number\":0,\"travelMillis\":false}")))

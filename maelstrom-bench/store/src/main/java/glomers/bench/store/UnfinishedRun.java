@@ -181,7 +181,7 @@ public class UnfinishedRun implements RunObserver {
                 .formatted(run.path(), process));
       }
       String sentence =
-          "the bench was killed during the run. Values written just before that may appear to be lost";
+          "the bench was killed during the run, or stopped with an error. Values written just before that may appear to be lost";
       var failure = Optional.of(new RunRecord.Failure(true, sentence));
       var record =
           RunRecord.ofEvents(options, left.history(), left.faults(), left.messages(), failure);
