@@ -46,6 +46,7 @@ public final class LockstepProgram implements ProgramSource {
           "javascript/bench.js",
           "javascript/chance.js",
           "javascript/clock.js",
+          "javascript/deliver.js",
           "javascript/files.js",
           "javascript/jobs.js",
           "javascript/origins.js",

@@ -4,6 +4,7 @@ const fs = require('fs');
 const { Readable, Writable } = require('stream');
 const bench = require('./bench');
 const clock = require('./clock');
+const { deliver } = require('./deliver');
 const { own, instead } = require('./own');
 const { answer } = require('./pool');
 
@@ -16,7 +17,7 @@ let isBlocking, refusedAt; // a read waits, until the program touches process.st
 
 exports.begin = () => {
   [readers, isRef, isPaused, isBlocking, refusedAt] = [[], true, false, true, -1];
-  const stdin = new Readable({ highWaterMark: PIPE_BYTES, read: () => readers.push(() => stdin.push(take(PIPE_BYTES))) });
+  const stdin = new Readable({ highWaterMark: PIPE_BYTES, read: () => readers.push(() => deliver(stdin, take(PIPE_BYTES))) });
   own(stdin, { fd: 0, ref: () => ((isRef = true), stdin), unref: () => ((isRef = false), stdin) });
   stdin.on('pause', () => (isPaused = true)).on('resume', () => (isPaused = false)).on('close', stdin.unref);
   Object.defineProperty(process, 'stdin', { get: () => ((isBlocking = false), stdin), configurable: true, enumerable: true });
