@@ -21,6 +21,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,8 +37,11 @@ final class LockstepGuest extends StreamGuest {
   static final String ALTERNATIVES =
       "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
 
-  /** The start of the error with which a prelude refuses a feature. */
-  private static final String REFUSAL = "Simulated nodes have no ";
+  /**
+   * The start of the error with which a prelude refuses a feature, in lower case as asyncio repeats
+   * it.
+   */
+  private static final String REFUSAL = "simulated nodes have no ";
 
   private static final String KINDS = "oepiwcsxbtlra";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
@@ -79,6 +83,13 @@ final class LockstepGuest extends StreamGuest {
 
   /** The feature that the prelude refused last; empty if no refusal can explain an exit. */
   private String refusedFeature = "";
+
+  /**
+   * The exception of that refusal, if the node has printed its stack trace. It explains an exit
+   * until the node has responded to a later message, which shows that the node works without the
+   * feature.
+   */
+  private Optional<String> loggedRefusal = Optional.empty();
 
   LockstepGuest(
       NodeServer server, Path program, NodeFiles files, int process, Machine machine, World world) {
@@ -169,6 +180,8 @@ final class LockstepGuest extends StreamGuest {
   private String listen(boolean hasInput) throws IOException {
     boolean isActive = hasInput;
     boolean hasPolled = false;
+    boolean followsRefusal = loggedRefusal.isPresent();
+    boolean hasOutput = false;
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
@@ -176,10 +189,11 @@ final class LockstepGuest extends StreamGuest {
       }
       int length = in.readInt();
       isActive |= kind != 'i' && kind != 'w' && kind != 'a';
+      hasOutput |= kind == 'o';
       switch (kind) {
         case 'o' -> write(in.readNBytes(length));
         case 'a' -> tasks.accept(readText(length));
-        case 'e' -> errors.write(in.readNBytes(length), 0, length);
+        case 'e' -> log(in.readNBytes(length));
         case 'p' -> refusedFeature = readText(length);
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
@@ -187,8 +201,9 @@ final class LockstepGuest extends StreamGuest {
           long dueNanos = in.readLong();
           wakeUpNanos = backoff.wakeUpNanos(world.nanoTime(), dueNanos, hasPolled && !isActive);
           wantsInput = in.readBoolean() || wakeUpNanos > dueNanos;
-          if (wantsInput && loggedRefusal().isPresent()) {
-            refusedFeature = ""; // the node has survived the exception
+          if (followsRefusal && hasInput && hasOutput) {
+            refusedFeature = "";
+            loggedRefusal = Optional.empty();
           }
           return "";
         }
@@ -203,11 +218,11 @@ final class LockstepGuest extends StreamGuest {
                 ALTERNATIVES);
         default -> {
           int status = in.readInt();
-          if (loggedRefusal().orElse(null) instanceof String exception) {
+          if (loggedRefusal.orElse(null) instanceof String exception) {
             throw new Unsupported(
                 "Cannot simulate %s with the prelude: %s needs %s"
                     .formatted(program, world.output().name(), refusedFeature),
-                "The node exited with " + exception + ". " + ALTERNATIVES);
+                "The node exited after " + exception + ". " + ALTERNATIVES);
           }
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }
@@ -215,16 +230,15 @@ final class LockstepGuest extends StreamGuest {
     }
   }
 
-  /**
-   * Returns the node's last exception if a refused call raised it. A library that only tries a
-   * feature handles the error.
-   */
-  private Optional<String> loggedRefusal() {
-    return refusedFeature.isEmpty()
-        ? Optional.empty()
-        : world.output().lastExceptionChain().stream()
-            .filter(text -> text.contains(REFUSAL + refusedFeature))
-            .findFirst();
+  private void log(byte[] data) {
+    errors.write(data, 0, data.length);
+    if (!refusedFeature.isEmpty() && loggedRefusal.isEmpty()) {
+      String message = REFUSAL + refusedFeature;
+      loggedRefusal =
+          world.output().lastExceptionChain().stream()
+              .filter(text -> text.toLowerCase(Locale.ROOT).contains(message))
+              .findFirst();
+    }
   }
 
   private void write(byte[] data) {

@@ -198,7 +198,7 @@ final class LockstepProgramTest {
           node.js | require('nothing')  | Cannot find module 'nothing'
           node.js | const f( = 1        | node.js:2
           node.mjs | import x from '@any/thing' | Cannot find package '@any/thing'
-          node.js | try { require('net').connect(80) } catch (e) { console.error(e); require('nothing') } | Cannot find module 'nothing'
+          node.js | try { require('net').connect(80) } catch (e) { console.error(e.message); require('nothing') } | Cannot find module 'nothing'
           """)
   void an_error_at_startup_is_reported_with_its_source_line(String name, String line, String place)
       throws IOException {
@@ -224,9 +224,25 @@ final class LockstepProgramTest {
         .hasMessageContainingAll("needs sockets", output);
   }
 
+  @Tag("thorough")
+  @Test
+  void a_node_that_survives_an_uncaught_exception_still_receives_input() throws IOException {
+    String node =
+        """
+        process.on('uncaughtException', () => {});
+        require('readline').createInterface({ input: process.stdin }).on('line', line => {
+          const { src, dest, body } = JSON.parse(line);
+          const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo };
+          console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+          throw new Error('after the reply');
+        });
+        """;
+    simulate("node.js", node).assertValid();
+  }
+
   private static final String HANDLES_REFUSAL =
       """
-      import socket, sys, traceback
+      import json, select, socket, sys, traceback
       try:
           socket.create_connection(("127.0.0.1", 80))
       except OSError:
@@ -236,18 +252,32 @@ final class LockstepProgramTest {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(strings = {"raise KeyError()", "input(); sys.exit(1)"})
+  @ValueSource(strings = {"raise KeyError()", "sys.exit(1)"})
   void a_node_that_survives_a_refused_call_is_blamed_for_its_own_exit(String bug)
       throws IOException {
-    assertThat(outputOf("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", bug)))
+    String replies =
+        """
+        init = json.loads(input())
+        body = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
+        print(json.dumps({"src": "n0", "dest": init["src"], "body": body}), flush=True)
+        input()
+        """;
+    assertThat(
+            outputOf("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", replies + bug)))
         .contains("exited with status 1");
   }
 
   @Tag("thorough")
-  @Test
-  void a_node_that_wraps_a_refusal_in_another_exception_gets_no_verdict() {
-    assertThatThrownBy(() ->
-            simulate("node.py", HANDLES_REFUSAL.formatted("raise RuntimeError('no database')", "")))
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "raise RuntimeError('no database')",
+        "traceback.print_exc(); select.select([sys.stdin], [], [], 0.01); raise",
+        "traceback.print_exc(); raise AttributeError() from None",
+        "raise OSError(str(sys.exc_info()[1]).lower()) from None"
+      })
+  void a_node_that_dies_of_the_consequences_of_a_refusal_gets_no_verdict(String handler) {
+    assertThatThrownBy(() -> simulate("node.py", HANDLES_REFUSAL.formatted(handler, "")))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContaining("needs sockets");
   }
