@@ -59,8 +59,8 @@ record TestLine(
   private static final Pattern OPEN_STRING =
       Pattern.compile("(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+(\")[^\"]*+|.*[=(:]\\s*(')[^']*+");
 
-  /** Matches an option whose value is a command substitution in backticks. */
-  private static final Pattern BACKTICK_VALUE = Pattern.compile("( --[\\w-]+[ =]+)`([^`]*)`");
+  /** Matches an option whose value is in backticks: a command substitution, or code in Markdown. */
+  private static final Pattern BACKTICK_VALUE = Pattern.compile("( -[\\w-]+[ =]+)`([^`]*)`");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$|[<{]\\w|\\{\\{");
 
@@ -99,7 +99,9 @@ record TestLine(
   }
 
   private static Optional<TestLine> parse(
-      Path file, int number, String command, Optional<String> build) {
+      Path file, int number, String line, Optional<String> build) {
+    // Join a command that is split over concatenated strings, or over spans of inline code.
+    String command = line.replaceAll("test([\"']) ?\\+ ?\\1|test` `", "test ");
     // The line may also build the program, and Cargo has a command test with an option --bin too.
     return TEST.matcher(command)
         .results()
@@ -114,13 +116,16 @@ record TestLine(
       return after.substring(1).replaceAll("^,|,(?=\\s*[\"'])|(?<=[\"']),|[\\])]+[^\"']*$", " ");
     }
     String text = after.replace("`pwd`", "$PWD");
-    boolean isInlineCode = before.contains("`");
+    boolean isInlineCode = before.chars().filter(character -> character == '`').count() % 2 == 1;
     if (!isInlineCode) {
-      text = BACKTICK_VALUE.matcher(text).replaceAll("$1\\$($2)");
+      text =
+          BACKTICK_VALUE
+              .matcher(text)
+              .replaceAll(value -> value.group(2).contains(" ") ? "$1\\$($2)" : "$1$2");
     }
     if (text.matches(
         "[\"'].*")) { // each word is quoted, as in Clojure's (shell "maelstrom" "test" …)
-      return text.substring(1).replaceFirst("(?<=[\"'])[\\])]+$", "");
+      return text.substring(1).replaceFirst("(?<=[\"'])[\\])}]+$", "");
     }
     Matcher open = OPEN_STRING.matcher(before);
     if (!open.matches()) {

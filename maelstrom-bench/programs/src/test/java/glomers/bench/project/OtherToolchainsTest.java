@@ -301,8 +301,9 @@ final class OtherToolchainsTest {
         "To test it, run `maelstrom test --workload=echo --bin=node.sh --node-count=1 -- --workload x --peers=a,b two\\ words`, and wait.",
         "{\"test\": \"maelstrom test -w echo --bin node.sh --node-count 1 -- --workload x --peers=a,b \\\"two words\\\"\", \"a\": \"b\"}",
         "run(['maelstrom', 'test', '-w', 'echo', '--bin', 'node.sh', '--node-count', '1', '--', '--workload', 'x', '--peers=a,b', 'two words'], check=True)",
-        "(shell \"maelstrom\" \"test\" \"-w\" \"echo\" \"--bin\" \"node.sh\" \"--node-count\" \"1\" \"--\" \"--workload\" \"x\" \"--peers=a,b\" \"two words\")",
-        "maelstrom test -w echo --time-limit `cat limit` --bin node.sh --node-count 1 -- --workload x --peers=a,b 'two words'",
+        "{:task (shell \"maelstrom\" \"test\" \"-w\" \"echo\" \"--bin\" \"node.sh\" \"--node-count\" \"1\" \"--\" \"--workload\" \"x\" \"--peers=a,b\" \"two words\")}",
+        "`pwd`/maelstrom test -w echo --time-limit `cat limit` --bin `node.sh` --node-count 1 -- --workload x --peers=a,b 'two words'",
+        "command = \"maelstrom test\" + \" -w echo --bin node.sh --node-count 1 -- --workload x --peers=a,b 'two words'\"",
         "cargo test --bin a && maelstrom test -w echo --bin 'node.sh' --node-count 1 -- --workload x '--peers=a,b' 'two words'; echo done"
       })
   void a_node_gets_the_arguments_that_its_test_command_would_pass(String line) {
