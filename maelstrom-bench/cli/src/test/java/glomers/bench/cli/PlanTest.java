@@ -102,7 +102,7 @@ final class PlanTest {
             .replace("\"workload\":\"broadcast\"", "\"workload\":\"kafka\"");
     BenchCli stopped = replayed(Files.writeString(directory.resolve("kafka.json"), plan));
     assertThat(stopped.status()).as(stopped.toString()).isEqualTo(254);
-    assertThat(stopped.err()).contains("cannot perform", "ask: unknown operation 'broadcast'");
+    assertThat(stopped.err()).contains("cannot perform the plan's operation 'broadcast'");
   }
 
   @Test

@@ -92,10 +92,13 @@ final class Worker {
     } catch (PlanFormatException ofNextOperation) {
       throw ofNextOperation;
     } catch (RuntimeException e) {
-      String flaw = invocation.flaw(run.workload.inputs()).orElseThrow(() -> e);
+      if (invocation.flaw(run.workload.inputs()).isEmpty()) {
+        throw e;
+      }
       throw new PlanFormatException(
-          "Client %d cannot perform an operation of the plan at %s. Correct or remove it: operations[…].%s."
-              .formatted(id, Seconds.of(run.elapsedNanos()), flaw),
+          "At %s, client %d cannot perform the plan's operation '%s' with the input %s. Correct its \"ask\" or \"with\", or remove it."
+              .formatted(
+                  Seconds.of(run.elapsedNanos()), id, invocation.function(), invocation.input()),
           e);
     }
   }

@@ -275,16 +275,17 @@ final class PlanFileTest {
       delimiter = '|',
       textBlock =
           """
-          kafka           | sent | null      | ask: unknown operation
-          lin-kv          | cas  | [0]       | with is [0], but cas takes
-          txn-rw-register | txn  | [["w",1]] | with is [["w",1]], but txn takes
-          kafka           | send | {"msg":1} | with is {"msg":1}, but send takes
+          kafka           | sent | null
+          lin-kv          | cas  | [0]
+          txn-rw-register | txn  | [["w",1]]
+          kafka           | send | {"msg":1}
           """)
   void an_operation_that_the_client_cannot_perform_stops_the_replay(
-      String workload, String function, String input, String message) {
+      String workload, String function, String input) {
     assertThatThrownBy(() -> replay(invoking(workload, function, input)))
         .isInstanceOf(PlanFormatException.class)
-        .hasMessageContainingAll("cannot perform an operation of the plan", message);
+        .hasMessageContaining(
+            "cannot perform the plan's operation '%s' with the input %s", function, input);
   }
 
   @ParameterizedTest
