@@ -123,8 +123,8 @@ record TestLine(
               .matcher(text)
               .replaceAll(value -> value.group(2).contains(" ") ? "$1\\$($2)" : "$1$2");
     }
-    if (text.matches(
-        "[\"'].*")) { // each word is quoted, as in Clojure's (shell "maelstrom" "test" …)
+    // Each word may be quoted, as in Clojure's (shell "maelstrom" "test" …).
+    if (text.matches("[\"'].*")) {
       return text.substring(1).replaceFirst("(?<=[\"'])[\\])}]+$", "");
     }
     Matcher open = OPEN_STRING.matcher(before);
