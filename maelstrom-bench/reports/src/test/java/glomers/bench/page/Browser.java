@@ -149,9 +149,13 @@ public final class Browser implements AutoCloseable {
     open(file.toUri());
   }
 
-  /** Opens an address, and waits until its scripts have drawn the page. */
+  /**
+   * Loads an address, even if only its fragment differs from the current one. Waits until its
+   * scripts have drawn the page or reported an error.
+   */
   public void open(URI address) throws InterruptedException {
-    receiveEvents();
+    // The previous page can report errors until it is unloaded, and they must not end the wait.
+    page.navigate("about:blank");
     complaints.clear();
     requests.clear();
     page.navigate(address.toString());

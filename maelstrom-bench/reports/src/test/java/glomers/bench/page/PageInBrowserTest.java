@@ -519,6 +519,19 @@ final class PageInBrowserTest {
   }
 
   @Test
+  void errors_of_the_previous_page_do_not_count_for_the_next()
+      throws IOException, InterruptedException {
+    browser.open(
+        Files.writeString(
+            directory.resolve("failing.html"),
+            "<script>onbeforeunload = () => console.error('late'); console.error('early')</script>"));
+    assertThat(browser.complaints()).singleElement().asString().startsWith("early");
+
+    browser.open(Files.writeString(directory.resolve("next.html"), "<html data-drawn-millis=0>"));
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void a_long_run_is_drawn_to_its_end() throws IOException, InterruptedException {
     onDesktop();
     open(Pages.large(directory, 50_000, 5));

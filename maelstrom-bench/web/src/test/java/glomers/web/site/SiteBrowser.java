@@ -68,7 +68,6 @@ final class SiteBrowser implements AutoCloseable {
 
   /** Loads a page anew, even if only the fragment differs from the current one. */
   void open(String page) throws InterruptedException {
-    browser.open(address("languages.html"));
     browser.open(address(page));
   }
 
