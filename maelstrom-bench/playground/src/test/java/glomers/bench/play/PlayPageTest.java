@@ -71,12 +71,20 @@ final class PlayPageTest {
     }
   }
 
-  /** Runs a script on the page, and waits until the simulation has finished. */
+  /** Runs a script on the page, and waits until the simulation's result has been drawn. */
   private void after(String script) throws InterruptedException {
     browser.evaluate(script);
     while (browser.evaluate("run.isBusy").asBoolean()) {
       Thread.sleep(10);
     }
+    browser.awaitFrame();
+  }
+
+  /** Follows a link within the page. The page learns of it only through a later event. */
+  private void follow(String link) throws InterruptedException {
+    after(
+        "new Promise(done => { onhashchange = () => done(); location.href = '%s'; })"
+            .formatted(link));
   }
 
   private void click(String selector) throws InterruptedException {
@@ -187,11 +195,11 @@ final class PlayPageTest {
     assertThat(address).endsWith("#broadcast/flood/ask~n0~broadcast~1/lose~n0:n2.0");
     String done = text("#done");
 
-    after("location.hash = 'broadcast~2/hub~disk/ask~n1~broadcast~7/|/kill~n1'");
+    follow("#broadcast~2/hub~disk/ask~n1~broadcast~7/|/kill~n1");
     assertThat(text("#done")).contains("broadcast 7").doesNotContain("crash n1");
     assertThat(text("#upcoming")).contains("crash n1");
     assertThat(browser.evaluate("byId('disk').checked").asBoolean()).isTrue();
-    after("location.href = '%s'".formatted(address));
+    follow(address);
     assertThat(text("#done")).isEqualTo(done);
   }
 

@@ -183,6 +183,11 @@ public final class Browser implements AutoCloseable {
     return Json.value(page.evaluate(expression));
   }
 
+  /** Waits until a whole frame has been rendered. Timelines are drawn only after their layout. */
+  public void awaitFrame() {
+    page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
+  }
+
   /** Moves the mouse to window coordinates, and optionally clicks. */
   void mouse(double x, double y, boolean isClick) {
     if (isClick) {

@@ -70,12 +70,14 @@ final class PageInBrowserTest {
   /** Opens the folded sections, and waits until they have been drawn. */
   private static void unfold() {
     evaluate("[...document.querySelectorAll('.folded > summary')].map(one => one.click()).length");
-    evaluate(
-        "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done))))");
+    browser.awaitFrame(); // plots take one more frame to resize
   }
 
+  /** Evaluates a script, and waits until its changes to the page have been drawn. */
   private static JsonNode evaluate(String expression) {
-    return browser.evaluate(expression);
+    JsonNode result = browser.evaluate(expression);
+    browser.awaitFrame();
+    return result;
   }
 
   private static void onDesktop() {

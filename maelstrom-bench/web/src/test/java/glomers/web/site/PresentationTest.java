@@ -144,8 +144,7 @@ final class PresentationTest {
     var tutorial = new TutorialPage(site);
     for (String screen : new String[] {"compare-and-set", "4", "5b", "3d", "vote"}) {
       tutorial.open(screen);
-      site.run(
-          "new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+      site.browser.awaitFrame();
       assertThat(tutorial.page().locator("#own .message").count()).isGreaterThan(1);
       assertThat(site.run(COVERED_LABELS)).as("on screen %s", screen).isEmpty();
       assertThat(site.run("byId('check').getBoundingClientRect().bottom <= innerHeight"))
