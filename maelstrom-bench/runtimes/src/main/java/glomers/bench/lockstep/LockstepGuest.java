@@ -4,6 +4,7 @@ import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.node.BlockedThread;
+import glomers.bench.node.LoggedExceptions;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.Origin;
 import glomers.bench.node.OriginLog;
@@ -90,6 +91,11 @@ final class LockstepGuest extends StreamGuest {
    * feature.
    */
   private Optional<String> loggedRefusal = Optional.empty();
+
+  /** Tells the stack trace of the last refusal from those of earlier ones. */
+  private long exceptionsBeforeRefusal;
+
+  private boolean hasInputSinceRefusal;
 
   LockstepGuest(
       NodeServer server, Path program, NodeFiles files, int process, Machine machine, World world) {
@@ -180,8 +186,8 @@ final class LockstepGuest extends StreamGuest {
   private String listen(boolean hasInput) throws IOException {
     boolean isActive = hasInput;
     boolean hasPolled = false;
-    boolean followsRefusal = loggedRefusal.isPresent();
     boolean hasOutput = false;
+    hasInputSinceRefusal |= hasInput && loggedRefusal.isPresent();
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
@@ -194,14 +200,18 @@ final class LockstepGuest extends StreamGuest {
         case 'o' -> write(in.readNBytes(length));
         case 'a' -> tasks.accept(readText(length));
         case 'e' -> log(in.readNBytes(length));
-        case 'p' -> refusedFeature = readText(length);
+        case 'p' -> {
+          refusedFeature = readText(length);
+          exceptionsBeforeRefusal = exceptionCount();
+        }
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
         case 'w' -> {
           long dueNanos = in.readLong();
           wakeUpNanos = backoff.wakeUpNanos(world.nanoTime(), dueNanos, hasPolled && !isActive);
           wantsInput = in.readBoolean() || wakeUpNanos > dueNanos;
-          if (followsRefusal && hasInput && hasOutput) {
+          if (hasInputSinceRefusal && hasOutput) {
+            hasInputSinceRefusal = false;
             refusedFeature = "";
             loggedRefusal = Optional.empty();
           }
@@ -232,13 +242,19 @@ final class LockstepGuest extends StreamGuest {
 
   private void log(byte[] data) {
     errors.write(data, 0, data.length);
-    if (!refusedFeature.isEmpty() && loggedRefusal.isEmpty()) {
+    if (!refusedFeature.isEmpty()
+        && loggedRefusal.isEmpty()
+        && exceptionCount() > exceptionsBeforeRefusal) {
       String message = REFUSAL + refusedFeature;
       loggedRefusal =
           world.output().lastExceptionChain().stream()
               .filter(text -> text.toLowerCase(Locale.ROOT).contains(message))
               .findFirst();
     }
+  }
+
+  private long exceptionCount() {
+    return world.output().loggedExceptions().map(LoggedExceptions::count).orElse(0L);
   }
 
   private void write(byte[] data) {

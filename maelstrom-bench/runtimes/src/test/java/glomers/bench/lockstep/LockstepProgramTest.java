@@ -242,7 +242,7 @@ final class LockstepProgramTest {
 
   private static final String HANDLES_REFUSAL =
       """
-      import json, select, socket, sys, traceback
+      import json, select, socket, sys, time, traceback
       try:
           socket.create_connection(("127.0.0.1", 80))
       except OSError:
@@ -252,18 +252,33 @@ final class LockstepProgramTest {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(strings = {"raise KeyError()", "sys.exit(1)"})
-  void a_node_that_survives_a_refused_call_is_blamed_for_its_own_exit(String bug)
-      throws IOException {
-    String replies =
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pass              | raise KeyError()
+          pass              | sys.exit(1)
+          time.sleep(0.001) | raise KeyError()
+          pass              | retry_silently(); raise KeyError()
+          """)
+  void a_node_that_survives_a_refused_call_is_blamed_for_its_own_exit(
+      String beforeReply, String bug) throws IOException {
+    String rest =
         """
+        def retry_silently():
+            try:
+                socket.create_connection(("127.0.0.1", 80))
+            except OSError:
+                print("still offline", file=sys.stderr, flush=True)
         init = json.loads(input())
+        %s
         body = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
-        print(json.dumps({"src": "n0", "dest": init["src"], "body": body}), flush=True)
+        print(json.dumps({"src": init["dest"], "dest": init["src"], "body": body}), flush=True)
         input()
-        """;
-    assertThat(
-            outputOf("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", replies + bug)))
+        %s
+        """
+            .formatted(beforeReply, bug);
+    assertThat(outputOf("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", rest)))
         .contains("exited with status 1");
   }
 
