@@ -53,7 +53,8 @@ record TestLine(
       Pattern.compile(
           "^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
 
-  private static final Pattern TEST = Pattern.compile("(?<![^\\s\"'`,=])test(?=[\"']?[\\s,])");
+  private static final Pattern TEST =
+      Pattern.compile("(?<![^\\s\"'`,=])test(?=[\\s,]|[\"'][\\s,+]|` `-)");
 
   /** Matches the start of a line that has opened a string, as in JSON, YAML or source code. */
   private static final Pattern OPEN_STRING =
@@ -99,9 +100,7 @@ record TestLine(
   }
 
   private static Optional<TestLine> parse(
-      Path file, int number, String line, Optional<String> build) {
-    // Join a command that is split over concatenated strings, or over spans of inline code.
-    String command = line.replaceAll("test([\"']) ?\\+ ?\\1|test` `", "test ");
+      Path file, int number, String command, Optional<String> build) {
     // The line may also build the program, and Cargo has a command test with an option --bin too.
     return TEST.matcher(command)
         .results()
@@ -117,22 +116,31 @@ record TestLine(
     }
     String text = after.replace("`pwd`", "$PWD");
     boolean isInlineCode = before.chars().filter(character -> character == '`').count() % 2 == 1;
-    if (!isInlineCode) {
+    if (isInlineCode) {
+      text = text.replace("` `-", " -"); // the options continue in the next span of code
+    } else {
       text =
           BACKTICK_VALUE
               .matcher(text)
               .replaceAll(value -> value.group(2).contains(" ") ? "$1\\$($2)" : "$1$2");
     }
+    Matcher open = OPEN_STRING.matcher(before);
+    boolean isInString = open.matches();
+    String quote = isInString && open.group(1) != null ? "\"" : "'";
+    if (isInString) {
+      text = joinConcatenatedStrings(text, quote);
+    }
     // Each word may be quoted, as in Clojure's (shell "maelstrom" "test" …).
     if (text.matches("[\"'].*")) {
       return text.substring(1).replaceFirst("(?<=[\"'])[\\])}]+$", "");
     }
-    Matcher open = OPEN_STRING.matcher(before);
-    if (!open.matches()) {
-      return text;
-    }
-    String quote = open.group(1) == null ? "'" : "\"";
-    return text.split("(?<!\\\\)" + quote, 2)[0].replace("\\" + quote, quote);
+    return isInString ? text.split("(?<!\\\\)" + quote, 2)[0].replace("\\" + quote, quote) : text;
+  }
+
+  /** Joins the rest of a string literal with the literals that {@code +} appends to it. */
+  private static String joinConcatenatedStrings(String text, String quote) {
+    String content = "(?:[^\\\\" + quote + "]++|\\\\.)*+";
+    return text.replaceAll("\\G(" + content + ")" + quote + "\\s*\\+\\s*" + quote, "$1");
   }
 
   private static Optional<TestLine> parseOptions(

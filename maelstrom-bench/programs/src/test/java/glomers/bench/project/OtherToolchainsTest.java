@@ -304,6 +304,8 @@ final class OtherToolchainsTest {
         "{:task (shell \"maelstrom\" \"test\" \"-w\" \"echo\" \"--bin\" \"node.sh\" \"--node-count\" \"1\" \"--\" \"--workload\" \"x\" \"--peers=a,b\" \"two words\")}",
         "`pwd`/maelstrom test -w echo --time-limit `cat limit` --bin `node.sh` --node-count 1 -- --workload x --peers=a,b 'two words'",
         "command = \"maelstrom test\" + \" -w echo --bin node.sh --node-count 1 -- --workload x --peers=a,b 'two words'\"",
+        "command = 'maelstrom test'+' -w ' + 'echo --bin node'+'.sh --node-count 1 ' + '-- --workload x --peers=a,b \"two words\"'",
+        "`maelstrom test` `-w echo` `--bin node.sh` `--node-count 1` `-- --workload x --peers=a,b 'two words'` `ok`",
         "cargo test --bin a && maelstrom test -w echo --bin 'node.sh' --node-count 1 -- --workload x '--peers=a,b' 'two words'; echo done"
       })
   void a_node_gets_the_arguments_that_its_test_command_would_pass(String line) {
