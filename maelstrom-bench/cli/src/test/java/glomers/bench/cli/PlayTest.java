@@ -29,7 +29,7 @@ final class PlayTest {
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws InterruptedException {
     command.stop();
   }
 

@@ -59,7 +59,9 @@ final class PlayingCommand {
     return browser.evaluate("document.getElementById('cluster').dataset.look").asString();
   }
 
-  void stop() {
+  /** Stops the command, and waits until its server has shut down. */
+  void stop() throws InterruptedException {
     command.interrupt();
+    command.join();
   }
 }

@@ -51,7 +51,7 @@ final class PrintedCommandsTest {
   }
 
   @AfterEach
-  void stopServer() {
+  void stopServer() throws InterruptedException {
     server.stop();
   }
 
