@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -52,16 +51,6 @@ record TestLine(
   private static final Pattern BUILD =
       Pattern.compile(
           "^[\\s@$`]*([a-z][\\w.-]* (?:build|compile|export|c|run -m)(?: [^#`&|;$]*)?)(?=[#`&;]|$)");
-
-  private static final Pattern TEST =
-      Pattern.compile("(?<![^\\s\"'`,=])test(?=[\\s,]|[\"'][\\s,+]|` `-)");
-
-  /** Matches the start of a line that has opened a string, as in JSON, YAML or source code. */
-  private static final Pattern OPEN_STRING =
-      Pattern.compile("(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+(\")[^\"]*+|.*[=(:]\\s*(')[^']*+");
-
-  /** Matches an option whose value is in backticks: a command substitution, or code in Markdown. */
-  private static final Pattern BACKTICK_VALUE = Pattern.compile("( -[\\w-]+[ =]+)`([^`]*)`");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$|[<{]\\w|\\{\\{");
 
@@ -101,46 +90,9 @@ record TestLine(
 
   private static Optional<TestLine> parse(
       Path file, int number, String command, Optional<String> build) {
-    // The line may also build the program, and Cargo has a command test with an option --bin too.
-    return TEST.matcher(command)
-        .results()
-        .map(test -> shellText(command.substring(0, test.start()), command.substring(test.end())))
+    return EmbeddedCommand.readings(command)
         .flatMap(text -> parseOptions(file, number, text, build).stream())
         .findFirst();
-  }
-
-  /** Returns the text after the word {@code test}, as a shell would get it. */
-  private static String shellText(String before, String after) {
-    if (after.matches("[\"']?,.*")) { // a list of strings
-      return after.substring(1).replaceAll("^,|,(?=\\s*[\"'])|(?<=[\"']),|[\\])]+[^\"']*$", " ");
-    }
-    String text = after.replace("`pwd`", "$PWD");
-    boolean isInlineCode = before.chars().filter(character -> character == '`').count() % 2 == 1;
-    if (isInlineCode) {
-      text = text.replace("` `-", " -"); // the options continue in the next span of code
-    } else {
-      text =
-          BACKTICK_VALUE
-              .matcher(text)
-              .replaceAll(value -> value.group(2).contains(" ") ? "$1\\$($2)" : "$1$2");
-    }
-    Matcher open = OPEN_STRING.matcher(before);
-    boolean isInString = open.matches();
-    String quote = isInString && open.group(1) != null ? "\"" : "'";
-    if (isInString) {
-      text = joinConcatenatedStrings(text, quote);
-    }
-    // Each word may be quoted, as in Clojure's (shell "maelstrom" "test" …).
-    if (text.matches("[\"'].*")) {
-      return text.substring(1).replaceFirst("(?<=[\"'])[\\])}]+$", "");
-    }
-    return isInString ? text.split("(?<!\\\\)" + quote, 2)[0].replace("\\" + quote, quote) : text;
-  }
-
-  /** Joins the rest of a string literal with the literals that {@code +} appends to it. */
-  private static String joinConcatenatedStrings(String text, String quote) {
-    String content = "(?:[^\\\\" + quote + "]++|\\\\.)*+";
-    return text.replaceAll("\\G(" + content + ")" + quote + "\\s*\\+\\s*" + quote, "$1");
   }
 
   private static Optional<TestLine> parseOptions(

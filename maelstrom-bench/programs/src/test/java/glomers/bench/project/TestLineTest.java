@@ -1,0 +1,43 @@
+package glomers.bench.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+final class TestLineTest {
+
+  static Stream<String> commandsInPieces() {
+    return """
+    system 'maelstrom test' + ' -w broadcast --bin node.sh --nemesis partition'
+    system 'maelstrom test -w broadcast --bin node.sh' + ' --nemesis partition'
+    command = MAELSTROM + ' test' + ' -w broadcast --bin node.sh --nemesis partition'
+    command = "maelstrom test" + ' -w broadcast --bin node.sh --nemesis partition'
+    command = "maelstrom test -w broadcast --bin node.sh" + f" --rate {r} --nemesis partition"
+    command = "maelstrom test -w broadcast --rate " + r + " --bin node.sh --nemesis partition"
+    run("maelstrom test -w broadcast --bin node.sh --rate " + str(r) + " --nemesis partition")
+    command = "maelstrom test -w broadcast --bin node.sh " "--nemesis partition"
+    command = "maelstrom test -w broadcast --nemesis partition --bin node.sh" + "\\n"
+    $command = "maelstrom test -w broadcast --bin node.sh" . " --nemesis partition";
+    `maelstrom` `test` `-w` `broadcast` `--bin` `node.sh` `--nemesis` `partition`
+    Run `maelstrom test -w broadcast --nemesis partition` with `--bin node.sh`.
+    """
+        .lines();
+  }
+
+  @ParameterizedTest
+  @MethodSource("commandsInPieces")
+  void a_command_in_pieces_is_read_whole(String line, @TempDir Path root) throws IOException {
+    Files.writeString(root.resolve("README.md"), line);
+    assertThat(TestLine.findAll(root))
+        .extracting(TestLine::challenges, TestLine::bin, TestLine::arguments)
+        .containsExactly(tuple(List.of("3c"), "node.sh", List.of()));
+  }
+}
