@@ -124,6 +124,17 @@ record Candidate(
     return label.isEmpty() && handled.isEmpty();
   }
 
+  /** Returns whether the source code mentions only other topics than the name refers to. */
+  boolean contradictsName() {
+    if (label.isEmpty() || handled.contains(label.get().topic())) {
+      return false;
+    }
+    String source = lowerCaseText(program.sources()) + lowerCaseText(program.librarySources());
+    Set<Topic> mentioned =
+        topicsIn(source, (topic, text) -> topic.hasRequestTypeIn(text) || topic.isHandledBy(text));
+    return !mentioned.isEmpty() && !mentioned.contains(label.get().topic());
+  }
+
   Match match(String challenge) {
     Topic topic = Topic.of(challenge);
     if (label.isEmpty() || label.get().topic() != topic) {

@@ -200,7 +200,7 @@ public final class Project {
       return best(challenge, candidatesIn(path));
     }
     Choice choice = choose(challenge, path);
-    Candidate candidate = Candidate.of(choice.program(), name(choice.program()));
+    Candidate candidate = candidate(choice.program());
     boolean matches =
         candidate.match(challenge).compareTo(Match.REQUEST) >= 0 || candidate.isBlank();
     return matches ? List.of(choice) : List.of();
@@ -388,8 +388,16 @@ public final class Project {
             program.sources().stream().anyMatch(it -> it.startsWith(directory))
                 || program.path().startsWith(directory))
         .sorted(Comparator.comparing(Program::path))
-        .map(program -> Candidate.of(program, name(program)))
+        .map(this::candidate)
         .toList();
+  }
+
+  private Candidate candidate(Program program) {
+    Candidate named = Candidate.of(program, name(program));
+    // A repository's name, such as "solutions (1)", may refer to a challenge by accident.
+    return program.path().equals(root) && named.contradictsName()
+        ? Candidate.of(program, program.declaredName().orElse(""))
+        : named;
   }
 
   /** Returns a program's path within the repository, followed by its name in a manifest. */

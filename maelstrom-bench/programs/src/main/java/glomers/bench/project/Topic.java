@@ -60,6 +60,11 @@ enum Topic {
   boolean isReceivedBy(String lowerCaseSource) {
     return lowerCaseSource.contains(field)
         && lowerCaseSource.contains(requestField)
-        && request.matcher(lowerCaseSource).find();
+        && hasRequestTypeIn(lowerCaseSource);
+  }
+
+  /** Returns whether source code mentions the type of the topic's request, for any purpose. */
+  boolean hasRequestTypeIn(String lowerCaseSource) {
+    return request.matcher(lowerCaseSource).find();
   }
 }

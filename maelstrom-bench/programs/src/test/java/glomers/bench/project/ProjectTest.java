@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which program is chosen for a challenge. These tests compile nothing. */
 final class ProjectTest {
@@ -51,6 +54,26 @@ final class ProjectTest {
     repository.goMain("3b/main.go", BROADCAST);
     assertThat(repository.open("").choose("3c").reason()).isEqualTo("the only program here");
     assertThatThrownBy(() -> repository.open("").choose("4")).isInstanceOf(ProjectException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"solutions (1), 1", "solutions-2, 2", "solutions.4Kxqpz, 4", "study-log, 5a"})
+  void the_name_of_a_repository_is_ignored_if_its_program_has_only_other_requests(
+      String name, String namedChallenge) {
+    repository.write(name + "/.git/HEAD", "");
+    repository.goMain(name + "/main.go", "\"broadcast\" + \"_ok\"");
+    assertThat(repository.open(name).choose("3c").reason()).isEqualTo("the only program here");
+    assertThat(repository.open(name).find(namedChallenge)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"init_ok\"", "\"broadcast\", \"add\""})
+  void the_name_of_a_repository_counts_unless_its_program_contradicts_it(String messages) {
+    repository.write("3b/.git/HEAD", "");
+    repository.goMain("3b/main.go", messages);
+    assertThat(repository.open("3b").choose("3b").reason()).isEqualTo("chosen by its name");
+    assertThatThrownBy(() -> repository.open("3b").choose("4"))
+        .hasMessageContaining("None of these programs looks like a solution of 4");
   }
 
   @Test
