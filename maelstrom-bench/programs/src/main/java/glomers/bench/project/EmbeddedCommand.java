@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Extracts the options of a {@code test} command from a line of Markdown, data or source code. */
@@ -17,12 +18,17 @@ final class EmbeddedCommand {
       Pattern.compile(
           "(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+(\")[^\"]*+"
               // An apostrophe after a word opens no string, except in Python's f'…'.
-              + "|(?:(?<=\\w)(?<!\\bf)'|'[^']*+'|[^'])*+(')[^']*+");
+              + "|(?:(?<=[\\w)\\]*`])(?<!\\bf)'|'[^']*+'|[^'])*+(')[^']*+");
 
   /** Matches an option whose value is in backticks: a command substitution, or code in Markdown. */
   private static final Pattern BACKTICK_VALUE = Pattern.compile("( -[\\w-]+[ =]+)`([^`]*)`");
 
-  private static final String CONCATENATION = "\\s*(?:\\++|\\.+|<>)\\s*";
+  /** An operator that appends a string. The period at the end of a sentence is not one. */
+  private static final String CONCATENATION =
+      "(?:\\s*+(?:\\+\\+?+|<>)\\s*+| \\.\\.?+ |\\.\\.?+(?! ))";
+
+  /** An operand between two strings, such as {@code options["rate"]}. */
+  private static final String OPERAND = "(?:[(\\[][\"']\\w+[\"']|[^\"']){1,80}?";
 
   /**
    * Matches the text from one string's closing quote to the opening quote of a string that is
@@ -31,12 +37,26 @@ final class EmbeddedCommand {
    */
   private static final Pattern STRING_JOINT =
       Pattern.compile(
-          "(?:.%1$s(?:\\$?(?<expression>[\\w.()]+)%1$s)?|(?<= ).\\s*|.\\s*(?=f?. ))f?(?<quote>[\"'])"
-              .formatted(CONCATENATION));
+          """
+          (?: . %1$s (?: (?<operand> %2$s ) %1$s )??
+            | . (?<variable> \\$ [\\w{}]+ )
+            | (?<=\\s) . \\s*
+            | . \\s* (?= f? . \\s )
+          ) f? (?<quote> ["'] )
+          """
+              .replaceAll("\\s", "")
+              .formatted(CONCATENATION, OPERAND));
 
   /** Matches the gap between two spans of code, if it precedes an option or an option's value. */
   private static final Pattern SPAN_JOINT =
-      Pattern.compile("` `(?= ?-\\S)|(?<=[ `]-[\\w-]{1,30} ?)` `");
+      Pattern.compile("` ?\\+ ?`|` `(?= ?-\\S)|(?<=[ `]-(?!-log)[\\w-]{1,30} ?)` `");
+
+  /** Matches an option with its value, the node's arguments, or the end of a command. */
+  private static final Pattern COMMAND_PART =
+      Pattern.compile("(?<!\\S)(?:-- .*|-\\S+(?:\\s+[^-\\s]\\S*)?|[|&;#>])");
+
+  /** Bounds the work on a long line of data, in which the word {@code test} may be frequent. */
+  private static final int MAX_COMMANDS = 20;
 
   private EmbeddedCommand() {}
 
@@ -46,11 +66,13 @@ final class EmbeddedCommand {
    */
   static Stream<String> readings(String line) {
     // The line may also build the program, and Cargo has a command test with an option --bin too.
-    List<MatchResult> tests = TEST.matcher(line).results().toList();
+    List<MatchResult> all =
+        TEST.matcher(line).region(0, line.lastIndexOf("--bin") + 1).results().toList();
+    List<MatchResult> tests = all.subList(Math.max(0, all.size() - MAX_COMMANDS), all.size());
     return Stream.concat(
         tests.stream()
             .map(test -> shellText(line.substring(0, test.start()), line.substring(test.end()))),
-        tests.reversed().stream().map(test -> withoutQuotes(line.substring(test.end()))));
+        tests.reversed().stream().map(test -> optionsIn(line.substring(test.end()))));
   }
 
   /** Returns the text after the word {@code test}, as a shell would get it. */
@@ -96,16 +118,23 @@ final class EmbeddedCommand {
       if (!joint.region(start + content.length(), text.length()).lookingAt()) {
         return value.toString();
       }
-      if (joint.group("expression") != null) {
-        value.append('$').append(joint.group("expression"));
+      if (joint.group("operand") instanceof String operand) {
+        value.append('$').append(operand.replaceAll("\\W", ""));
+      } else if (joint.group("variable") instanceof String variable) {
+        value.append(variable);
       }
       quote = joint.group("quote");
       start = joint.end();
     }
   }
 
-  /** Removes all quotes, and the prose or code after the last one unless it extends the command. */
-  private static String withoutQuotes(String text) {
-    return text.replaceFirst("[\"'`][^\"'`+-]*$", "").replaceAll("[\"'`],?", " ");
+  /** Picks the options out of prose or code, and ignores its quotes. */
+  private static String optionsIn(String text) {
+    String unquoted = text.replaceFirst("[\"'`][^\"'`+-]*$", "").replaceAll("[\"'`],?", " ");
+    return COMMAND_PART
+        .matcher(unquoted)
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.joining(" "));
   }
 }

@@ -28,6 +28,12 @@ final class TestLineTest {
     $command = "maelstrom test -w broadcast --bin node.sh" . " --nemesis partition";
     `maelstrom` `test` `-w` `broadcast` `--bin` `node.sh` `--nemesis` `partition`
     Run `maelstrom test -w broadcast --nemesis partition` with `--bin node.sh`.
+    Run `maelstrom test -w broadcast` with `--bin node.sh` and `--nemesis partition` (fault-tolerant).
+    `maelstrom test -w broadcast --bin node.sh --nemesis partition --log-stderr` `maelstrom serve --port 80`
+    [Fly](x)'s command: `maelstrom test -w broadcast --bin node.sh --nemesis 'partition'`
+    bash -c 'maelstrom test -w broadcast --bin node.sh --rate '$RATE' --nemesis partition'
+    run("maelstrom test -w broadcast --bin node.sh --rate " + str(o["r"] * 2) + " --nemesis partition")
+    exec(`maelstrom test -w broadcast --bin node.sh ` + `--nemesis partition`)
     """
         .lines();
   }
