@@ -124,15 +124,17 @@ record Candidate(
     return label.isEmpty() && handled.isEmpty();
   }
 
-  /** Returns whether the source code mentions only other topics than the name refers to. */
+  /**
+   * Returns whether the program's own source mentions only other topics than its name does. A
+   * shared library can confirm the name, but cannot contradict it.
+   */
   boolean contradictsName() {
-    if (label.isEmpty() || handled.contains(label.get().topic())) {
-      return false;
-    }
-    String source = lowerCaseText(program.sources()) + lowerCaseText(program.librarySources());
-    Set<Topic> mentioned =
-        topicsIn(source, (topic, text) -> topic.hasRequestTypeIn(text) || topic.isHandledBy(text));
-    return !mentioned.isEmpty() && !mentioned.contains(label.get().topic());
+    Set<Topic> own = topicsIn(lowerCaseText(program.sources()), Topic::isMentionedBy);
+    return label
+        .map(Label::topic)
+        .filter(topic -> !own.isEmpty() && !own.contains(topic))
+        .filter(topic -> !topic.isMentionedBy(lowerCaseText(program.librarySources())))
+        .isPresent();
   }
 
   Match match(String challenge) {

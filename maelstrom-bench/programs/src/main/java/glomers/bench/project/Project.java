@@ -396,7 +396,7 @@ public final class Project {
     Candidate named = Candidate.of(program, name(program));
     // A repository's name, such as "solutions (1)", may refer to a challenge by accident.
     return program.path().equals(root) && named.contradictsName()
-        ? Candidate.of(program, program.declaredName().orElse(""))
+        ? Candidate.of(program, "")
         : named;
   }
 

@@ -60,11 +60,11 @@ enum Topic {
   boolean isReceivedBy(String lowerCaseSource) {
     return lowerCaseSource.contains(field)
         && lowerCaseSource.contains(requestField)
-        && hasRequestTypeIn(lowerCaseSource);
+        && request.matcher(lowerCaseSource).find();
   }
 
-  /** Returns whether source code mentions the type of the topic's request, for any purpose. */
-  boolean hasRequestTypeIn(String lowerCaseSource) {
-    return request.matcher(lowerCaseSource).find();
+  /** Returns whether source code mentions the topic's reply, or its request for any purpose. */
+  boolean isMentionedBy(String lowerCaseSource) {
+    return isHandledBy(lowerCaseSource) || request.matcher(lowerCaseSource).find();
   }
 }

@@ -77,6 +77,16 @@ final class ProjectTest {
   }
 
   @Test
+  void a_library_does_not_contradict_the_name_of_a_repository() {
+    assumeInstalled("go");
+    repository.write("kafka/.git/HEAD", "");
+    repository.write("kafka/go.mod", "module node\n");
+    repository.write("kafka/main.go", "package main\nimport \"node/protocol\"\nfunc main() {}");
+    repository.write("kafka/protocol/types.go", "package protocol\nconst reply = " + ECHO);
+    assertThat(repository.open("kafka").choose("5a").reason()).isEqualTo("chosen by its name");
+  }
+
+  @Test
   void the_only_program_is_not_chosen_if_it_solves_a_workload_outside_the_course() {
     repository.goMain("new/main.go", "\"init_ok\"");
     repository.goMain("raft/main.go", "\"cas_ok\", \"txn conflict\", \"txn-conflict\"");
