@@ -138,7 +138,7 @@ final class HandlerRunner {
     return message.msgId().isPresent() && requestType.isInstance(message.body());
   }
 
-  private static String describe(Message<?> message) {
+  static String describe(Message<?> message) {
     return message.body().getClass().getSimpleName() + " from " + message.src();
   }
 

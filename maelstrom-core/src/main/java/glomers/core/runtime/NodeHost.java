@@ -8,6 +8,7 @@ import glomers.core.message.InitOk;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
+import glomers.core.node.Context;
 import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
@@ -27,6 +28,11 @@ import java.util.OptionalLong;
  * bench's simulation drive the same class. Not thread-safe.
  */
 public final class NodeHost {
+
+  private static final String SAMPLE_INIT =
+      """
+      {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}\
+      """;
 
   private final NodeProgram<Request, PeerMessage> program;
   private final Options options;
@@ -100,9 +106,9 @@ public final class NodeHost {
     return Optional.ofNullable(node instanceof MemoryLimit<?, ?> limit ? limit.node() : node);
   }
 
-  /** Returns the number of nodes in the cluster, or 0 before {@code init}. */
-  int clusterSize() {
-    return context == null ? 0 : context.members().size();
+  /** Returns the node's context, which exists once {@code init} has arrived. */
+  Context context() {
+    return context;
   }
 
   /** Returns whether the node has sent fewer replies than it has received requests. */
@@ -117,11 +123,26 @@ public final class NodeHost {
 
   private void deliver(Message<?> message) {
     if (message.body() instanceof Init init) {
+      logIfNoMsgId(message);
       start(message, init);
     } else if (node == null) {
+      if (program.requestType().isInstance(message.body())) {
+        platform.log(
+            HandlerRunner.describe(message)
+                + " gets no reply until the node has received init, such as "
+                + SAMPLE_INIT);
+      }
       deferred.add(() -> dispatch(message));
     } else {
       dispatch(message);
+    }
+  }
+
+  private void logIfNoMsgId(Message<?> request) {
+    if (request.msgId().isEmpty()) {
+      platform.log(
+          HandlerRunner.describe(request)
+              + " gets no reply, because its body has no msg_id. Add one, such as \"msg_id\":1");
     }
   }
 
@@ -146,9 +167,13 @@ public final class NodeHost {
 
   @SuppressWarnings("unchecked") // each branch has checked the body's type
   private void dispatch(Message<?> message) {
+    boolean isFromNode = context.members().contains(message.src());
+    if (!isFromNode) {
+      logIfNoMsgId(message);
+    }
     if (program.requestType().isInstance(message.body())) {
       handlers.runRequestHandler(message, () -> node.onRequest((Message<Request>) message));
-    } else if (context.members().contains(message.src())) {
+    } else if (isFromNode) {
       handlers.runPeerHandler(message, () -> node.onPeerMessage((Message<PeerMessage>) message));
     } else {
       String text = "only nodes may send this message type";

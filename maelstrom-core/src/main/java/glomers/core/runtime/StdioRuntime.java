@@ -5,6 +5,7 @@ import glomers.core.message.WireSize;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.runtime.disk.FileDisk;
+import glomers.core.runtime.disk.MembersFile;
 import glomers.core.runtime.wire.LineReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -239,6 +240,9 @@ public final class StdioRuntime {
     while (host.hasUnansweredRequests() && failure == null && !isSignaled) {
       long waitNanos = gate.nanosUntil(host.nextTimerNanos());
       if (waitNanos > endNanos - System.nanoTime()) {
+        err.println(
+            "the input ended before every request had its reply. If the node needs other nodes or"
+                + " a service such as lin-kv, run it on Maelstrom or on the bench");
         return;
       }
       output.flush();
@@ -281,7 +285,8 @@ public final class StdioRuntime {
    */
   private void warmUp() {
     BooleanSupplier hasTimeLeft = () -> System.nanoTime() - startNanos < WARM_UP_DEADLINE_NANOS;
-    boolean isThorough = host.clusterSize() >= LARGE_CLUSTER && hasTimeLeft.getAsBoolean();
+    boolean isThorough =
+        host.context().members().size() >= LARGE_CLUSTER && hasTimeLeft.getAsBoolean();
     if (!isThorough) {
       output.flush();
     }
@@ -366,6 +371,7 @@ public final class StdioRuntime {
       disk =
           Optional.of(
               new FileDisk(path, StdioRuntime.this::print, StdioRuntime.this::fail, this::log));
+      MembersFile.checkAndRecord(Path.of(folder), host.context().self(), host.context().members());
       return disk.get();
     }
 

@@ -125,6 +125,8 @@ final class WarmUp implements Platform, Disk {
         if (line instanceof Inbound.Delivered delivered
             && CLUSTER.contains(delivered.message().dest())) {
           hosts.get(CLUSTER.indexOf(delivered.message().dest())).receive(line);
+        } else if (line instanceof Inbound.Response) {
+          hosts.forEach(host -> host.receive(line)); // only the caller knows the msg_id
         }
       }
     }

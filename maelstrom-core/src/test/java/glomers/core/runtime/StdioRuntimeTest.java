@@ -325,4 +325,42 @@ class StdioRuntimeTest {
       };
     }
   }
+
+  private static List<String> logOf(NodeProgram<?, ?> program, String input) {
+    var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+    var err = new ByteArrayOutputStream();
+    new StdioRuntime(program, List.of(), in, OutputStream.nullOutputStream(), new PrintStream(err))
+        .run();
+    return err.toString(StandardCharsets.UTF_8).lines().toList();
+  }
+
+  @Test
+  void a_request_before_init_logs_an_init_that_lets_the_node_reply() {
+    List<String> log = logOf(new EchoProgram(), echo(1));
+
+    assertThat(log).singleElement().asString().startsWith("Echo from c1 gets no reply until");
+    String suggested = log.getFirst().substring(log.getFirst().indexOf('{'));
+    assertThat(run((echo(1) + suggested).getBytes(StandardCharsets.UTF_8))).contains(reply(1));
+  }
+
+  @Test
+  void a_request_without_msg_id_is_logged_unless_a_node_sent_it() {
+    String request = echo(1).replace("\"msg_id\":1,", "");
+
+    assertThat(logOf(new EchoProgram(), INIT + request))
+        .singleElement()
+        .asString()
+        .startsWith("Echo from c1 gets no reply, because its body has no msg_id");
+    assertThat(logOf(new EchoProgram(), INIT + echo(1) + request.replace("c1", "n0"))).isEmpty();
+  }
+
+  @Test
+  void a_request_that_is_unanswered_at_the_end_of_the_input_is_logged() {
+    var silent = NodeProgram.of(Request.class, context -> request -> {});
+
+    assertThat(logOf(silent, INIT + echo(1) + echo(2)))
+        .singleElement()
+        .asString()
+        .startsWith("the input ended before every request had its reply");
+  }
 }

@@ -1,0 +1,67 @@
+package glomers.core.runtime.disk;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
+import glomers.core.node.Journal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
+ * only for that membership: a quorum of one cluster need not overlap with a quorum of another.
+ */
+public final class MembersFile {
+
+  private MembersFile() {}
+
+  /**
+   * Records the membership of a node that has opened its journal. The peers' files are checked too,
+   * so that new nodes cannot form a quorum without the node that has the data.
+   *
+   * @throws UncheckedIOException if a member has stored data in the folder for another membership
+   */
+  public static void checkAndRecord(Path folder, String self, List<String> members) {
+    Path file = fileOf(folder, self);
+    try {
+      for (String member : members) {
+        if (folder.resolve(member + ".journal").toFile().length() > 0) {
+          requireMembers(fileOf(folder, member), members);
+        }
+      }
+      if (!read(file).equals(members)) {
+        Path temporary = folder.resolve(file.getFileName() + ".new");
+        Files.write(temporary, members, CREATE, TRUNCATE_EXISTING, SYNC);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw FileDisk.cannotWrite(file, e);
+    }
+  }
+
+  private static void requireMembers(Path file, List<String> members) throws IOException {
+    List<String> recorded = read(file);
+    if (!recorded.isEmpty() && !Set.copyOf(recorded).equals(Set.copyOf(members))) {
+      String text =
+          ("cannot use %s: its data belongs to the cluster %s, but init lists %s. The data is"
+                  + " unchanged. Start the original nodes, or give this cluster another %s folder")
+              .formatted(file.toAbsolutePath().getParent(), recorded, members, Journal.OPTION);
+      throw new UncheckedIOException(text, new IOException(text));
+    }
+  }
+
+  /** Returns no members for a journal of an earlier release, which did not record them. */
+  private static List<String> read(Path file) throws IOException {
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  private static Path fileOf(Path folder, String node) {
+    return folder.resolve(node + ".members");
+  }
+}
