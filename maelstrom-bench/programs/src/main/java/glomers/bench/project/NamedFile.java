@@ -7,8 +7,11 @@ import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.WebAssembly;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.launch.NodeLauncher;
+import glomers.bench.launch.NodeOptions;
 import glomers.bench.linux.TracedProgram;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramFile;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +91,23 @@ public final class NamedFile {
       return Jars.describe(bin, target);
     }
     throw NodeLauncher.cannotSimulate(bin, "it is not a jar");
+  }
+
+  /**
+   * Loads a jar that is built on {@code maelstrom-core}, to read what its program declares. Returns
+   * nothing for any other file, and for a jar that runs only as a process.
+   */
+  public static Optional<ProgramSource> loadCoreJar(Path bin, List<String> arguments) {
+    try {
+      if (!Jars.isJar(bin)) {
+        return Optional.empty();
+      }
+      return Optional.of(Jars.describe(bin, Target.SIMULATION))
+          .filter(built -> built.simulation() instanceof BuiltProgram.InProcess)
+          .map(built -> new NodeLauncher(built, arguments, NodeOptions.DEFAULTS).simulate());
+    } catch (ProjectException | LaunchException | Guest.Unsupported e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns whether a path names a Go file or the directory of a Go package. */

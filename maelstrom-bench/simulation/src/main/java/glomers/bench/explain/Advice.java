@@ -193,7 +193,9 @@ public record Advice(String sentence, Section section) {
       case DUPLICATION -> advice("A message may be delivered more than once.", Section.DUPLICATES);
       case RESTART ->
           advice(
-              "A restarted node has lost its memory, and may receive init but no topology.",
+              workload == WorkloadKind.BROADCAST
+                  ? "A restarted node has lost its memory, and may receive init but no topology."
+                  : "A restarted node has lost its memory.",
               switch (workload) {
                 case ECHO, UNIQUE_IDS -> Section.INCARNATIONS;
                 case BROADCAST, G_SET -> Section.RECOVERY;

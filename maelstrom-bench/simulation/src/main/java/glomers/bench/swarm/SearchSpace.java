@@ -118,11 +118,7 @@ public record SearchSpace(ProgramSource program, Settings given, List<String> gi
     if (kind() == WorkloadKind.ECHO) {
       return 0; // every echo request needs a reply, which a stopped node cannot send
     }
-    return switch (promises.down()) {
-      case MINORITY -> (nodes - 1) / 2;
-      case ALL_BUT_ONE, ALL_BUT_FIRST -> nodes - 1;
-      case ALL -> nodes;
-    };
+    return Guarantees.maxDown(promises, nodes);
   }
 
   /**

@@ -7,7 +7,9 @@ import glomers.bench.engine.Clock;
 import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Summary;
 import glomers.bench.node.LoggedExceptions;
+import glomers.bench.node.ProgramSource;
 import glomers.bench.page.PageWriter;
+import glomers.bench.project.NamedFile;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Result;
@@ -16,6 +18,7 @@ import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.store.RunFolder;
+import glomers.bench.swarm.Guarantees;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
@@ -41,6 +44,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   private static final long LOG_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final int MAX_SHORT_OPERATIONS = 1_000;
+  private static final int MAX_GUARANTEE_LINES = 2;
 
   /**
    * Saves a failed run, and explains it below its verdict.
@@ -74,6 +78,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     List<String> closing = new ArrayList<>();
     failure.exceptionsLine(shrunk.isPresent()).ifPresent(closing::add);
+    closing.addAll(exceededGuarantees(failure.trial().test()));
     closing.addAll(remarks.get());
     closing.addAll(
         shrunk
@@ -83,6 +88,19 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     int room = Summary.MAX_LINES - linesAbove - headlines - closing.size();
     findings(failure, shrunk, room).forEach(terminal::println);
     closing.forEach(terminal::println);
+  }
+
+  private List<String> exceededGuarantees(SeedTest test) {
+    Optional<ProgramSource> declaring =
+        test.isSimulated()
+            ? Optional.of(test.program())
+            : NamedFile.loadCoreJar(program.bin(), test.arguments());
+    return declaring.stream()
+        .flatMap(
+            source -> Guarantees.of(source, test.arguments()).exceededBy(test.options()).stream())
+        .limit(MAX_GUARANTEE_LINES)
+        .map(sentence -> "  guarantee     " + sentence)
+        .toList();
   }
 
   /**
