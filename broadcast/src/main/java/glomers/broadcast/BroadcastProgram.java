@@ -18,7 +18,9 @@ import java.util.SequencedSet;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
-/** Challenge 3. Its steps lead from the obvious solution to the one with the fewest messages. */
+/**
+ * Challenge 3. Its steps lead from the obvious solution to one that bounds the staleness of reads.
+ */
 public final class BroadcastProgram {
 
   private BroadcastProgram() {}

@@ -18,6 +18,8 @@ import java.util.List;
 /** Runs {@link HubNode}. A longer {@code --round-millis} saves messages and adds latency. */
 public final class HubProgram implements NodeProgram<Request, Gossip> {
 
+  private static final long DEFAULT_ROUND_MILLIS = 250;
+
   @Override
   public Class<Request> requestType() {
     return Request.class;
@@ -31,18 +33,21 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
   @Override
   public Node<Request, Gossip> create(Context context, Options options) {
     long maxMessageBytes = options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
-    HubNode node = new HubNode(context, roundMillis(options), maxMessageBytes);
+    // In direct mode, the hub's rounds still connect the leaves that cannot reach each other.
+    boolean isDirect = round(options).isZero();
+    Duration round = isDirect ? Duration.ofMillis(DEFAULT_ROUND_MILLIS) : round(options);
+    HubNode node = new HubNode(context, round, isDirect, maxMessageBytes);
     return new MemoryLimit<>(context, options, node, new ValueMeter(node.values(), options));
   }
 
-  private static long roundMillis(Options options) {
-    return options.millis("--round-millis", 250, 0).toMillis();
+  private static Duration round(Options options) {
+    return options.millis("--round-millis", DEFAULT_ROUND_MILLIS, 0);
   }
 
   @Override
   public Promises promises(Options options) {
     return BroadcastProgram.faultTolerance()
-        .freshWithin(Duration.ofMillis(Math.max(3_000, 6 * roundMillis(options))))
+        .freshWithin(Duration.ofMillis(Math.max(3_000, 6 * round(options).toMillis())))
         .withJournal(options);
   }
 

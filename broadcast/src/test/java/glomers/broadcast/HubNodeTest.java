@@ -56,23 +56,67 @@ class HubNodeTest {
   }
 
   @Test
-  void a_value_goes_to_the_hub_and_from_there_to_all_leaves_which_acknowledge_it() {
+  void a_value_goes_to_the_hub_and_from_there_to_all_leaves() {
     ScriptedCluster cluster = cluster(4, 1, 280);
     millis(cluster, 5_000);
-    cluster.takeTrace();
 
-    broadcast(cluster, "n2", 7);
+    broadcast(cluster, "n2", 0);
+    millis(cluster, 481); // two hops and a round
+    assertAllHave(cluster, 1);
     millis(cluster, 3_000);
 
-    List<String> said =
-        cluster.takeTrace().stream().map(line -> line.replaceAll(" \\{.*", "")).toList();
-    assertThat(said)
-        .containsExactlyInAnyOrder(
-            "n2 -> n0", "n0 -> n1", "n0 -> n2", "n0 -> n3", "n1 -> n0", "n3 -> n0");
+    assertThat(takeLinks(cluster, "push"))
+        .containsExactly("n2 -> n0", "n0 -> n1", "n0 -> n2", "n0 -> n3");
+  }
+
+  /** Returns the sender and the receiver of each traced message of a type. */
+  private static List<String> takeLinks(ScriptedCluster cluster, String type) {
+    return cluster.takeTrace().stream()
+        .filter(line -> line.contains("\"type\":\"" + type + "\""))
+        .map(line -> line.substring(0, line.indexOf(" {")))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n0", "n3"})
+  void a_value_takes_one_hop_in_direct_mode(String origin) {
+    ScriptedCluster cluster = cluster(4, 1, 0);
+    broadcast(cluster, origin, 0);
+    millis(cluster, 101);
+    assertAllHave(cluster, 1);
   }
 
   @Test
-  void an_idle_cluster_is_silent() {
+  void the_hub_still_relays_in_batches_in_direct_mode() {
+    ScriptedCluster cluster = cluster(3, 1, 0);
+    for (int value = 0; value < 10; value++) {
+      broadcast(cluster, "n1", value);
+      millis(cluster, 10);
+    }
+    millis(cluster, 1_000);
+    assertThat(takeLinks(cluster, "push")).containsOnlyOnce("n0 -> n2");
+  }
+
+  @Test
+  void the_pushes_after_a_lost_one_cause_one_pull_without_waiting_for_a_heartbeat() {
+    ScriptedCluster cluster = cluster(2, 1, 280).latency(Duration.ofMillis(10));
+    millis(cluster, 100);
+    for (int lost = 0; lost < 40; lost += 20) {
+      cluster.isolate("n1");
+      broadcast(cluster, "n1", lost);
+      millis(cluster, 50);
+      cluster.heal();
+      cluster.takeTrace();
+      IntStream.range(lost + 1, lost + 20).forEach(value -> broadcast(cluster, "n1", value));
+      millis(cluster, 200);
+
+      assertAllHave(cluster, lost + 20);
+      assertThat(takeLinks(cluster, "pull")).containsExactly("n0 -> n1");
+    }
+  }
+
+  @Test
+  void an_idle_cluster_sends_only_heartbeats_and_their_replies() {
     ScriptedCluster cluster = cluster(25, 1, 280);
     IntStream.range(0, 25).forEach(i -> broadcast(cluster, "n" + i, i));
     millis(cluster, 5_000);
@@ -81,7 +125,7 @@ class HubNodeTest {
 
     millis(cluster, 60_000);
 
-    assertThat(cluster.messagesBetweenNodes()).isEqualTo(before);
+    assertThat(cluster.messagesBetweenNodes() - before).isEqualTo(2 * 24 * 60_000 / 1_200);
   }
 
   @ParameterizedTest
@@ -97,10 +141,10 @@ class HubNodeTest {
   }
 
   @Test
-  void each_chunk_follows_as_soon_as_the_previous_one_is_acknowledged() {
+  void each_chunk_follows_as_soon_as_the_previous_one_has_arrived() {
     ScriptedCluster cluster =
         ScriptedCluster.of(new HubProgram(), 2, 1, "--max-message-bytes", "300").latency(LATENCY);
-    IntStream.range(0, 200).forEach(i -> broadcast(cluster, "n1", i)); // 10 per message
+    IntStream.range(0, 200).forEach(i -> broadcast(cluster, "n0", i)); // 10 per message
     millis(cluster, 5_500);
     assertAllHave(cluster, 200);
   }
@@ -155,8 +199,12 @@ class HubNodeTest {
     millis(cluster, 2_000);
 
     assertAllHave(cluster, 1_000);
-    double limit = 2 * 24 / (0.3 * 100);
-    assertThat(perOperation).isLessThan(1.03 * limit);
+    assertThat(perOperation).isLessThan(1.03 * expectedMessagesPerOperation(300));
+  }
+
+  /** Adds the pushes to the hub, the rounds and the heartbeats, at 100 operations a second. */
+  private static double expectedMessagesPerOperation(int roundMillis) {
+    return (50 + 24 * 1_000.0 / roundMillis + 2 * 24 / 1.2) / 100;
   }
 
   @Tag("thorough")
@@ -174,21 +222,39 @@ class HubNodeTest {
     assertThat(perOperation).isLessThan(2.2);
   }
 
-  /** An overloaded machine delays every message, which must not trigger still more messages. */
+  /** An overloaded machine delays every message, which must not make the hub look dead. */
   @ParameterizedTest
   @ValueSource(ints = {500, 1_500})
-  void a_network_that_slows_down_costs_fewer_messages_than_a_fast_one(int latencyMillis) {
+  void a_network_that_has_slowed_down_costs_few_extra_messages(int latencyMillis) {
     ScriptedCluster cluster = cluster(25, 1, 260);
     Random random = new Random(1);
     millis(cluster, 2_000);
     long fast = messagesInSeconds(cluster, random, 4);
     cluster.latency(Duration.ofMillis(latencyMillis));
     broadcastForSeconds(cluster, random, 4);
+    long settling = messagesInSeconds(cluster, random, 4);
     long slow = messagesInSeconds(cluster, random, 4);
     millis(cluster, 10_000);
 
-    assertAllHaveTheSame(cluster, 600);
-    assertThat(slow).isLessThan(fast);
+    assertAllHaveTheSame(cluster, 800);
+    assertThat(settling).isLessThan(2 * fast);
+    assertThat(slow).isLessThan(fast * 5 / 4);
+  }
+
+  /** The leaves suspect the hub until its first reply arrives. */
+  @Test
+  void a_network_that_is_slow_from_the_start_at_most_doubles_the_messages() {
+    List<Long> counts = new ArrayList<>();
+    for (Duration latency : List.of(LATENCY, Duration.ofMillis(1_500))) {
+      ScriptedCluster cluster = cluster(25, 1, 900).latency(latency);
+      cluster.names().forEach(cluster::crash); // their first heartbeats had no latency
+      cluster.names().forEach(cluster::restart);
+      broadcastForSeconds(cluster, new Random(1), 20);
+      millis(cluster, 10_000);
+      assertAllHaveTheSame(cluster, 1_000);
+      counts.add(cluster.messagesBetweenNodes());
+    }
+    assertThat(counts.getLast()).isLessThan(2 * counts.getFirst());
   }
 
   private static long messagesInSeconds(ScriptedCluster cluster, Random random, int seconds) {
@@ -213,7 +279,6 @@ class HubNodeTest {
     assertThat(cluster.askNow("n0", new Read(), ReadOk.class).messages().size()).isEqualTo(30);
   }
 
-  /** The new incarnation has another clock, so the earlier report times are meaningless. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void a_restarted_hub_replicates_as_quickly_as_before(int seed) {
@@ -266,7 +331,7 @@ class HubNodeTest {
     broadcastForSeconds(cluster, random, 10);
 
     double perOperation = (cluster.messagesBetweenNodes() - before) / 1_000.0;
-    assertThat(perOperation).isLessThan(1.2 * 2 * 24 / (roundMillis / 1_000.0 * 100));
+    assertThat(perOperation).isLessThan(1.2 * expectedMessagesPerOperation(roundMillis));
   }
 
   private static void broadcastForSeconds(ScriptedCluster cluster, Random random, int seconds) {
@@ -297,7 +362,6 @@ class HubNodeTest {
     assertAllHave(cluster, 2);
   }
 
-  /** The other nodes on this side have no new values, so none of them suspects the hub. */
   @ParameterizedTest
   @CsvSource({"37, 3000", "250, 3000", "500, 3000", "1000, 6000"})
   void an_idle_side_without_the_hub_replicates_a_value_within_the_guaranteed_time(
@@ -405,17 +469,17 @@ class HubNodeTest {
   }
 
   @Test
-  void a_restarted_hub_retries_its_requests_for_missing_values() {
+  void a_restarted_hub_recovers_a_value_from_a_leaf_after_a_one_way_partition() {
     ScriptedCluster cluster = cluster(3, 1, 280);
     millis(cluster, 3_000);
     broadcast(cluster, "n2", 0);
-    millis(cluster, 700); // by now n1 has the value, and is going to acknowledge it
+    millis(cluster, 700); // by now n1 has the value
     cluster.crash("n0");
     cluster.crash("n2");
     cluster.isolateInbound("n1");
     cluster.restart("n0");
     cluster.restart("n2");
-    millis(cluster, 5_000); // n0 has received the acknowledgement, but its requests are dropped
+    millis(cluster, 5_000); // n0 receives the heartbeats of n1, but its replies are dropped
     cluster.heal();
     millis(cluster, 2_000);
 

@@ -15,7 +15,8 @@ class MessagesTest {
         RetryNode.Forward.class,
         RetryNode.ForwardOk.class,
         glomers.broadcast.messages.Gossip.class,
-        glomers.broadcast.hub.Gossip.class);
+        glomers.broadcast.hub.Gossip.class,
+        glomers.broadcast.hub.Gossip.Values.class);
   }
 
   @Test

@@ -1,0 +1,29 @@
+package glomers.broadcast.hub;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.gossip.Segment;
+import glomers.core.gossip.VersionVector;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** The messages between nodes. In each of them, {@code known} is the sender's version vector. */
+public sealed interface Gossip extends PeerMessage {
+
+  /** Carries new values. It is neither acknowledged nor resent. */
+  @JsonTypeName("push")
+  record Push(VersionVector known, List<Segment<JsonNode>> segments) implements Gossip {}
+
+  /** Requests the values that the sender is missing, unless they are a large backlog. */
+  @JsonTypeName("pull")
+  record Pull(VersionVector known) implements Gossip {}
+
+  /** Requests the next chunk of a large backlog. */
+  @JsonTypeName("download")
+  record Download(VersionVector known) implements Gossip {}
+
+  /** The reply to a pull or a download. */
+  @JsonTypeName("values")
+  record Values(VersionVector known, List<Segment<JsonNode>> segments) implements Reply {}
+}

@@ -1,0 +1,81 @@
+package glomers.broadcast.hub;
+
+import glomers.broadcast.hub.Gossip.Push;
+import glomers.core.gossip.VersionVector;
+import glomers.core.node.Context;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A leaf's periodic anti-entropy: the leaf pulls from the hub, and pushes back what the hub lacks.
+ * If the hub's replies stop, the leaf <em>bypasses</em> the hub, and also does this with each peer
+ * in turn. No election is needed, because merging sets is safe with any senders.
+ *
+ * <p>The timeout measures the gap between two replies, not a round trip. A slow hub's replies are
+ * late, but they still arrive once per interval, so that hub does not look dead.
+ */
+final class Heartbeats {
+
+  private static final long INTERVAL_MILLIS = 1_200;
+
+  /** This timeout and one pass over the peers must fit into the 3 s that a read may be stale. */
+  private static final Duration HUB_TIMEOUT = Duration.ofMillis(INTERVAL_MILLIS + 200);
+
+  /** Contacting one peer at a time makes a short false suspicion cheap. */
+  private static final long MAX_BYPASS_PAUSE_MILLIS = 50;
+
+  private final Context context;
+  private final Replica replica;
+  private final Puller puller;
+  private final String hub;
+  private Context.Timer bypassTimer;
+  private boolean isBypassing;
+
+  Heartbeats(Context context, Replica replica, Puller puller, String hub) {
+    this.context = context;
+    this.replica = replica;
+    this.puller = puller;
+    this.hub = hub;
+  }
+
+  void start() {
+    trustHub();
+    beat();
+  }
+
+  private void beat() {
+    exchangeWith(hub);
+    context.after(Duration.ofMillis(INTERVAL_MILLIS), this::beat);
+  }
+
+  private void trustHub() {
+    isBypassing = false;
+    bypassTimer = context.after(HUB_TIMEOUT, () -> bypassHub(0));
+  }
+
+  /** Contacts one peer, and schedules the next. A pass over all takes at most one interval. */
+  private void bypassHub(int peerIndex) {
+    isBypassing = true;
+    List<String> peers = context.peers();
+    exchangeWith(peers.get(peerIndex));
+    long pauseMillis = Math.min(MAX_BYPASS_PAUSE_MILLIS, INTERVAL_MILLIS / peers.size());
+    int nextIndex = (peerIndex + 1) % peers.size();
+    bypassTimer = context.after(Duration.ofMillis(pauseMillis), () -> bypassHub(nextIndex));
+  }
+
+  private void exchangeWith(String peer) {
+    puller.pull(peer, knownByPeer -> onReply(peer, knownByPeer));
+  }
+
+  private void onReply(String peer, VersionVector knownByPeer) {
+    if (peer.equals(hub)) {
+      bypassTimer.cancel();
+      trustHub();
+    } else if (!isBypassing) {
+      return; // the hub has replied in the meantime, and will relay this leaf's values
+    }
+    if (replica.isAheadOf(knownByPeer)) {
+      context.send(peer, new Push(replica.known(), replica.missingIfSmall(knownByPeer)));
+    }
+  }
+}
