@@ -310,7 +310,7 @@ class JournalTest {
     assertThat(sumAfter(1, 2, 0, 3)).isEqualTo(6);
     assertThat(Files.readAllLines(file)).hasSize(4).last().isEqualTo("");
     assertThat(sumAfter(4)).isEqualTo(10);
-    assertThat(folder).isDirectoryNotContaining(other -> !other.equals(file));
+    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("n0.journal", "n0.members");
   }
 
   @Test
