@@ -80,10 +80,43 @@ class HubBacklogTest {
     cluster.run(Duration.ofSeconds(5));
     cluster.crash("n0");
     cluster.restart("n0");
-    cluster.run(Duration.ofMillis(1_600)); // all leaves have offered their values
+    cluster.run(Duration.ofMillis(1_550)); // all leaves have offered their values
     List.of("n1", "n2", "n3").forEach(cluster::crash);
+    assertThat(countAt("n0")).isZero();
     cluster.run(Duration.ofMillis(3_000));
 
     assertThat(countAt("n0")).isPositive();
+  }
+
+  @Test
+  void a_long_download_does_not_hold_back_the_values_of_another_source() {
+    cluster.isolate("n0");
+    cluster.isolate("n1");
+    broadcast("n1", 30);
+    broadcast("n4", 1);
+    cluster.run(Duration.ofMillis(1_150));
+    cluster.heal();
+    cluster.partition(List.of("n1"), List.of("n2", "n3", "n4"));
+    cluster.run(Duration.ofSeconds(3));
+
+    var values = cluster.askNow("n0", new Read(), ReadOk.class).messages();
+    assertThat(values).extracting(value -> value.asString().substring(0, 2)).contains("n4");
+  }
+
+  @Test
+  void a_late_chunk_does_not_start_a_second_download() {
+    broadcast("n1", 20);
+    cluster.run(Duration.ofSeconds(8));
+    cluster.takeTrace();
+    cluster.crash("n2");
+    cluster.restart("n2");
+    cluster.run(Duration.ofMillis(250)); // n2 has requested the first chunk
+    cluster.pause("n0");
+    cluster.run(Duration.ofSeconds(2));
+    cluster.resume("n0");
+    cluster.run(Duration.ofSeconds(8));
+
+    assertThat(countAt("n2")).isEqualTo(20);
+    assertThat(takeChunkCount()).isEqualTo(21);
   }
 }

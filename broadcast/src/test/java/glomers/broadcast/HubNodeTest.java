@@ -69,6 +69,14 @@ class HubNodeTest {
         .containsExactly("n2 -> n0", "n0 -> n1", "n0 -> n2", "n0 -> n3");
   }
 
+  @Test
+  void replies_without_new_values_open_no_round() {
+    ScriptedCluster cluster = cluster(3, 1, 280);
+    cluster.isolate("n0");
+    millis(cluster, 3_000);
+    assertThat(takeLinks(cluster, "push")).isEmpty();
+  }
+
   /** Returns the sender and the receiver of each traced message of a type. */
   private static List<String> takeLinks(ScriptedCluster cluster, String type) {
     return cluster.takeTrace().stream()

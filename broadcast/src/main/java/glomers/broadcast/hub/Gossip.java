@@ -11,7 +11,10 @@ import tools.jackson.databind.JsonNode;
 /** The messages between nodes. In each of them, {@code known} is the sender's version vector. */
 public sealed interface Gossip extends PeerMessage {
 
-  /** Carries new values. It is neither acknowledged nor resent. */
+  /**
+   * Carries new values, and is neither acknowledged nor resent. A large batch is left out: the
+   * vector then makes the receiver pull, and the empty reply makes it download.
+   */
   @JsonTypeName("push")
   record Push(VersionVector known, List<Segment<JsonNode>> segments) implements Gossip {}
 

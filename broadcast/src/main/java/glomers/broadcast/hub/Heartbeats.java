@@ -28,8 +28,10 @@ final class Heartbeats {
   private final Replica replica;
   private final Puller puller;
   private final String hub;
-  private Context.Timer bypassTimer;
   private boolean isBypassing;
+
+  /** Starts or continues the bypass, unless the hub replies first. */
+  private Context.Timer bypassTimer;
 
   Heartbeats(Context context, Replica replica, Puller puller, String hub) {
     this.context = context;
@@ -39,7 +41,7 @@ final class Heartbeats {
   }
 
   void start() {
-    trustHub();
+    restartHubTimeout();
     beat();
   }
 
@@ -48,7 +50,7 @@ final class Heartbeats {
     context.after(Duration.ofMillis(INTERVAL_MILLIS), this::beat);
   }
 
-  private void trustHub() {
+  private void restartHubTimeout() {
     isBypassing = false;
     bypassTimer = context.after(HUB_TIMEOUT, () -> bypassHub(0));
   }
@@ -70,7 +72,7 @@ final class Heartbeats {
   private void onReply(String peer, VersionVector knownByPeer) {
     if (peer.equals(hub)) {
       bypassTimer.cancel();
-      trustHub();
+      restartHubTimeout();
     } else if (!isBypassing) {
       return; // the hub has replied in the meantime, and will relay this leaf's values
     }

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
-/** A node's values: as a set for clients, as logs for replication, and in the journal. */
+/**
+ * A node's values: as a set for clients, as logs for replication, and in the journal. Each
+ * incarnation of a node appends its clients' values to a log of its own. A version vector holds the
+ * length of each log, and a segment is a slice of one log.
+ */
 final class Replica {
 
   /** Values of less than this total size are cheap enough to receive several times. */

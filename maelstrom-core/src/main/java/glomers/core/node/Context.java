@@ -47,7 +47,8 @@ public interface Context {
   /**
    * Sends a request to another node or a service, and retries until a reply arrives or the policy
    * gives up (<em>at-least-once</em> delivery). Every attempt has the same {@code msg_id}, so a
-   * receiver with a {@link ReplyCache} applies the request only once.
+   * receiver with a {@link ReplyCache} applies the request only once. Duplicate replies are
+   * ignored, and so are replies to the calls of an earlier incarnation.
    *
    * @param replyType the type of a successful reply
    * @param onResult called exactly once with the result. If the policy gives up, the result is

@@ -12,24 +12,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reuses a real data folder, which the runtime guards in the same way for every step. */
-class MembershipTest {
+/** Runs nodes on a real data folder, whose membership the runtime checks for every step. */
+class HubJournalTest {
 
   private static final String BROADCAST = "'type':'broadcast','message':7";
   private static final String READ = "'type':'read'";
 
   @TempDir Path folder;
 
-  private String run(String node, String members, String request) {
+  /** Runs a node that receives the given bodies from itself, and returns its output. */
+  private String run(String node, String members, String... bodies) {
+    String init = "'type':'init','node_id':'%s','node_ids':[%s]".formatted(node, members);
     String input =
-        """
-        {'src':'c0','dest':'%1$s','body':{'type':'init','msg_id':1,'node_id':'%1$s','node_ids':[%2$s]}}
-        {'src':'c0','dest':'%1$s','body':{%3$s,'msg_id':2}}
-        """
-            .formatted(node, members, request)
+        Stream.concat(Stream.of(init), Stream.of(bodies))
+            .map(body ->
+                "{'src':'%1$s','dest':'%1$s','body':{%2$s,'msg_id':1}}".formatted(node, body))
+            .collect(Collectors.joining("\n"))
             .replace('\'', '"');
     var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
     var out = new ByteArrayOutputStream();
@@ -70,5 +73,15 @@ class MembershipTest {
 
     assertThat(run("n0", "'n0','n1'", READ)).contains("\"messages\":[7]");
     assertThatThrownBy(() -> run("n0", "'n0'", READ)).hasMessageContaining("[n0, n1]");
+  }
+
+  @Test
+  void compaction_batches_the_values_of_the_own_clients_and_omits_all_others() throws IOException {
+    String push = "'type':'push','known':{},'segments':[{'log':'n1@a','start':0,'entries':[8]}]";
+    String large = "'type':'broadcast','message':'" + "x".repeat(1_100_000) + "'";
+    run("n0", "'n0','n1'", BROADCAST, push, large);
+
+    String journal = Files.readString(folder.resolve("n0.journal")).replace("x", "");
+    assertThat(journal).containsOnlyOnce("batch {").doesNotContain("stored {", "n1@a");
   }
 }
