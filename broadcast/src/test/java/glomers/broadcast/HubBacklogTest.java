@@ -74,14 +74,15 @@ class HubBacklogTest {
     assertThat(countAt("n0")).isEqualTo(5);
   }
 
-  @Test
-  void a_download_continues_from_the_last_source_that_is_still_reachable() {
+  @ParameterizedTest
+  @CsvSource({"n1 n2 n3", "n2 n3 n4"})
+  void a_download_continues_from_the_last_source_that_is_still_reachable(String crashed) {
     broadcast("n1", 10);
     cluster.run(Duration.ofSeconds(5));
     cluster.crash("n0");
     cluster.restart("n0");
     cluster.run(Duration.ofMillis(1_550)); // all leaves have offered their values
-    List.of("n1", "n2", "n3").forEach(cluster::crash);
+    List.of(crashed.split(" ")).forEach(cluster::crash);
     assertThat(countAt("n0")).isZero();
     cluster.run(Duration.ofMillis(3_000));
 

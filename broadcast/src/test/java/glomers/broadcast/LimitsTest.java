@@ -117,4 +117,20 @@ final class LimitsTest {
     cluster.run(Duration.ofSeconds(1));
     broadcast(cluster, "n0", -1);
   }
+
+  @Test
+  void values_that_arrive_in_replies_do_not_use_the_share_of_the_own_clients() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("hub"), 5, 1, "--max-memory-mib", "1");
+    List<JsonNode> accepted = new ArrayList<>();
+    cluster.isolate("n4");
+    List.of("n0", "n1").forEach(node -> fill(cluster, node, new SplittableRandom(1), accepted));
+    cluster.run(Duration.ofSeconds(1));
+    cluster.heal();
+    cluster.run(Duration.ofSeconds(3));
+
+    broadcast(cluster, "n4", 7);
+
+    assertThat(cluster.askNow("n4", new Read(), ReadOk.class).messages().size())
+        .isEqualTo(accepted.size() + 1);
+  }
 }

@@ -174,9 +174,16 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
 
   @Override
   public void onPeerMessage(Message<P> message) {
+    handlePeerInput(() -> {
+      meter.forwardedBytes(message.body()).ifPresent(this::requireRoomFor);
+      node.onPeerMessage(message);
+    });
+  }
+
+  /** Runs the handler of a peer's message. The runtime also calls this for a peer's reply. */
+  public void handlePeerInput(Runnable handler) {
     ownBytes = Math.max(0, ownBytes + measureChange());
-    meter.forwardedBytes(message.body()).ifPresent(this::requireRoomFor);
-    node.onPeerMessage(message);
+    handler.run();
     // A peer's write never uses this node's share, but it frees the share if it shrinks the state.
     ownBytes = Math.max(0, ownBytes + Math.min(0, measureChange()));
   }

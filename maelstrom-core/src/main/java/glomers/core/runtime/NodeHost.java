@@ -76,9 +76,7 @@ public final class NodeHost {
     if (inbound instanceof Inbound.Delivered delivered) {
       deliver(delivered.message());
     } else if (inbound instanceof Inbound.Response response) {
-      if (context != null) {
-        context.calls().complete(response);
-      }
+      complete(response);
     } else if (inbound instanceof Inbound.Rejected rejected) {
       reject(rejected);
     }
@@ -119,6 +117,14 @@ public final class NodeHost {
   /** Returns what the node is still waiting for: see {@link Node#waitsFor}. */
   public Optional<String> waitsFor() {
     return node == null ? Optional.empty() : node.waitsFor();
+  }
+
+  private void complete(Inbound.Response response) {
+    if (node instanceof MemoryLimit<?, ?> limit && context.peers().contains(response.src())) {
+      limit.handlePeerInput(() -> context.calls().complete(response));
+    } else if (context != null) {
+      context.calls().complete(response);
+    }
   }
 
   private void deliver(Message<?> message) {
