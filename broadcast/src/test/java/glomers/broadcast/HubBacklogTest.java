@@ -75,7 +75,7 @@ class HubBacklogTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1 n2 n3", "n2 n3 n4"})
+  @CsvSource({"n1 n2 n3", "n1 n2 n4", "n1 n3 n4", "n2 n3 n4"})
   void a_download_continues_from_the_last_source_that_is_still_reachable(String crashed) {
     broadcast("n1", 10);
     cluster.run(Duration.ofSeconds(5));

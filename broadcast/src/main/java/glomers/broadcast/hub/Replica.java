@@ -5,8 +5,10 @@ import glomers.core.gossip.Segment;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import tools.jackson.databind.JsonNode;
 
@@ -22,7 +24,8 @@ final class Replica {
 
   private final String ownLog;
   private final SequencedSet<JsonNode> values = new LinkedHashSet<>();
-  private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(WireSize::of);
+  private final LogPrefixes<JsonNode> logs = new LogPrefixes<>(this::sizeOf);
+  private final Map<JsonNode, Long> largeSizes = new IdentityHashMap<>();
   private final ValueJournal journal;
   private final long maxMessageBytes;
 
@@ -65,9 +68,18 @@ final class Replica {
     long bytes =
         missing.stream()
             .flatMap(segment -> segment.entries().stream())
-            .mapToLong(WireSize::of)
+            .mapToLong(this::sizeOf)
             .sum();
     return bytes < limitBytes ? missing : List.of();
+  }
+
+  /** Measures a large value only once. Scanning it for every pull would make a busy hub slower. */
+  private long sizeOf(JsonNode value) {
+    long bytes = largeSizes.containsKey(value) ? largeSizes.get(value) : WireSize.of(value);
+    if (bytes >= SMALL_BYTES) {
+      largeSizes.put(value, bytes);
+    }
+    return bytes;
   }
 
   SequencedSet<JsonNode> values() {
