@@ -19,12 +19,12 @@ import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.message.WireSize;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
+import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.txn.deltas.DeltaMessage;
-import glomers.txn.deltas.DeltaMessage.Chunk;
+import glomers.txn.deltas.DeltaTxnNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +101,7 @@ class DeltaTxnNodeTest {
     }
     // Imitate a new test on the same folder, whose client reuses the name and msg_id.
     var next = cluster.ask("c1", 8, "n0", new Txn(List.of(r("y"))), TxnOk.class);
+    cluster.run(Duration.ofSeconds(1)); // the reply waits for the compaction of the journal
     assertThat(next.reply().txn()).containsExactly(r("y", "null"));
   }
 
@@ -219,9 +220,10 @@ class DeltaTxnNodeTest {
     ScriptedCluster cluster = cluster(2);
     run(cluster, "n0", w("x", "1"));
     cluster.run(Duration.ofMillis(500));
-    cluster.crash("n1");
+    cluster.latency(Duration.ofMillis(100));
     run(cluster, "n0", w("y", "2"));
-    cluster.run(Duration.ofMillis(500));
+    runUntilSent(cluster, "\"key\":\"y\"");
+    cluster.crash("n1");
     cluster.restart("n1");
     for (int i = 0; i < 200; i++) {
       cluster.run(Duration.ofMillis(5));
@@ -230,48 +232,85 @@ class DeltaTxnNodeTest {
     assertThat(readTexts(cluster, "n1", "y", "x")).containsExactly("2", "1");
   }
 
-  @Test
-  void late_chunks_from_a_crashed_node_do_not_corrupt_a_transfer_from_its_next_incarnation() {
-    ScriptedCluster cluster =
-        ScriptedCluster.of(
-                new LateChunks(), 2, 1, "--max-message-bytes", "1000", "--data", "simulated")
-            .latency(Duration.ofMillis(20));
-    start(cluster, "n1", w("x", "1"));
-    cluster.run(Duration.ofSeconds(1));
-    cluster.isolate("n0");
-    String half = text('v', 600);
-    start(cluster, "n1", w("a", half), w("b", half), w("c", half), w("d", half));
-    cluster.run(Duration.ofSeconds(1));
-    cluster.crash("n1");
-    cluster.restart("n1");
-    cluster.heal();
-    for (int i = 0; i < 200; i++) {
-      cluster.run(Duration.ofMillis(5));
-      assertThat(new HashSet<>(readTexts(cluster, "n0", "a", "b", "c", "d"))).hasSize(1);
+  /** Runs until a message that contains the text is in transit. */
+  private static void runUntilSent(ScriptedCluster cluster, String text) {
+    cluster.takeTrace();
+    while (cluster.takeTrace().stream().noneMatch(line -> line.contains(text))) {
+      assertThat(cluster.now()).isLessThan(Duration.ofMinutes(1));
+      cluster.run(Duration.ofMillis(1));
     }
-    assertThat(readTexts(cluster, "n0", "x", "a", "d")).containsExactly("1", half, half);
   }
 
-  /** Redelivers all chunks of a crashed incarnation after the first chunk of its successor. */
-  private static final class LateChunks extends TamperedProgram {
+  @Test
+  void a_write_replicates_although_its_pull_overtakes_an_older_delta() {
+    ScriptedCluster cluster = ScriptedCluster.of(new LateDeltasAtN1(), 2, 1);
+    cluster.run(Duration.ofMillis(500));
+    run(cluster, "n0", w("x", "1"));
+    cluster.run(Duration.ofSeconds(3));
+    assertThat(readTexts(cluster, "n1", "x")).containsExactly("1");
+  }
+
+  private static final class LateDeltasAtN1 extends TamperedProgram {
     @Override
     public Node<Request, DeltaMessage> create(Context context, Options options) {
-      List<Chunk> earlier = new ArrayList<>();
-      return intercepted(
-          super.create(context, options),
-          (chunk, deliver) -> {
-            deliver.accept(chunk);
-            if (earlier.stream().anyMatch(late -> incarnations(late) < incarnations(chunk))) {
-              earlier.forEach(deliver);
-              earlier.clear();
-            }
-            earlier.add(chunk);
-          });
+      Duration delay = Duration.ofSeconds(context.self().equals("n1") ? 1 : 0);
+      return super.create(
+          intercepted(
+              context, (delta, deliver) -> context.after(delay, () -> deliver.accept(delta))),
+          options);
     }
+  }
 
-    private static int incarnations(Chunk chunk) {
-      return chunk.known().counts().size();
-    }
+  @Test
+  void a_node_that_restarts_in_an_idle_cluster_catches_up() {
+    ScriptedCluster cluster = cluster(2);
+    run(cluster, "n0", w("x", "1"));
+    restartAfterSync(cluster, "n0");
+    assertThat(readTexts(cluster, "n0", "x")).containsExactly("1");
+  }
+
+  @Test
+  void a_restarted_node_recovers_its_old_writes_from_a_peer_after_writing_new_ones() {
+    ScriptedCluster cluster = cluster(3);
+    run(cluster, "n0", w("x", "1"));
+    cluster.run(Duration.ofSeconds(1));
+    cluster.crash("n1"); // the first peer that n0 pulls from
+    cluster.crash("n0");
+    cluster.restart("n0");
+    run(cluster, "n0", w("y", "2"));
+    cluster.run(Duration.ofSeconds(1));
+    assertThat(readTexts(cluster, "n0", "x", "y")).containsExactly("1", "2");
+  }
+
+  @Test
+  void a_restarted_node_receives_a_small_delta_from_only_one_peer() {
+    ScriptedCluster cluster = cluster(5).latency(Duration.ofMillis(10));
+    run(cluster, "n0", w("x", "1"));
+    cluster.run(Duration.ofSeconds(2));
+    cluster.takeTrace();
+    restartAfterSync(cluster, "n4");
+    assertThat(cluster.takeTrace()).filteredOn(line -> line.contains("\"value\"")).hasSize(1);
+  }
+
+  @Test
+  void a_node_reports_pending_work_until_its_peers_have_replied() {
+    List<DeltaTxnNode> nodes = new ArrayList<>();
+    var program =
+        NodeProgram.of(
+            Request.class,
+            DeltaMessage.class,
+            (context, options) -> {
+              nodes.add(new DeltaTxnNode(context, options));
+              return nodes.getLast();
+            });
+    ScriptedCluster cluster = ScriptedCluster.of(program, 2, 1);
+    cluster.isolate("n0");
+    run(cluster, "n0", w("x", "1"));
+    cluster.run(Duration.ofSeconds(1));
+    assertThat(nodes).anyMatch(node -> node.waitsFor().isPresent());
+    cluster.heal();
+    cluster.run(Duration.ofSeconds(1));
+    assertThat(nodes).allMatch(node -> node.waitsFor().isEmpty());
   }
 
   @ParameterizedTest(name = "{0} registers")

@@ -17,7 +17,8 @@ public final class HalfWriteSetApplied extends TamperedProgram {
 
   @Override
   public Node<Request, DeltaMessage> create(Context context, Options options) {
-    return tamperedArrivals(super.create(context, options), HalfWriteSetApplied::halves);
+    Context tampered = tamperedArrivals(context, HalfWriteSetApplied::halves);
+    return super.create(tampered, options);
   }
 
   private static List<Version> halves(List<Version> versions) {

@@ -17,13 +17,15 @@ public final class LastWriterByArrival extends TamperedProgram {
   @Override
   public Node<Request, DeltaMessage> create(Context context, Options options) {
     AtomicLong latest = new AtomicLong(context.wallClockMillis());
-    return tamperedArrivals(
-        super.create(context, options),
-        versions -> {
-          versions.forEach(version -> latest.accumulateAndGet(version.time(), Math::max));
-          long now = latest.addAndGet(STEP);
-          return versions.stream().map(version -> at(now, version)).toList();
-        });
+    Context tampered =
+        tamperedArrivals(
+            context,
+            versions -> {
+              versions.forEach(version -> latest.accumulateAndGet(version.time(), Math::max));
+              long now = latest.addAndGet(STEP);
+              return versions.stream().map(version -> at(now, version)).toList();
+            });
+    return super.create(tampered, options);
   }
 
   private static Version at(long time, Version version) {

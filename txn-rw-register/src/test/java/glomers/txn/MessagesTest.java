@@ -13,6 +13,8 @@ class MessagesTest {
   void generated_codecs_agree_with_jackson() {
     CodecAgreement.check(
         DeltaMessage.class,
+        DeltaMessage.PullReply.class,
+        DeltaMessage.Page.class,
         LastWriterNode.Written.class,
         OptimisticNode.Committed.class,
         OptimisticNode.CommittedOk.class,

@@ -5,14 +5,13 @@ import glomers.core.message.TxnVerbs.Request;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
+import glomers.txn.deltas.Delta;
 import glomers.txn.deltas.DeltaMessage;
-import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.Version;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Exposes the last transaction of a delta at once, and its causes only after a delay. */
 final class ReplicationOutOfCausalOrder extends TamperedProgram {
@@ -21,16 +20,19 @@ final class ReplicationOutOfCausalOrder extends TamperedProgram {
 
   @Override
   public Node<Request, DeltaMessage> create(Context context, Options options) {
-    return intercepted(
-        super.create(context, options),
-        (chunk, deliver) -> {
-          if (!chunk.versions().isEmpty()) {
-            List<Version> last = lastOf(chunk.versions()).stream().map(this::aliased).toList();
-            var known = new VersionVector(Map.of(last.getFirst().writer(), last.getFirst().time()));
-            deliver.accept(new Chunk(known, List.of(), last, chunk.puller(), Optional.empty()));
-          }
-          context.after(DELAY, () -> deliver.accept(chunk));
-        });
+    Context tampered =
+        intercepted(
+            context,
+            (delta, deliver) -> {
+              if (!delta.versions().isEmpty()) {
+                List<Version> last = lastOf(delta.versions()).stream().map(this::aliased).toList();
+                var known =
+                    new VersionVector(Map.of(last.getFirst().writer(), last.getFirst().time()));
+                deliver.accept(new Delta(last, known));
+              }
+              context.after(DELAY, () -> deliver.accept(delta));
+            });
+    return super.create(tampered, options);
   }
 
   /** Shortens the writer's name, so that the real version supersedes this copy when it arrives. */

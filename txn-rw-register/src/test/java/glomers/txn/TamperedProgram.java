@@ -1,13 +1,17 @@
 package glomers.txn;
 
-import glomers.core.message.Message;
+import glomers.core.message.Body;
 import glomers.core.message.TxnVerbs.Request;
+import glomers.core.node.CallResult;
+import glomers.core.node.CallResult.Answered;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.node.RetryPolicy;
+import glomers.core.testing.ForwardingContext;
+import glomers.txn.deltas.Delta;
 import glomers.txn.deltas.DeltaMessage;
-import glomers.txn.deltas.DeltaMessage.Chunk;
 import glomers.txn.deltas.Version;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -37,40 +41,38 @@ abstract class TamperedProgram implements NodeProgram<Request, DeltaMessage> {
     return real.create(context, options);
   }
 
-  /** Passes each incoming chunk to an interceptor, which decides what the node receives. */
-  static Node<Request, DeltaMessage> intercepted(
-      Node<Request, DeltaMessage> node, BiConsumer<Chunk, Consumer<Chunk>> interceptor) {
-    return new Node<>() {
+  /** Passes each incoming delta to an interceptor, which decides what the node receives. */
+  static Context intercepted(Context context, BiConsumer<Delta, Consumer<Delta>> interceptor) {
+    return new ForwardingContext(context) {
       @Override
-      public void onRequest(Message<Request> request) {
-        node.onRequest(request);
-      }
-
-      @Override
-      public void onPeerMessage(Message<DeltaMessage> message) {
-        if (message.body() instanceof Chunk chunk) {
-          interceptor.accept(
-              chunk,
-              other -> node.onPeerMessage(new Message<>(message.src(), message.dest(), other)));
-        } else {
-          node.onPeerMessage(message);
-        }
+      public <T extends Body> void call(
+          String dest,
+          Body request,
+          Class<T> type,
+          RetryPolicy policy,
+          Consumer<CallResult<T>> onResult) {
+        super.call(
+            dest,
+            request,
+            type,
+            policy,
+            result -> {
+              if (result instanceof Answered<T>(Delta delta)) {
+                interceptor.accept(
+                    delta, other -> onResult.accept(new Answered<>(type.cast(other))));
+              } else {
+                onResult.accept(result);
+              }
+            });
       }
     };
   }
 
-  /** Replaces the versions in each incoming chunk. */
-  static Node<Request, DeltaMessage> tamperedArrivals(
-      Node<Request, DeltaMessage> node, UnaryOperator<List<Version>> tamper) {
+  /** Replaces the versions in each incoming delta. */
+  static Context tamperedArrivals(Context context, UnaryOperator<List<Version>> tamper) {
     return intercepted(
-        node,
-        (chunk, deliver) ->
-            deliver.accept(
-                new Chunk(
-                    chunk.known(),
-                    chunk.knownBy(),
-                    tamper.apply(chunk.versions()),
-                    chunk.puller(),
-                    chunk.position())));
+        context,
+        (delta, deliver) ->
+            deliver.accept(new Delta(tamper.apply(delta.versions()), delta.known())));
   }
 }

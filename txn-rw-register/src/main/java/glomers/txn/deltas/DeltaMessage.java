@@ -3,46 +3,34 @@ package glomers.txn.deltas;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.gossip.VersionVector;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
 import java.util.List;
-import java.util.Optional;
 
-/** The messages between the nodes of {@link DeltaTxnNode}. */
+/** The requests between the nodes of {@link DeltaTxnNode}, and their replies. */
 public sealed interface DeltaMessage extends PeerMessage {
 
-  /** Returns the sender's version vector. */
-  VersionVector known();
-
-  /** Returns the nodes that have reached exactly that vector, including the sender. */
-  List<String> knownBy();
-
-  /**
-   * Requests all versions that the sender is missing.
-   *
-   * @param puller the sender's incarnation
-   * @param resume the chunks to send next, if the sender has received part of a delta
-   */
+  /** Requests the versions that the sender's version vector does not cover. */
   @JsonTypeName("pull")
-  record Pull(VersionVector known, List<String> knownBy, String puller, Optional<Resume> resume)
-      implements DeltaMessage {}
+  record Pull(VersionVector known) implements DeltaMessage {}
+
+  /** The reply to a {@link Pull}: the delta itself if it is small, or else an offer. */
+  sealed interface PullReply extends Reply permits Delta, Offer {}
 
   /**
-   * Carries a delta, or one chunk of a delta that is too large for a single message.
+   * Describes a large delta, whose pages the receiver may fetch.
    *
-   * @param puller the incarnation for which the delta was computed; its successor may have less
-   * @param position which chunk this is; empty if the message carries the whole delta
+   * @param known the version vector of the delta
+   * @param maxPageBytes the size of the largest page, from which the receiver derives its timeouts
    */
-  @JsonTypeName("delta")
-  record Chunk(
-      VersionVector known,
-      List<String> knownBy,
-      List<Version> versions,
-      String puller,
-      Optional<Position> position)
-      implements DeltaMessage {}
+  @JsonTypeName("offer")
+  record Offer(long id, VersionVector known, int pageCount, long maxPageBytes)
+      implements PullReply {}
 
-  /** Identifies chunk {@code index} of the {@code count} chunks of a transfer. */
-  record Position(long transfer, int index, int count) {}
+  /** Requests one page of an offer. Pages are counted from 0. */
+  @JsonTypeName("fetch")
+  record Fetch(long offerId, int page) implements DeltaMessage {}
 
-  /** Lists the indexes of the next chunks that the receiver of a transfer needs. */
-  record Resume(long transfer, List<Integer> missing) {}
+  /** The reply to a {@link Fetch}. */
+  @JsonTypeName("page")
+  record Page(List<Version> versions) implements Reply {}
 }

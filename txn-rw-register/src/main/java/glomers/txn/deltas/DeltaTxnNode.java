@@ -7,11 +7,10 @@ import glomers.core.message.TxnVerbs.Request;
 import glomers.core.message.TxnVerbs.Txn;
 import glomers.core.message.TxnVerbs.TxnOk;
 import glomers.core.node.Context;
-import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
 import glomers.core.node.ReplyCache;
-import glomers.txn.deltas.DeltaMessage.Chunk;
+import glomers.txn.deltas.DeltaMessage.Fetch;
 import glomers.txn.deltas.DeltaMessage.Pull;
 import glomers.txn.registers.RegisterMeter;
 import glomers.txn.registers.ReplyLimit;
@@ -30,6 +29,9 @@ import tools.jackson.databind.JsonNode;
  * versions that the vector does not cover. Merging that delta atomically has the same effect as
  * merging the peer's whole state, so a write always becomes visible together with its causes.
  *
+ * <p>{@link Registers} computes and merges deltas, {@link Puller} requests them, and {@link
+ * DeltaServer} replies. Only a large delta needs the {@link Downloader}.
+ *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at the same node,
  * crashes of all nodes but one.
  *
@@ -44,8 +46,7 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
   private final ReplyCache replies;
   private final Context context;
   private final TransactionDelay delay;
-  private final ChunkSender sender;
-  private final ChunkReceiver receiver;
+  private final DeltaServer server;
   private final Puller puller;
   private final RegisterJournal journal;
 
@@ -55,14 +56,11 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
     Duration perOperation = options.millis("--step-millis", 0, 0);
     delay = new TransactionDelay(context, perOperation, new RunningTransactions());
     DeltaOptions replication = DeltaOptions.parse(options);
-    sender = new ChunkSender(context, replication.maxMessageBytes());
-    receiver = new ChunkReceiver(registers, MemoryLimit.maxBytes(options));
-    puller = new Puller(context, replication, registers, receiver);
+    server = new DeltaServer(context, registers, replication.maxMessageBytes());
+    puller = new Puller(context, replication, registers, this::merge);
     replies = new ReplyCache(context);
     journal = new RegisterJournal(context, registers, replies);
-    // An empty commit puts this incarnation into the vector. Peers then notice the restart.
-    registers.commit(context.incarnation(), context.wallClockMillis(), Map.of());
-    puller.onVectorAdvanced();
+    puller.start();
   }
 
   /** Returns a meter for this node's memory limit. */
@@ -97,7 +95,7 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       List<Version> versions =
           registers.commit(context.incarnation(), context.wallClockMillis(), writes);
       journal.appendCommit(versions, request);
-      puller.onVectorAdvanced();
+      puller.enqueueAllPeers();
     }
     replies.reply(request, new TxnOk(executed));
     journal.compactIfNeeded();
@@ -108,32 +106,27 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
     String peer = message.src();
     switch (message.body()) {
       case Pull pull -> {
-        puller.observe(peer, pull);
-        sender.respond(peer, pull, puller.knownBy(), () -> registers.deltaSince(pull.known()));
+        context.reply(message, server.onPull(peer, pull));
+        puller.pullBackIfBehind(peer, pull.known());
       }
-      case Chunk chunk -> {
-        // A delta for an earlier incarnation omits versions that this node may have lost since.
-        boolean isForThisIncarnation = chunk.puller().equals(context.incarnation());
-        if (isForThisIncarnation && !registers.known().covers(chunk.known())) {
-          receiver.assemble(peer, chunk).ifPresent(this::merge);
-        }
-        puller.observe(peer, chunk);
-      }
+      case Fetch fetch -> context.reply(message, server.onFetch(peer, fetch));
     }
   }
 
   /** Merges a whole delta between two transactions, so that none of them sees only a part. */
   private void merge(Delta delta) {
+    if (registers.known().covers(delta.known())) {
+      return;
+    }
+    registers.merge(delta);
     // Remote writes are persisted too: a local write that depends on them must not outlive them.
-    journal.appendDelta(registers.merge(delta));
-    puller.onVectorAdvanced();
+    journal.appendDelta(delta);
+    puller.enqueueAllPeers();
     journal.compactIfNeeded();
   }
 
   @Override
   public Optional<String> waitsFor() {
-    return puller.hasConverged()
-        ? Optional.empty()
-        : Optional.of("its peers to reach the same version vector");
+    return puller.isIdle() ? Optional.empty() : Optional.of("a delta from a peer");
   }
 }

@@ -1,119 +1,109 @@
 package glomers.txn.deltas;
 
+import glomers.core.gossip.VersionVector;
+import glomers.core.node.CallResult.Answered;
 import glomers.core.node.Context;
-import glomers.txn.deltas.DeltaMessage.Chunk;
+import glomers.txn.deltas.DeltaMessage.Offer;
 import glomers.txn.deltas.DeltaMessage.Pull;
-import java.time.Duration;
-import java.util.HashMap;
+import glomers.txn.deltas.DeltaMessage.PullReply;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
- * Pulls from one peer per interval until all nodes have reached this node's version vector, and at
- * once to continue a transfer. Nothing is acknowledged: the next pull repairs the loss of a pull or
- * of a chunk.
+ * Decides when to pull, and from which peer. A pull also shows this node's version vector to the
+ * peer, so two rules spread every write:
+ *
+ * <ol>
+ *   <li>A node that has started, or whose registers have changed, pulls from each peer in turn.
+ *   <li>A node that receives a pull from a peer with newer writes pulls back at once.
+ * </ol>
+ *
+ * <p>The runtime resends each pull until its reply arrives, which repairs loss and partitions.
  */
 final class Puller {
 
-  /** After this many unanswered pulls, an incomplete transfer loses its priority. */
-  private static final int MAX_PRIORITY_PULLS = 8;
-
-  private record Backoff(int unansweredPulls, long retryAtNanos) {
-    static final Backoff NONE = new Backoff(0, Long.MIN_VALUE);
-  }
+  /** Bounds staleness in a large cluster, where one pull per round would take too long. */
+  private static final int MAX_ROUNDS_FOR_ALL_PEERS = 12;
 
   private final Context context;
   private final DeltaOptions options;
   private final Registers registers;
-  private final ChunkReceiver receiver;
-  private final Map<String, Backoff> backoffs = new HashMap<>();
+  private final Consumer<Delta> onDelta;
+  private final Downloader downloader;
 
-  /** The nodes that are known to have reached exactly this node's version vector. */
-  private final Set<String> knownBy = new TreeSet<>();
+  /** The peers to pull from, in order. A peer that is added again keeps its position. */
+  private final Set<String> queue = new LinkedHashSet<>();
 
-  private long nextPullNanos;
-  private Context.Timer pullTimer = () -> {};
+  private final Set<String> awaitingReply = new HashSet<>();
 
-  Puller(Context context, DeltaOptions options, Registers registers, ChunkReceiver receiver) {
+  Puller(Context context, DeltaOptions options, Registers registers, Consumer<Delta> onDelta) {
     this.context = context;
     this.options = options;
     this.registers = registers;
-    this.receiver = receiver;
-    context.peers().forEach(peer -> backoffs.put(peer, Backoff.NONE));
-    nextPullNanos = context.nanoTime();
+    this.onDelta = onDelta;
+    downloader = new Downloader(context, options.retries(), onDelta);
   }
 
-  /** Resumes pulling after a commit or a merge, because no peer is known to have the new vector. */
-  void onVectorAdvanced() {
-    knownBy.clear();
-    knownBy.add(context.self());
-    receiver.dropObsoleteTransfers();
-    schedulePull();
+  void start() {
+    enqueueAllPeers();
+    runRound();
   }
 
-  /** Learns from a peer's message whether there is more to pull. */
-  void observe(String peer, DeltaMessage message) {
-    backoffs.put(peer, Backoff.NONE);
-    if (registers.known().equals(message.known())) {
-      knownBy.addAll(message.knownBy());
-    } else if (!registers.known().covers(message.known())) {
-      knownBy.remove(peer); // the peer has moved on
+  /** Applies rule 1. */
+  void enqueueAllPeers() {
+    queue.addAll(context.peers());
+  }
+
+  /** Applies rule 2. */
+  void pullBackIfBehind(String peer, VersionVector knownByPeer) {
+    if (registers.known().covers(knownByPeer)) {
+      return;
     }
-    if (message instanceof Chunk) {
-      nextPullNanos = context.nanoTime() + options.pullInterval().toNanos();
-      if (receiver.hasWholeWindow(peer)) {
-        pull(peer); // requests the next window without waiting
-      }
-    }
-    schedulePull();
-  }
-
-  List<String> knownBy() {
-    return List.copyOf(knownBy);
-  }
-
-  boolean hasConverged() {
-    return knownBy.size() == context.members().size();
-  }
-
-  private void schedulePull() {
-    pullTimer.cancel();
-    if (!hasConverged()) {
-      Duration wait = Duration.ofNanos(Math.max(0, nextPullNanos - context.nanoTime()));
-      pullTimer = context.after(wait, this::pullFromAnyPeer);
+    if (mayPullFrom(peer)) {
+      pull(peer);
+    } else {
+      queue.add(peer);
     }
   }
 
-  private void pullFromAnyPeer() {
-    nextPullNanos = context.nanoTime() + options.pullInterval().toNanos();
-    List<String> due = context.peers().stream().filter(this::isDue).toList();
-    if (!due.isEmpty()) {
-      String randomPeer = due.get(context.random().nextInt(due.size()));
-      pull(due.stream().filter(this::hasPriority).findFirst().orElse(randomPeer));
-    }
-    schedulePull();
+  private void runRound() {
+    int fanout = 1 + (context.peers().size() - 1) / MAX_ROUNDS_FOR_ALL_PEERS;
+    List<String> chosen = queue.stream().filter(this::mayPullFrom).limit(fanout).toList();
+    chosen.forEach(this::pull);
+    context.after(options.roundLength(), this::runRound);
   }
 
-  private boolean isDue(String peer) {
-    return !knownBy.contains(peer) && context.nanoTime() >= backoffs.get(peer).retryAtNanos();
-  }
-
-  /** Prefers a peer in mid-transfer, because another peer would have to start over. */
-  private boolean hasPriority(String peer) {
-    return receiver.isReceiving(peer) && backoffs.get(peer).unansweredPulls() < MAX_PRIORITY_PULLS;
+  private boolean mayPullFrom(String peer) {
+    return !awaitingReply.contains(peer) && downloader.wantsOfferFrom(peer);
   }
 
   private void pull(String peer) {
-    int unanswered = backoffs.get(peer).unansweredPulls();
-    long retryAt = context.nanoTime() + options.retries().waitNanos(unanswered, context.random());
-    backoffs.put(peer, new Backoff(unanswered + 1, retryAt));
-    // Wait for a responsive peer's reply before pulling again, but not for an unreachable peer's.
-    if (unanswered == 0) {
-      nextPullNanos = Math.max(nextPullNanos, retryAt);
-    }
-    var resume = receiver.openNextWindow(peer);
-    context.send(peer, new Pull(registers.known(), knownBy(), context.incarnation(), resume));
+    queue.remove(peer);
+    awaitingReply.add(peer);
+    long progressAtPull = downloader.progress();
+    context.call(
+        peer,
+        new Pull(registers.known()),
+        PullReply.class,
+        options.retries(),
+        result -> {
+          awaitingReply.remove(peer);
+          if (result instanceof Answered(Delta delta)) {
+            onDelta.accept(delta);
+            return;
+          }
+          queue.add(peer); // this node still lacks the peer's writes, and a download can fail
+          // If another download has advanced since the pull, this offer would mostly duplicate it.
+          if (result instanceof Answered(Offer offer) && downloader.progress() == progressAtPull) {
+            downloader.start(peer, offer);
+          }
+        });
+  }
+
+  boolean isIdle() {
+    return queue.isEmpty() && awaitingReply.isEmpty();
   }
 }

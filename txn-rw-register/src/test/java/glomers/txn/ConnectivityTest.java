@@ -1,0 +1,83 @@
+package glomers.txn;
+
+import static glomers.txn.Txns.read;
+import static glomers.txn.Txns.run;
+import static glomers.txn.Txns.w;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.script.ScriptedCluster;
+import glomers.core.node.Options;
+import glomers.core.node.Promises;
+import glomers.core.testing.ConnectivityGraph;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the last step's declared guarantees in partitions of every shape. */
+final class ConnectivityTest {
+
+  private static final Promises PROMISES = TxnProgram.deltas().promises(Options.parse(List.of()));
+  private static final Duration STALENESS = PROMISES.staleness().orElseThrow();
+
+  @Test
+  void the_guarantees_hold_on_a_sample_of_graphs() {
+    assertThat(ConnectivityGraph.sample(20)).allSatisfy(ConnectivityTest::checkGuarantees);
+  }
+
+  @Tag("thorough")
+  @Test
+  void the_guarantees_hold_on_every_graph_of_up_to_five_nodes() {
+    assertThat(ConnectivityGraph.all()).allSatisfy(ConnectivityTest::checkGuarantees);
+  }
+
+  /** Lets each node write in turn, in an idle cluster that has not yet noticed the partition. */
+  private static void checkGuarantees(ConnectivityGraph graph) {
+    ScriptedCluster cluster = idleCluster(graph.nodes().size());
+    int writes = 0;
+    for (String writer : graph.nodes()) {
+      graph.applyTo(cluster::partition);
+      writes++;
+      run(cluster, writer, w("x", "" + writes));
+      cluster.run(STALENESS);
+      assertReads(cluster, graph.componentOf(writer), writes);
+
+      cluster.heal();
+      cluster.run(PROMISES.recovery());
+      assertReads(cluster, graph.nodes(), writes);
+    }
+  }
+
+  @ParameterizedTest(name = "{0} nodes")
+  @ValueSource(ints = {25, 33})
+  void two_nodes_that_are_partitioned_from_a_large_cluster_stay_fresh(int size) {
+    ScriptedCluster cluster = idleCluster(size);
+    List<String> pair = cluster.names().subList(size - 2, size);
+    String writer = pair.getLast();
+    for (int writes = 1; writes <= 5; writes++) {
+      cluster.partition(pair, cluster.names().subList(0, size - 2));
+      run(cluster, writer, w("x", "" + writes));
+      cluster.run(STALENESS);
+      assertReads(cluster, pair, writes);
+      cluster.heal();
+      cluster.run(PROMISES.recovery());
+    }
+  }
+
+  private static ScriptedCluster idleCluster(int size) {
+    ScriptedCluster cluster =
+        ScriptedCluster.of(TxnProgram.deltas(), size, 1).latency(PROMISES.longestLatency());
+    cluster.run(PROMISES.recovery());
+    return cluster;
+  }
+
+  private static void assertReads(ScriptedCluster cluster, List<String> nodes, int expected) {
+    for (String node : nodes) {
+      assertThat(read(cluster, node, "x").getFirst().asInt(0))
+          .as("the read at %s", node)
+          .isEqualTo(expected);
+    }
+  }
+}
