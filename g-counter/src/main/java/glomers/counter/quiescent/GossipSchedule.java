@@ -3,11 +3,9 @@ package glomers.counter.quiescent;
 import glomers.core.node.Context;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
-/** Chooses at most one peer per round to gossip with, in round-robin order. */
+/** Chooses the peers to gossip with in each round, in round-robin order. */
 final class GossipSchedule {
 
   private static final class Peer {
@@ -19,6 +17,7 @@ final class GossipSchedule {
   /** All peers, the least recently contacted first. */
   private final LinkedHashMap<String, Peer> peers = new LinkedHashMap<>();
 
+  private final int peersPerRound;
   private long round;
 
   GossipSchedule(Context context) {
@@ -28,27 +27,25 @@ final class GossipSchedule {
     for (int i = 1; i < members.size(); i++) {
       peers.put(members.get((self + i) % members.size()), new Peer());
     }
+    // One peer per round would be slow in a large cluster, and all peers would be wasteful.
+    peersPerRound = (int) Math.sqrt(peers.size());
   }
 
-  /** Starts a round, and returns a peer that may be behind, or else one that awaits a reply. */
-  Optional<String> nextRound(Set<String> upToDate) {
+  /** Starts a round, and returns the next peers that may be behind or that await a reply. */
+  List<String> nextRound(Set<String> upToDate) {
     round++;
-    return firstDue(name -> !upToDate.contains(name))
-        .or(() -> firstDue(name -> peers.get(name).awaitsReply));
-  }
-
-  private Optional<String> firstDue(Predicate<String> condition) {
     return peers.keySet().stream()
         .filter(name -> round >= peers.get(name).dueInRound)
-        .filter(condition)
-        .findFirst();
+        .filter(name -> !upToDate.contains(name) || peers.get(name).awaitsReply)
+        .limit(peersPerRound)
+        .toList();
   }
 
   /** Backs off from a peer that owes a reply, for one rotation through all peers. */
   void onSent(String name, boolean expectsReply) {
     Peer peer = peers.get(name);
     peer.unansweredMessages += expectsReply ? 1 : 0;
-    peer.dueInRound = round + 1 + (peer.unansweredMessages > 0 ? peers.size() : 0);
+    peer.dueInRound = round + 1 + (peer.unansweredMessages > 0 ? peers.size() / peersPerRound : 0);
     peer.awaitsReply = false;
     peers.putLast(name, peer);
   }
@@ -65,10 +62,5 @@ final class GossipSchedule {
     peers.values().stream()
         .filter(peer -> peer.unansweredMessages == 1)
         .forEach(peer -> peer.dueInRound = round);
-  }
-
-  /** Cancels pending replies. A peer that has not learned of the convergence will ask again. */
-  void onConverged() {
-    peers.values().forEach(peer -> peer.awaitsReply = false);
   }
 }

@@ -111,7 +111,7 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   }
 
   private void gossip() {
-    schedule.nextRound(knownBy).ifPresent(this::sendState);
+    schedule.nextRound(knownBy).forEach(this::sendState);
     context.after(roundLength, this::gossip);
   }
 
@@ -123,14 +123,10 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
   @Override
   public void onPeerMessage(Message<Gossip> message) {
     Gossip gossip = message.body();
-    boolean hadConverged = isComplete(knownBy);
     CounterState received = CounterState.of(gossip.counter(), gossip.unusedSlots());
     merge(received);
     if (state.equals(received)) { // the sender's list says nothing about any other state
       knownBy.addAll(gossip.knownBy());
-    }
-    if (isComplete(knownBy) && !hadConverged) {
-      schedule.onConverged();
     }
     schedule.onReceived(message.src(), /* expectsReply= */ !isComplete(gossip.knownBy()));
   }

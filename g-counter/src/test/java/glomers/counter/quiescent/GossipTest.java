@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the gossip between nodes, message by message. A round takes 250 ms. */
@@ -142,8 +143,8 @@ class GossipTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 5, 25})
-  void no_node_sends_more_than_one_message_per_round_even_under_faults(int size) {
+  @CsvSource({"2, 1", "3, 1", "5, 2", "25, 4"})
+  void a_node_sends_to_at_most_the_square_root_of_its_peers_per_round(int size, int perRound) {
     ScriptedCluster cluster = ScriptedCluster.of(new QuiescentProgram(), size, 1);
     cluster.latency(Duration.ofMillis(100)).linkFaults(0.3, 0.3);
     for (int i = 0; i < 1_000; i++) {
@@ -156,7 +157,7 @@ class GossipTest {
       cluster.run(Duration.ofMillis(20));
     }
     long rounds = cluster.now().dividedBy(ROUND);
-    assertThat(cluster.messagesBetweenNodes()).isLessThanOrEqualTo(size * rounds);
+    assertThat(cluster.messagesBetweenNodes()).isLessThanOrEqualTo(size * rounds * perRound);
   }
 
   @Test
@@ -206,6 +207,41 @@ class GossipTest {
     long sumAtHeal = addEverywhere(cluster, Duration.ZERO);
     addEverywhere(cluster, Duration.ofSeconds(3));
     assertThat(readAll(cluster)).allMatch(sum -> sum >= sumAtHeal, "at least " + sumAtHeal);
+  }
+
+  @Test
+  void a_busy_node_contacts_all_peers_before_it_repeats_one() {
+    ScriptedCluster cluster = introduced(10);
+    addEverywhere(cluster, ROUND.multipliedBy(3));
+    assertThat(cluster.takeTrace())
+        .filteredOn(line -> line.startsWith("n0 "))
+        .map(line -> line.split(" ")[2])
+        .containsExactlyInAnyOrderElementsOf(cluster.names().subList(1, 10));
+  }
+
+  @Test
+  void a_final_reply_does_not_make_its_receiver_look_unreachable() {
+    ScriptedCluster cluster = introduced(2);
+    add(cluster, "n0", 1);
+    cluster.run(LONG); // n1 sends the final reply
+    cluster.takeTrace();
+    cluster.latency(ROUND.multipliedBy(2));
+    for (int i = 0; i < 2; i++) {
+      add(cluster, "n1", 1);
+      cluster.run(ROUND);
+    }
+    assertThat(cluster.takeTrace()).as("one message per add").hasSize(2);
+  }
+
+  @Test
+  void gossip_stops_although_two_nodes_are_connected_only_through_a_third() {
+    ScriptedCluster cluster = introduced(3);
+    cluster.partition(List.of("n0"), List.of("n2"));
+    add(cluster, "n0", 5);
+    cluster.run(LONG);
+    cluster.takeTrace();
+    cluster.run(LONG);
+    assertThat(cluster.takeTrace()).isEmpty();
   }
 
   /** Adds 1 at each node every 10 ms, and returns the total added so far. */

@@ -11,6 +11,7 @@ import glomers.core.message.CounterVerbs.AddOk;
 import glomers.core.message.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A restarted node recovers its adds from its peers or from its disk. */
@@ -109,6 +110,26 @@ class RestartTest {
       stored.run(LONG);
     }
     assertThat(read(stored, "n0")).isEqualTo(5);
+  }
+
+  @Tag("thorough")
+  @Test
+  void a_snapshot_replaces_a_long_journal_and_still_recognizes_a_retry() {
+    ScriptedCluster stored =
+        ScriptedCluster.of(new QuiescentProgram(), 1, 1, "--data", "simulated");
+    stored.ask("c7", 40, "n0", new Add(5), AddOk.class);
+    for (int msgId = 0; msgId < 12_000; msgId++) {
+      stored.ask("c8", msgId, "n0", new Add(1), AddOk.class);
+      stored.run(Duration.ofMillis(1));
+    }
+    stored.run(LONG);
+    stored.crash("n0");
+    stored.restart("n0");
+
+    var retry = stored.ask("c7", 40, "n0", new Add(5), AddOk.class);
+    stored.run(LONG);
+    assertThat(retry.error().is(ErrorCode.TIMEOUT)).as("a snapshot stores no replies").isTrue();
+    assertThat(read(stored, "n0")).isEqualTo(12_005);
   }
 
   @Test
