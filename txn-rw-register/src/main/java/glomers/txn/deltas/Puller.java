@@ -21,7 +21,8 @@ import java.util.function.Consumer;
  *   <li>A node that receives a pull from a peer with newer writes pulls back at once.
  * </ol>
  *
- * <p>The runtime resends each pull until its reply arrives, which repairs loss and partitions.
+ * <p>The runtime resends each pull until its reply arrives, which repairs loss and partitions. While
+ * a large delta is downloaded, new pulls wait until the download ends or stalls.
  */
 final class Puller {
 
@@ -52,7 +53,7 @@ final class Puller {
     runRound();
   }
 
-  /** Applies rule 1. */
+  /** Applies rule 1. After a local write, these pulls announce it, and the peers pull back. */
   void enqueueAllPeers() {
     queue.addAll(context.peers());
   }
