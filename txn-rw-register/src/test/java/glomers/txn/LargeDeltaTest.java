@@ -74,6 +74,20 @@ final class LargeDeltaTest {
   }
 
   @Test
+  void an_interrupted_download_does_not_hold_back_the_small_deltas_of_another_peer() {
+    cluster = ScriptedCluster.of(new SlowReplies(), 3, 1).latency(Duration.ofMillis(10));
+    cluster.partition(List.of("n1"), List.of("n2"));
+    run(cluster, "n1", w("large", "'" + "v".repeat(3_000_000) + "'"));
+    runUntilNextFetch();
+    cluster.isolate("n1");
+
+    run(cluster, "n2", w("small", "1"));
+    cluster.run(Duration.ofSeconds(1));
+
+    assertThat(Txns.readTexts(cluster, "n0", "small")).containsExactly("1");
+  }
+
+  @Test
   void late_pages_of_a_replaced_download_do_not_corrupt_the_next_download() {
     startDownload(3, 50);
     String source = answeredFetches.getFirst().dest();

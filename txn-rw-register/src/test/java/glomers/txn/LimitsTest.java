@@ -290,4 +290,13 @@ final class LimitsTest {
     assertThat(readTexts(cluster, "n0", "n0", "n1", "n2").stream().map(String::length))
         .containsOnly(LARGE.length());
   }
+
+  @Test
+  void pulled_deltas_do_not_use_the_share_of_the_own_clients() {
+    ScriptedCluster cluster = ScriptedCluster.of(step("deltas"), 5, 1, "--max-memory-mib", "1");
+    run(cluster, "n0", w("a", LARGE));
+    cluster.run(Duration.ofSeconds(3));
+
+    assertThat(start(cluster, "n1", w("b", "1")).isOk()).isTrue();
+  }
 }

@@ -21,8 +21,7 @@ import java.util.function.Consumer;
  *   <li>A node that receives a pull from a peer with newer writes pulls back at once.
  * </ol>
  *
- * <p>The runtime resends each pull until its reply arrives, which repairs loss and partitions. While
- * a large delta is downloaded, new pulls wait until the download ends or stalls.
+ * <p>The runtime resends each pull until its reply arrives, which repairs loss and partitions.
  */
 final class Puller {
 
@@ -39,6 +38,9 @@ final class Puller {
   private final Set<String> queue = new LinkedHashSet<>();
 
   private final Set<String> awaitingReply = new HashSet<>();
+
+  /** The peers whose last reply was an offer. Pulls from them wait for the running download. */
+  private final Set<String> haveLargeDelta = new HashSet<>();
 
   Puller(Context context, DeltaOptions options, Registers registers, Consumer<Delta> onDelta) {
     this.context = context;
@@ -78,7 +80,7 @@ final class Puller {
   }
 
   private boolean mayPullFrom(String peer) {
-    return !awaitingReply.contains(peer) && downloader.wantsOfferFrom(peer);
+    return !awaitingReply.contains(peer) && (!haveLargeDelta.contains(peer) || downloader.wantsOfferFrom(peer));
   }
 
   private void pull(String peer) {
@@ -92,16 +94,24 @@ final class Puller {
         options.retries(),
         result -> {
           awaitingReply.remove(peer);
+          haveLargeDelta.remove(peer);
           if (result instanceof Answered(Delta delta)) {
             onDelta.accept(delta);
             return;
           }
           queue.add(peer); // this node still lacks the peer's writes, and a download can fail
-          // If another download has advanced since the pull, this offer would mostly duplicate it.
-          if (result instanceof Answered(Offer offer) && downloader.progress() == progressAtPull) {
-            downloader.start(peer, offer);
+          if (result instanceof Answered(Offer offer)) {
+            onOffer(peer, offer, progressAtPull);
           }
         });
+  }
+
+  private void onOffer(String peer, Offer offer, long progressAtPull) {
+    haveLargeDelta.add(peer);
+    // If another download has advanced since the pull, this offer would mostly duplicate it.
+    if (downloader.wantsOfferFrom(peer) && downloader.progress() == progressAtPull) {
+      downloader.start(peer, offer);
+    }
   }
 
   boolean isIdle() {
