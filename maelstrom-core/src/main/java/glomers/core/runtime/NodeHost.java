@@ -120,11 +120,19 @@ public final class NodeHost {
   }
 
   private void complete(Inbound.Response response) {
+    if (isClient(response.src())) {
+      platform.log("a message from " + response.src() + " gets no reply, because in_reply_to marks it as a reply");
+    }
     if (node instanceof MemoryLimit<?, ?> limit && context.peers().contains(response.src())) {
       limit.handlePeerInput(() -> context.calls().complete(response));
     } else if (context != null) {
       context.calls().complete(response);
     }
+  }
+
+  /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
+  private boolean isClient(String name) {
+    return name.startsWith("c") && (context == null || !context.members().contains(name));
   }
 
   private void deliver(Message<?> message) {

@@ -363,4 +363,12 @@ class StdioRuntimeTest {
         .asString()
         .startsWith("the input ended before every request had its reply");
   }
+
+  @Test
+  void a_reply_from_a_client_is_logged_but_a_late_reply_from_a_service_is_not() {
+    String stray = echo(1).replace("msg_id", "in_reply_to");
+
+    assertThat(logOf(new EchoProgram(), INIT + stray + stray.replace("c1", "lin-kv")))
+        .containsExactly("a message from c1 gets no reply, because in_reply_to marks it as a reply");
+  }
 }

@@ -48,7 +48,6 @@ final class ExceededGuaranteesTest {
     "broadcast, hub, --node-count 3 --nemesis kill, --durability survivors",
     "broadcast, hub, --max-stale 1, --max-stale 3",
     "broadcast, hub, --latency 3000, --latency 100",
-    "broadcast, star, --max-stale 3, no bound for --max-stale",
     "broadcast, retry, --nemesis kill, does not tolerate --nemesis kill",
     "txn-rw-register, deltas, --consistency-models serializable, Use --consistency-models"
   })
@@ -59,7 +58,7 @@ final class ExceededGuaranteesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "kafka, raft, --node-count 5 --nemesis kill",
+    "kafka, raft, --node-count 5 --nemesis kill --max-stall 3",
     "kafka, raft --data d, --node-count 2 --nemesis kill",
     "broadcast, hub, --node-count 3 --nemesis kill --durability survivors --max-stale 3",
     "broadcast, flood, --nemesis kill",

@@ -152,11 +152,8 @@ public record Guarantees(Promises declared, Promises withDisk) {
 
   private static Optional<String> timeBound(
       String option, OptionalDouble demandedSeconds, Optional<Duration> guaranteed) {
-    if (demandedSeconds.isEmpty()) {
+    if (demandedSeconds.isEmpty() || guaranteed.isEmpty()) {
       return Optional.empty();
-    }
-    if (guaranteed.isEmpty()) {
-      return Optional.of("The program guarantees no bound for " + option + ". Leave it out.");
     }
     double seconds = guaranteed.get().toMillis() / 1e3;
     return onlyIf(

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The file beside a journal that lists the members of its cluster, one per line. A journal is valid
@@ -27,13 +28,18 @@ public final class MembersFile {
    *
    * @throws UncheckedIOException if a member has stored data in the folder for another membership
    */
-  public static void checkAndRecord(Path folder, String self, List<String> members) {
+  public static void checkAndRecord(Path folder, String self, List<String> members, Consumer<String> log) {
     Path file = fileOf(folder, self);
     try {
       for (String member : members) {
-        if (folder.resolve(member + ".journal").toFile().length() > 0) {
+        if (hasData(folder, member)) {
           requireMembers(fileOf(folder, member), members);
         }
+      }
+      if (read(file).isEmpty() && hasData(folder, self)) {
+        log.accept(
+            "assuming that the journal belongs to the cluster %s. If it does not, stop the nodes, and delete the .members files in %s"
+                .formatted(members, folder));
       }
       if (!read(file).equals(members)) {
         Path temporary = folder.resolve(file.getFileName() + ".new");
@@ -45,13 +51,17 @@ public final class MembersFile {
     }
   }
 
+  private static boolean hasData(Path folder, String node) {
+    return folder.resolve(node + ".journal").toFile().length() > 0;
+  }
+
   private static void requireMembers(Path file, List<String> members) throws IOException {
     List<String> recorded = read(file);
     if (!recorded.isEmpty() && !Set.copyOf(recorded).equals(Set.copyOf(members))) {
       String text =
-          ("cannot use %s: its data belongs to the cluster %s, but init lists %s. The data is"
+          ("cannot use %s: %s says that its data belongs to the cluster %s, but init lists %s. The data is"
                   + " unchanged. Start the original nodes, or give this cluster another %s folder")
-              .formatted(file.toAbsolutePath().getParent(), recorded, members, Journal.OPTION);
+              .formatted(file.toAbsolutePath().getParent(), file.getFileName(), recorded, members, Journal.OPTION);
       throw new UncheckedIOException(text, new IOException(text));
     }
   }
