@@ -21,9 +21,9 @@ class AppendTest {
   @Test
   void a_single_node_is_its_own_majority() {
     Scenario log = Scenario.of(1);
-    assertThat(log.send("n0", "k", 7).reply().offset()).isEqualTo(2);
-    assertThat(log.send("n0", "k", 8).reply().offset()).isEqualTo(3);
-    assertThat(log.poll("n0", "k")).containsExactly("2:7", "3:8");
+    assertThat(log.send("n0", "k", 7).reply().offset()).isEqualTo(0);
+    assertThat(log.send("n0", "k", 8).reply().offset()).isEqualTo(1);
+    assertThat(log.poll("n0", "k")).containsExactly("0:7", "1:8");
     log.run(1_000);
     assertThat(log.cluster().messagesBetweenNodes()).isZero();
   }
@@ -31,6 +31,7 @@ class AppendTest {
   @Test
   void with_two_nodes_the_leader_waits_for_the_follower() {
     Scenario log = Scenario.of(2);
+    log.run(50); // between two heartbeats
     var append = log.send("n0", "k", 7);
     log.run(1);
     assertThat(append.isDone()).isFalse();
@@ -64,7 +65,7 @@ class AppendTest {
     log.cluster().isolate("n3");
     log.cluster().isolate("n4");
     var append = log.send("n1", "k", 7);
-    log.run(11);
+    log.run(2);
     assertThat(append.isDone()).as("two copies are not enough").isFalse();
     log.run(10);
     assertThat(append.reply().offset()).isEqualTo(6);
@@ -74,11 +75,13 @@ class AppendTest {
   @Test
   void sends_within_the_linger_time_are_batched() {
     Scenario log = Scenario.of(2);
+    log.send("n0", "first", 0);
+    log.run(3); // the result has arrived, and the leader lingers
     var sends = IntStream.range(0, 6).mapToObj(i -> log.send("n1", "k", i)).toList();
     log.run(20);
     assertThat(sends).allMatch(Call::isDone);
     assertThat(log.conversation())
-        .contains("n0 -> n1 replicate [k=0, k=1, k=2, k=3, k=4, k=5] at 3");
+        .contains("n0 -> n1 replicate [k=0, k=1, k=2, k=3, k=4, k=5] at 4");
   }
 
   @Test

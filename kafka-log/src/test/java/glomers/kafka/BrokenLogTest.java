@@ -21,7 +21,7 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.kafka.raft.RaftMessage;
-import glomers.kafka.raft.RaftNode;
+import glomers.kafka.raft.server.RaftServer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -181,6 +181,6 @@ final class BrokenLogTest {
     return NodeProgram.of(
         Request.class,
         RaftMessage.class,
-        (context, options) -> wrapper.apply(context, new RaftNode(context, options)));
+        (context, options) -> wrapper.apply(context, RaftServer.create(context, options)));
   }
 }

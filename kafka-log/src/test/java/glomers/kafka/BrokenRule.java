@@ -24,23 +24,22 @@ import javax.tools.ToolProvider;
 enum BrokenRule {
 
   /** The leader commits an entry as soon as it has stored the entry itself. */
-  COMMITS_EARLY(
-      "highestFirst.size() < majority ? 0 : highestFirst.get(majority - 1)", "log.lastIndex()"),
+  COMMITS_EARLY("membership.isQuorum(servers)", "isLeader()"),
 
   /** The leader commits an entry of an earlier term by counting its copies (Figure 8). */
-  COMMITS_EARLIER_TERMS("log.termAt(n) == currentTerm", "true"),
+  COMMITS_EARLIER_TERMS("log.termAt(index) == currentTerm", "true"),
 
   /** A follower applies every entry that it has, committed or not. */
   APPLIES_UNCOMMITTED_ENTRIES("Math.min(request.leaderCommit(), lastNewIndex)", "lastNewIndex"),
 
   /** The leader appends a command without checking whether the log already contains it. */
-  STORES_RETRIES("each -> !requests.contains(each)", "each -> true"),
+  STORES_RETRIES("!logged.contains(command.id())", "true"),
 
   /** One vote less than a majority elects a leader. */
-  LEADS_BY_A_MINORITY("2 * counted > clusterSize", "2 * counted + 2 > clusterSize"),
+  LEADS_BY_A_MINORITY("isQuorum(voters) ||", "2 * count(voters) + 2 > clusterSize ||"),
 
   /** A voter ignores how up-to-date the candidate's log is. */
-  VOTES_FOR_ANY_LOG("new Position(lastLogTerm, lastLogIndex).compareTo(log.end()) >= 0", "true"),
+  VOTES_FOR_ANY_LOG("lastEntry.compareTo(log.end()) >= 0", "true"),
 
   /** A voter votes for several candidates in one term. */
   VOTES_TWICE("boolean canVote = ", "boolean canVote = true || "),
@@ -66,16 +65,18 @@ enum BrokenRule {
       "if (known < entries.size() && firstIndex + known > log.lastIndex()) {"),
 
   /** A node that has restarted without a disk counts towards a quorum at once. */
-  COUNTS_UNADMITTED_VOTERS("context.members().contains(voter)", "log.lastIndex() > 0"),
+  COUNTS_UNADMITTED_VOTERS("admitted.contains(voter) ||", "log.lastIndex() > 0 ||"),
 
   /** A restarted node counts as soon as its admission is appended, before it is committed. */
-  COUNTS_UNCOMMITTED_ADMISSIONS("Math.min(clusterSize + 1, log.lastIndex())", "log.lastIndex()"),
+  COUNTS_UNCOMMITTED_ADMISSIONS(
+      "admitted.contains(voter) ||",
+      "admitted.contains(voter) || uncommitted.contains(AdmitVoter.joining(voter)) ||"),
 
   /** A majority of blank nodes founds a new log. */
   FOUNDS_WITH_A_MAJORITY("voters.size() == clusterSize", "2 * voters.size() > clusterSize"),
 
   /** A unanimous vote elects a leader although most voters have lost the log. */
-  ELECTS_THOUGH_MOST_FORGOT("2 * counted == clusterSize", "counted > 0"),
+  ELECTS_THOUGH_MOST_FORGOT("2 * count(voters) == clusterSize", "count(voters) > 0"),
 
   /** A node with a disk does not restore its vote after a crash. */
   FORGETS_ITS_VOTE("votedFor = storage.votedFor();", "votedFor = Optional.empty();");

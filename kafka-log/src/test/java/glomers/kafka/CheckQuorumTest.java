@@ -9,13 +9,12 @@ import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.kafka.raft.RaftMessage;
 import glomers.kafka.raft.RaftMessage.AppendEntriesResult;
-import glomers.kafka.raft.RaftMessage.Campaign;
 import glomers.kafka.raft.RaftMessage.PreVoteResult;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
-import glomers.kafka.raft.RaftNode;
+import glomers.kafka.raft.server.InstrumentedRaftNode;
+import glomers.kafka.raft.server.RaftServer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ class CheckQuorumTest {
   /** The first leader's no-op, and three admissions. */
   private static final long LAST_INDEX = 4;
 
-  private final Map<String, RaftNode> nodes = new HashMap<>();
+  private final Map<String, InstrumentedRaftNode> nodes = new HashMap<>();
   private final Map<String, String> voterIds = new HashMap<>();
   private Scenario log;
 
@@ -37,9 +36,9 @@ class CheckQuorumTest {
     log.run(150);
   }
 
-  private RaftNode createNode(Context context, Options options) {
+  private InstrumentedRaftNode createNode(Context context, Options options) {
     voterIds.put(context.self(), context.incarnation());
-    nodes.put(context.self(), new RaftNode(context, options));
+    nodes.put(context.self(), RaftServer.create(context, options));
     return nodes.get(context.self());
   }
 
@@ -67,14 +66,13 @@ class CheckQuorumTest {
   private void reelectInTerm4() {
     replyInTerm(3); // deposes n0
     log.run(2_000);
-    Campaign campaign = new Campaign(4, voterIds.get("n0"), LAST_INDEX, 2);
-    deliver(new PreVoteResult(3, true, campaign, voterIds.get("n1")));
+    deliver(new PreVoteResult(3, true, 4, voterIds.get("n1")));
     deliver(new RequestVoteResult(4, true, voterIds.get("n0"), voterIds.get("n1")));
     assertThat(nodes.get("n0").raftState().role()).isEqualTo("leader");
   }
 
   private void replyInTerm(long term) {
-    deliver(new AppendEntriesResult(term, true, LAST_INDEX, voterIds.get("n1"), Optional.empty()));
+    deliver(new AppendEntriesResult(term, true, LAST_INDEX, LAST_INDEX, voterIds.get("n1")));
   }
 
   private void deliver(RaftMessage body) {

@@ -148,7 +148,7 @@ class LargeValuesTest {
     }
     assertThat(brought)
         .as("the oldest first")
-        .containsExactly("2 busy", "3 busy", "4 busy", "5 busy", "6 calm", "7 busy");
+        .containsExactly("0 busy", "1 busy", "2 busy", "3 busy", "4 calm", "5 busy");
   }
 
   @Test

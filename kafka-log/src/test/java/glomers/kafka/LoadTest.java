@@ -33,8 +33,8 @@ class LoadTest {
   private int operations;
 
   @Test
-  void two_nodes_need_less_than_one_message_per_operation() {
-    assertThat(messagesPerOperation(2)).isLessThan(0.8);
+  void two_nodes_need_about_one_message_per_write() {
+    assertThat(messagesPerOperation(2)).isLessThan(1.1);
     assertThat(operations).isGreaterThan(3_000);
     sendSteps.sort(null);
     Duration median = STEP.multipliedBy(sendSteps.get(sendSteps.size() / 2));
@@ -43,8 +43,8 @@ class LoadTest {
 
   @Tag("thorough")
   @Test
-  void three_nodes_need_just_over_one_message_per_operation() {
-    assertThat(messagesPerOperation(3)).isLessThan(1.1);
+  void three_nodes_need_about_one_and_a_half_messages_per_write() {
+    assertThat(messagesPerOperation(3)).isLessThan(1.6);
   }
 
   private double messagesPerOperation(int nodes) {

@@ -40,11 +40,11 @@ class RestoredJournalTest {
 
   @Test
   void a_node_notices_a_single_archived_entry_that_its_journal_lacks() throws IOException {
-    runAndSend(0, 5); // with two entries of the leader, the second segment lacks one entry
+    runAndSend(0, 7); // the second segment lacks one entry
     byte[] backup = Files.readAllBytes(folder.resolve("n0.journal"));
-    runAndSend(5, 5); // the next leader's no-op fills it
+    runAndSend(7, 7); // the next leader's no-op fills it
     Files.write(folder.resolve("n0.journal"), backup);
-    assertThat(runAndSend(5, 5)).contains(WARNING, "It has 7 entries, and the archive at least 8");
+    assertThat(runAndSend(7, 7)).contains(WARNING, "It has 7 entries, and the archive at least 8");
   }
 
   /** Starts a node, sends it a range of numbers, and returns its log. */

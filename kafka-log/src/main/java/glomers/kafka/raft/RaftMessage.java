@@ -1,31 +1,30 @@
 package glomers.kafka.raft;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.log.Position;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.WireSize;
 import glomers.kafka.topics.Command.FromClient;
 import glomers.kafka.topics.Entry;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The messages between Raft nodes. Each RPC of the paper is a pair of one-way messages, so a result
- * carries enough information to be handled without its request. A {@code voter} or {@code
- * candidateId} is a {@link glomers.kafka.raft.paper.Voters voter ID}.
+ * carries enough information to be handled without its request. In Figure 2, the caller knows which
+ * server it has called; here a result names its {@code serverId}.
  */
 public sealed interface RaftMessage extends PeerMessage {
 
-  /**
-   * Replicates entries (§5.3), and serves as the heartbeat, with or without entries (§5.2). The
-   * paper's {@code leaderId} is the sender of the message.
-   */
+  /** Replicates entries (§5.3). Without entries, it serves as the heartbeat (§5.2). */
   @JsonTypeName("append_entries")
   record AppendEntries(
       long term,
+      String leaderId,
       long prevLogIndex,
       long prevLogTerm,
       List<Entry> entries,
-      long leaderCommit,
-      Optional<EarlyCommit> earlyCommit)
+      long leaderCommit)
       implements RaftMessage {
 
     /** Returns the index up to which a follower that accepts this request matches the leader. */
@@ -33,31 +32,23 @@ public sealed interface RaftMessage extends PeerMessage {
       return prevLogIndex + entries.size();
     }
 
-    AppendEntries with(EarlyCommit early) {
-      return new AppendEntries(
-          term, prevLogIndex, prevLogTerm, entries, leaderCommit, Optional.of(early));
+    /** Estimates how much longer than a heartbeat this request takes to arrive. */
+    public Duration transferTime() {
+      return WireSize.travelTime(entries.stream().mapToLong(Entry::wireBytes).sum());
     }
   }
-
-  /** Says that the log is committed up to {@code index} once {@code voter} stores this request. */
-  record EarlyCommit(String voter, long index) {}
 
   /**
    * The result of {@link AppendEntries}.
    *
    * @param matchIndex the highest index up to which the follower knows that its log matches the
    *     leader's
-   * @param forward client commands that travel with the result to save a message
+   * @param commitIndex the follower's commit index
    */
   @JsonTypeName("append_entries_result")
   record AppendEntriesResult(
-      long term, boolean success, long matchIndex, String voter, Optional<Proposals> forward)
-      implements RaftMessage {
-
-    AppendEntriesResult carrying(Optional<Proposals> proposals) {
-      return new AppendEntriesResult(term, success, matchIndex, voter, proposals);
-    }
-  }
+      long term, boolean success, long matchIndex, long commitIndex, String serverId)
+      implements RaftMessage {}
 
   /** Requests a vote (§5.2). */
   @JsonTypeName("request_vote")
@@ -66,37 +57,31 @@ public sealed interface RaftMessage extends PeerMessage {
 
   /** The result of {@link RequestVote}. */
   @JsonTypeName("request_vote_result")
-  record RequestVoteResult(long term, boolean voteGranted, String candidateId, String voter)
+  record RequestVoteResult(long term, boolean voteGranted, String candidateId, String serverId)
       implements RaftMessage {}
 
-  /** Asks whether the receiver would grant a vote for the given term: see {@link PreVote}. */
+  /**
+   * Asks whether the receiver would grant a vote for the given term: see {@link Elections}.
+   *
+   * @param lastCommitted lets the receiver learn of committed admissions while there is no leader
+   * @param wasRefused whether the receiver has already refused this pre-vote
+   */
   @JsonTypeName("pre_vote")
-  record PreVoteRequest(long term, String candidateId, long lastLogIndex, long lastLogTerm)
-      implements RaftMessage {
-
-    Campaign campaign() {
-      return new Campaign(term, candidateId, lastLogIndex, lastLogTerm);
-    }
-  }
-
-  /** The content of a {@link PreVoteRequest}, without a message type, for its result to embed. */
-  record Campaign(long term, String candidateId, long lastLogIndex, long lastLogTerm) {}
+  record PreVoteRequest(long term, Position lastEntry, Position lastCommitted, boolean wasRefused)
+      implements RaftMessage {}
 
   /** The result of {@link PreVoteRequest}; {@code term} is the voter's current term. */
   @JsonTypeName("pre_vote_result")
-  record PreVoteResult(long term, boolean voteGranted, Campaign request, String voter)
+  record PreVoteResult(long term, boolean voteGranted, long forTerm, String serverId)
       implements RaftMessage {}
 
-  /** Passes client commands from a follower to the leader: see {@link Forwarding}. */
-  @JsonTypeName("forward")
-  record Forward(Proposals proposals) implements RaftMessage {}
-
   /**
-   * Commands that a follower's clients are waiting for.
+   * Passes a client's command from a follower to the leader: see {@link Forwarding}.
    *
-   * @param lastApplied the follower's last applied index; the commands are not in the log up to it
+   * @param lastApplied the follower's last applied index; the command is not in the log up to it
    */
-  record Proposals(List<FromClient> commands, long lastApplied) {}
+  @JsonTypeName("forward")
+  record Forward(FromClient command, long lastApplied) implements RaftMessage {}
 
   /** Warns followers that a large message may delay the next heartbeats. */
   @JsonTypeName("expect_delay")

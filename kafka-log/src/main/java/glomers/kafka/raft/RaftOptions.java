@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param electionTimeout the minimum election timeout
  * @param maxMessageBytes the size at which a batch of entries is closed
  */
-record RaftOptions(
+public record RaftOptions(
     Duration heartbeat, Duration linger, Duration electionTimeout, long maxMessageBytes) {
 
-  static RaftOptions parse(Options options) {
+  public static RaftOptions parse(Options options) {
     Duration heartbeat = options.millis("--heartbeat-millis", 100, 1);
     Duration linger = options.millis("--linger-millis", 6, 0);
     // The default grows with the heartbeat, so that either option can be set on its own.

@@ -39,8 +39,19 @@ public sealed interface Command {
   /** Records how far a consumer has read each key. */
   record CommitOffsets(RequestId id, Map<String, Long> offsets) implements FromClient {}
 
-  /** Lets a Raft node that has restarted without a disk count towards a quorum again. */
-  record AdmitVoter(String voter) implements Command {}
+  /** Lets an incarnation of a Raft node without a disk count towards a quorum. */
+  record AdmitVoter(String voter, boolean isFounding) implements Command {
+
+    /** Returns an admission that takes effect when it is committed. */
+    public static AdmitVoter joining(String voter) {
+      return new AdmitVoter(voter, false);
+    }
+
+    /** Returns an admission that takes effect as soon as it is in the log. */
+    public static AdmitVoter founding(String voter) {
+      return new AdmitVoter(voter, true);
+    }
+  }
 
   /** Does nothing. A Raft leader appends one at the start of its term. */
   record NoOp() implements Command {}

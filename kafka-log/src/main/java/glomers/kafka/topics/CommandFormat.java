@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * ["send", key, message, client, msgId, fingerprint]
  * ["commit", {key: offset}, client, msgId, fingerprint]
  * ["admit", voter]
+ * ["found", voter]
  * ["no-op"]
  * </pre>
  */
@@ -37,7 +38,8 @@ final class CommandFormat {
         offsets.forEach((key, offset) -> object.set(key, Values.toNode(offset)));
         yield writeId(id, json);
       }
-      case AdmitVoter(String voter) -> json.add("admit").add(voter);
+      case AdmitVoter(String voter, boolean isFounding) ->
+          json.add(isFounding ? "found" : "admit").add(voter);
       case NoOp _ -> json.add("no-op");
     };
   }
@@ -55,7 +57,8 @@ final class CommandFormat {
         json.required(1).forEachEntry((key, offset) -> offsets.put(key, offset.longValue()));
         yield new CommitOffsets(readId(json, 2), offsets);
       }
-      case "admit" -> new AdmitVoter(json.required(1).stringValue());
+      case "admit" -> AdmitVoter.joining(json.required(1).stringValue());
+      case "found" -> AdmitVoter.founding(json.required(1).stringValue());
       case "no-op" -> new NoOp();
       case null, default -> throw new IllegalArgumentException("unknown command: " + type);
     };

@@ -2,41 +2,46 @@ package glomers.kafka.raft.diskless;
 
 import glomers.core.log.ReplicatedLog;
 import glomers.core.node.Context;
-import glomers.kafka.raft.paper.Voters;
+import glomers.kafka.raft.paper.Membership;
+import glomers.kafka.topics.Command;
 import glomers.kafka.topics.Command.AdmitVoter;
 import glomers.kafka.topics.Entry;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
- * Keeps quorums safe when nodes restart without a disk. With disks, every voter counts.
+ * Keeps quorums safe when nodes restart without a disk. Such a node has forgotten its votes and its
+ * log (Michael et al., "Recovering Shared Objects Without Stable Storage", 2017). Each incarnation
+ * is therefore a new voter, which counts only after an {@link AdmitVoter} entry has admitted it:
  *
- * <p>Without a disk, a crashed node forgets its votes and its log, so every incarnation is a new
- * voter that does not count towards a quorum at first. The leader appends an {@link AdmitVoter}
- * entry for it, and the voter counts on every node that knows this entry to be committed. Such a
- * node also has all earlier entries, including those that the previous incarnation helped to
- * commit. Michael et al., "Recovering Shared Objects Without Stable Storage", 2017, describe the
- * problem.
+ * <ol>
+ *   <li><b>Joining.</b> A quorum of the other voters commits the entry. A node that applies it also
+ *       has all earlier entries, including those that the previous incarnation helped to commit.
+ *   <li><b>Founding.</b> If too few voters exist to commit anything, as in a new cluster, a leader
+ *       needs the vote of every node. That vote admits them, so their entries take effect at once.
+ * </ol>
  */
-public final class VoterAdmission implements Voters {
+public final class VoterAdmission implements Membership, ReplicatedLog.Listener<Entry> {
 
-  private final Context context;
-  private final ReplicatedLog<Entry> log;
   private final String self;
   private final int clusterSize;
+  private final boolean isFirstNode;
+  private final ReplicatedLog<Entry> log;
 
-  /** The voters whose admission this node has applied. */
   private final Set<String> admitted = new TreeSet<>();
+  private final Set<AdmitVoter> uncommitted = new HashSet<>();
 
-  public VoterAdmission(Context context, boolean hasDisk, ReplicatedLog<Entry> log) {
-    this.context = context;
+  /** Admits the nodes' own names from the start: they are the IDs of voters that never forget. */
+  public VoterAdmission(Context context, String self, ReplicatedLog<Entry> log) {
+    this.self = self;
     this.log = log;
-    self = hasDisk ? context.self() : context.incarnation();
     clusterSize = context.members().size();
-    log.addListener(this::onApplied);
+    isFirstNode = context.self().equals(context.members().getFirst());
+    admitted.addAll(context.members());
+    log.addListener(this);
   }
 
   @Override
@@ -45,57 +50,70 @@ public final class VoterAdmission implements Voters {
   }
 
   /** Returns whether a voter's votes and copies count towards a quorum. */
-  public boolean counts(String voter) {
-    boolean hasDisk = context.members().contains(voter); // only then is the ID a node's name
-    return hasDisk || admitted.contains(voter) || isFounder(voter);
+  boolean counts(String voter) {
+    return admitted.contains(voter) || uncommitted.contains(AdmitVoter.founding(voter));
   }
 
-  /**
-   * Returns whether the voter helped to found the log. The first leader admits its electors right
-   * after its no-op. They count before that is committed, because they have nothing to forget.
-   */
-  private boolean isFounder(String voter) {
-    long lastFounderIndex = Math.min(clusterSize + 1, log.lastIndex());
-    for (long index = log.lastApplied() + 1; index <= lastFounderIndex; index++) {
-      if (log.get(index).command().equals(new AdmitVoter(voter))) {
-        return true;
-      }
+  private long count(Collection<String> voters) {
+    return voters.stream().filter(this::counts).count();
+  }
+
+  @Override
+  public boolean isQuorum(Collection<String> voters) {
+    return 2 * count(voters) > clusterSize;
+  }
+
+  @Override
+  public boolean canElect(Collection<String> voters) {
+    return isQuorum(voters) || canFound(voters);
+  }
+
+  /** Returns whether all nodes have voted, and no committed entry can be missing from this log. */
+  private boolean canFound(Collection<String> voters) {
+    // Only one node may start a log, because two candidates that need every vote block each other.
+    boolean startsNewLog = log.lastIndex() == 0 && isFirstNode;
+    // Half of the nodes, such as one of two, are no quorum, but they overlap with every quorum.
+    boolean halfRemembers = 2 * count(voters) == clusterSize;
+    return voters.size() == clusterSize && (startsNewLog || halfRemembers);
+  }
+
+  @Override
+  public List<Command> changesAfterElection(Collection<String> electors) {
+    if (isQuorum(electors)) {
+      return List.of();
     }
-    return false;
+    return electors.stream()
+        .filter(voter -> !counts(voter))
+        .<Command>map(AdmitVoter::founding)
+        .toList();
   }
 
-  /** Returns whether this node has no disk and knows of no log. */
-  public boolean isBlank() {
-    return log.lastIndex() == 0 && !counts(self);
+  /** Returns whether the log has no entry yet that admits a voter. */
+  boolean needsAdmission(String voter) {
+    return !counts(voter) && !uncommitted.contains(AdmitVoter.joining(voter));
   }
 
-  /**
-   * Returns whether these voters, at most one per node, elect a leader. A majority that counts is
-   * enough. So is a unanimous vote if no node knows of a log, or if exactly half of the voters
-   * count: every majority includes one of that half, so no committed entry is lost.
-   */
+  // ------------------------------------------------------------------------------- The log
+
   @Override
-  public boolean canElect(Collection<String> voters) {
-    long counted = voters.stream().filter(this::counts).count();
-    boolean isUnanimous = voters.size() == clusterSize;
-    return 2 * counted > clusterSize || isUnanimous && (isBlank() || 2 * counted == clusterSize);
-  }
-
-  /** After a unanimous vote every node is in the leader's term, so all electors count at once. */
-  @Override
-  public Predicate<String> countingFor(Collection<String> electors) {
-    return voter -> counts(voter) || electors.size() == clusterSize && electors.contains(voter);
+  public void onAppended(Entry entry) {
+    if (entry.command() instanceof AdmitVoter admission) {
+      uncommitted.add(admission);
+    }
   }
 
   @Override
-  public boolean needsAdmission(String voter) {
-    boolean isFounding = log.lastIndex() == 1; // the log has only the first leader's no-op
-    return isFounding || !counts(voter);
+  public void onTruncated(Entry entry) {
+    if (entry.command() instanceof AdmitVoter admission) {
+      uncommitted.remove(admission);
+    }
   }
 
-  private void onApplied(long offset, Entry entry) {
-    if (entry.command() instanceof AdmitVoter(String voter)) {
-      admitted.add(voter);
+  @Override
+  public void onApplied(long offset, Entry entry) {
+    if (entry.command() instanceof AdmitVoter admission) {
+      uncommitted.remove(admission);
+      admitted.add(admission.voter());
     }
   }
 

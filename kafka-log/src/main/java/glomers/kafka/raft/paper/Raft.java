@@ -9,30 +9,35 @@ import glomers.kafka.raft.RaftMessage.RequestVote;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
 import glomers.kafka.raft.paper.Role.Candidate;
 import glomers.kafka.raft.paper.Role.Follower;
-import glomers.kafka.raft.storage.Storage;
+import glomers.kafka.raft.paper.Role.Leader;
 import glomers.kafka.topics.Command;
 import glomers.kafka.topics.Entry;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The Raft algorithm, in the order and with the names of Figure 2 of the paper: the state, the two
  * RPCs, and the rules for servers.
  *
- * <p>This class decides what a node may do. Its callers decide when to start an election and when
- * to send AppendEntries, and safety does not depend on their timing. Numbered comments are the
- * figure's rules.
+ * <p>The caller decides when to start an election and when to send heartbeats, and safety does not
+ * depend on its timing. Numbered comments are the figure's rules.
+ *
+ * <p>Messages are addressed to node names, but votes and copies are counted by <em>server ID</em>.
+ * The two are equal, except that a node without a disk takes a new ID whenever it starts.
  */
 public final class Raft {
 
   private final Context context;
-  private final Storage storage;
-  private final Voters voters;
+  private final StableStorage storage;
+  private final Membership membership;
   private final ElectionTimer electionTimer;
-  private final Consumer<Leader> onElected;
+  private final Function<String, Replicator> newReplicator;
 
   // ------------------------------------------------------------------------------- State
 
@@ -51,16 +56,16 @@ public final class Raft {
   public Raft(
       Context context,
       ReplicatedLog<Entry> log,
-      Storage storage,
-      Voters voters,
+      StableStorage storage,
+      Membership membership,
       ElectionTimer electionTimer,
-      Consumer<Leader> onElected) {
+      Function<String, Replicator> newReplicator) {
     this.context = context;
     this.log = log;
     this.storage = storage;
-    this.voters = voters;
+    this.membership = membership;
     this.electionTimer = electionTimer;
-    this.onElected = onElected;
+    this.newReplicator = newReplicator;
     currentTerm = storage.currentTerm();
     votedFor = storage.votedFor();
     commitIndex = log.lastApplied();
@@ -104,23 +109,22 @@ public final class Raft {
     // up to its last entry. Anything beyond that may be left over from an earlier term.
     long lastNewIndex = request.lastIndex();
     commitUpTo(Math.min(request.leaderCommit(), lastNewIndex));
-    return appendEntriesResult(true, Math.max(lastNewIndex, commitIndex));
+
+    // Beyond the paper: in a cluster of two or three, the leader's copy and this one are a quorum.
+    // The follower then need not wait for leaderCommit, which a crashed leader would never send.
+    commitIfStoredBy(List.of(request.leaderId(), membership.self()), lastNewIndex);
+    return appendEntriesResult(true, lastNewIndex);
   }
 
-  /** Even a rejection reports a match: every leader has all committed entries (§5.4). */
+  /** Builds a result. A rejection matches up to commitIndex, as every leader has those entries. */
   private AppendEntriesResult appendEntriesResult(boolean success, long match) {
-    return new AppendEntriesResult(currentTerm, success, match, voters.self(), Optional.empty());
+    return new AppendEntriesResult(currentTerm, success, match, commitIndex, membership.self());
   }
 
   // ------------------------------------------------------------------------------- RequestVote
 
   /** Implements the receiver of the RequestVote RPC. */
   public RequestVoteResult onRequestVote(RequestVote request) {
-    // While the leader is alive, an election could only disrupt it, so even the candidate's higher
-    // term is ignored (§6).
-    if (hasLiveLeader()) {
-      return requestVoteResult(request, false);
-    }
     observeTerm(request.term());
 
     // 1. An earlier term's election is over, and this node has forgotten how it voted (§5.1).
@@ -131,7 +135,7 @@ public final class Raft {
     // 2. One vote per term allows at most one leader per term (§5.2). Comparing the logs ensures
     // that the winner has every committed entry, because one of its electors has it (§5.4).
     boolean canVote = votedFor.isEmpty() || votedFor.get().equals(request.candidateId());
-    if (canVote && isUpToDate(request.lastLogIndex(), request.lastLogTerm())) {
+    if (canVote && isUpToDate(new Position(request.lastLogTerm(), request.lastLogIndex()))) {
       setTermAndVote(currentTerm, Optional.of(request.candidateId()));
       electionTimer.reset();
       return requestVoteResult(request, true);
@@ -140,22 +144,41 @@ public final class Raft {
   }
 
   /** Returns whether a log that ends as given is at least as up-to-date as this one (§5.4.1). */
-  public boolean isUpToDate(long lastLogIndex, long lastLogTerm) {
+  public boolean isUpToDate(Position lastEntry) {
     // The term counts first, because a deposed leader can make its log as long as it likes.
-    return new Position(lastLogTerm, lastLogIndex).compareTo(log.end()) >= 0;
+    return lastEntry.compareTo(log.end()) >= 0;
   }
 
   private RequestVoteResult requestVoteResult(RequestVote request, boolean voteGranted) {
-    return new RequestVoteResult(currentTerm, voteGranted, request.candidateId(), voters.self());
+    return new RequestVoteResult(
+        currentTerm, voteGranted, request.candidateId(), membership.self());
   }
 
   // ------------------------------------------------------------------------------- All servers
 
+  /**
+   * Commits an entry if the servers that have stored it are a quorum (§5.3). The entry must be of
+   * currentTerm: a rival with a newer last term could still win an election and overwrite an older
+   * entry, however many servers have it (§5.4.2, Figure 8).
+   */
+  private void commitIfStoredBy(Collection<String> servers, long index) {
+    if (index > commitIndex && membership.isQuorum(servers) && log.termAt(index) == currentTerm) {
+      commitUpTo(index);
+    }
+  }
+
   /** Raises commitIndex, and applies entries in log order so that all nodes agree (§5.3). */
-  public void commitUpTo(long index) {
+  private void commitUpTo(long index) {
     commitIndex = Math.max(commitIndex, index);
     while (commitIndex > log.lastApplied()) {
       log.applyNext();
+    }
+  }
+
+  /** Commits an entry that another server knows to be committed, if this log has it (§5.3). */
+  public void observeCommit(Position entry) {
+    if (entry.offset() > commitIndex && log.hasEntry(entry.offset(), entry.epoch())) {
+      commitUpTo(entry.offset());
     }
   }
 
@@ -192,12 +215,12 @@ public final class Raft {
           "%s and %s both lead in term %d".formatted(leader, known, currentTerm));
     }
     role = new Follower(Optional.of(leader));
-    electionTimer.onLeaderContact();
+    electionTimer.reset();
   }
 
   /**
-   * Forgets the leader after an election timeout, which allows this node to vote again (§5.2). A
-   * leader whose own timer expires has lost its quorum, and steps down.
+   * Handles an election timeout (§5.2). A follower forgets its leader, and a leader steps down. A
+   * candidate keeps its votes, because more may be in transit.
    */
   public void giveUpOnLeader() {
     if (!isCandidate()) {
@@ -212,16 +235,17 @@ public final class Raft {
   public void startElection() {
     Candidate candidate = new Candidate(new HashMap<>());
     role = candidate;
-    setTermAndVote(currentTerm + 1, Optional.of(voters.self()));
-    electionTimer.onElectionStarted();
-    countVote(candidate, context.self(), voters.self());
+    setTermAndVote(currentTerm + 1, Optional.of(membership.self()));
+    electionTimer.reset();
+    countVote(candidate, context.self(), membership.self());
     requestMissingVotes();
   }
 
   /** Asks every server that has not granted its vote, since a message may have been lost (§5.1). */
   public void requestMissingVotes() {
     if (role instanceof Candidate candidate) {
-      var request = new RequestVote(currentTerm, voters.self(), log.lastIndex(), log.lastTerm());
+      var request =
+          new RequestVote(currentTerm, membership.self(), log.lastIndex(), log.lastTerm());
       context.peers().stream()
           .filter(peer -> !candidate.votesGranted().containsKey(peer))
           .forEach(peer -> context.send(peer, request));
@@ -231,89 +255,84 @@ public final class Raft {
   public void onRequestVoteResult(String peer, RequestVoteResult result) {
     observeTerm(result.term());
     boolean isForThisElection =
-        result.term() == currentTerm && result.candidateId().equals(voters.self());
+        result.term() == currentTerm && result.candidateId().equals(membership.self());
     if (role instanceof Candidate candidate && isForThisElection && result.voteGranted()) {
-      countVote(candidate, peer, result.voter());
+      countVote(candidate, peer, result.serverId());
     }
   }
 
   /** Wins with a quorum of votes. Quorums overlap, so no rival can win the same term (§5.2). */
-  private void countVote(Candidate candidate, String node, String voter) {
-    candidate.votesGranted().put(node, voter);
-    if (voters.canElect(candidate.votesGranted().values())) {
-      becomeLeader(candidate.votesGranted());
+  private void countVote(Candidate candidate, String node, String serverId) {
+    candidate.votesGranted().put(node, serverId);
+    if (membership.canElect(candidate.votesGranted().values())) {
+      becomeLeader(candidate.votesGranted().values());
     }
   }
 
   // ------------------------------------------------------------------------------- Leaders
 
-  private void becomeLeader(Map<String, String> votesGranted) {
-    Map<String, Progress> progress = new HashMap<>();
-    context.peers().forEach(peer -> progress.put(peer, new Progress(log.lastIndex() + 1, 0)));
-    List<String> electors = List.copyOf(votesGranted.values());
-    Leader leader = new Leader(progress, votesGranted, voters.countingFor(electors));
-    role = leader;
-    electionTimer.onElectionWon();
-    // Entries of earlier terms are committed only together with one of this term (§5.4.2, §8).
-    propose(List.of(new Command.NoOp()));
-    onElected.accept(leader);
-  }
+  private void becomeLeader(Collection<String> electors) {
+    Map<String, Replicator> replicators = new TreeMap<>();
+    context.peers().forEach(peer -> replicators.put(peer, newReplicator.apply(peer)));
+    role = new Leader(replicators, new HashMap<>());
+    electionTimer.reset();
 
-  /** Appends commands to the leader's log. Clients get their replies when these are applied. */
-  public void propose(List<? extends Command> commands) {
-    if (role instanceof Leader leader && !commands.isEmpty()) {
-      append(commands.stream().map(command -> new Entry(currentTerm, command)).toList());
-      commitUpTo(committableIndex(matchIndexes(leader)));
+    // Entries of earlier terms are committed only together with one of this term (§5.4.2, §8).
+    // A lone node with an empty log knows that there are none, and leaves offset 0 to its clients.
+    if (log.lastIndex() > 0 || !context.peers().isEmpty()) {
+      List<Command> commands = new ArrayList<>(List.of(new Command.NoOp()));
+      commands.addAll(membership.changesAfterElection(electors));
+      propose(commands);
     }
   }
 
-  /**
-   * Builds AppendEntries with the entries starting at the follower's nextIndex (§5.3).
-   *
-   * @param maxBytes limits the size of the entries; 0 builds an empty heartbeat (§5.2)
-   */
-  public AppendEntries appendEntriesFor(Progress follower, long maxBytes) {
-    long prevLogIndex = follower.nextIndex() - 1;
-    List<Entry> entries = log.entriesFrom(prevLogIndex + 1, maxBytes, Entry::wireBytes);
-    return new AppendEntries(
-        currentTerm,
-        prevLogIndex,
-        log.termAt(prevLogIndex),
-        entries,
-        commitIndex,
-        Optional.empty());
+  /** Appends commands to the log and replicates them. Does nothing unless this node leads. */
+  public void propose(List<Command> commands) {
+    if (role instanceof Leader leader) {
+      append(commands.stream().map(command -> new Entry(currentTerm, command)).toList());
+      countCopy(leader, membership.self(), log.lastIndex());
+      replicate();
+    }
   }
 
-  public void onAppendEntriesResult(String follower, AppendEntriesResult result) {
-    observeTerm(result.term());
-    boolean isForThisLeader =
-        result.term() == currentTerm && result.matchIndex() <= log.lastIndex();
-    if (role instanceof Leader leader && isForThisLeader) {
-      leader.onResult(follower, result);
-      if (result.success()) { // the new copy may complete a majority (§5.3)
-        commitUpTo(committableIndex(matchIndexes(leader)));
+  /** Sends new entries, or a new commitIndex, to every follower that is ready for them (§5.3). */
+  private void replicate() {
+    if (role instanceof Leader leader) {
+      for (Replicator replicator : leader.replicators().values()) {
+        replicator.sendBatchIfReady(currentTerm, commitIndex);
       }
     }
   }
 
-  /**
-   * Returns how far the log is committed, given how far each server has stored it (§5.3). Copies
-   * commit only an entry of currentTerm: a rival with a newer last term could still win an election
-   * and overwrite an older entry, however many nodes have it (§5.4.2, Figure 8).
-   */
-  public long committableIndex(Map<String, Long> matchIndexes) {
-    List<Long> highestFirst = matchIndexes.values().stream().sorted().toList().reversed();
-    int majority = context.members().size() / 2 + 1;
-    long n = highestFirst.size() < majority ? 0 : highestFirst.get(majority - 1);
-    return n > commitIndex && log.termAt(n) == currentTerm ? n : commitIndex;
+  /** Sends AppendEntries to every follower, which prevents election timeouts (§5.2). */
+  public void sendHeartbeats() {
+    if (role instanceof Leader leader) {
+      for (Replicator replicator : leader.replicators().values()) {
+        replicator.sendHeartbeat(currentTerm, commitIndex);
+      }
+    }
   }
 
-  /** Returns how far each server whose copies count has stored the log, including the leader. */
-  public Map<String, Long> matchIndexes(Leader leader) {
-    Map<String, Long> stored = new HashMap<>(Map.of(context.self(), log.lastIndex()));
-    leader.progress().forEach((follower, progress) -> stored.put(follower, progress.matchIndex()));
-    stored.keySet().removeIf(node -> !leader.countsCopiesOf(node));
-    return stored;
+  public void onAppendEntriesResult(String follower, AppendEntriesResult result) {
+    observeTerm(result.term());
+    // A match beyond this log was meant for an earlier incarnation of this node.
+    boolean isForThisLeader =
+        result.term() == currentTerm && result.matchIndex() <= log.lastIndex();
+    if (role instanceof Leader leader && isForThisLeader) {
+      leader.replicators().get(follower).onResult(result, this::replicate);
+      if (result.success()) {
+        countCopy(leader, result.serverId(), result.matchIndex());
+      }
+      replicate();
+    }
+  }
+
+  /** Records that a server has the log up to an index, and commits what a quorum now has. */
+  private void countCopy(Leader leader, String serverId, long index) {
+    leader.matchIndex().merge(serverId, index, Math::max);
+    for (long matchIndex : leader.matchIndex().values()) {
+      commitIfStoredBy(leader.serversWith(matchIndex), matchIndex);
+    }
   }
 
   // ------------------------------------------------------------------------------- Queries
@@ -326,8 +345,12 @@ public final class Raft {
     return commitIndex;
   }
 
-  public Role role() {
-    return role;
+  public Position lastEntry() {
+    return log.end();
+  }
+
+  public Position lastCommitted() {
+    return new Position(log.termAt(commitIndex), commitIndex);
   }
 
   public Optional<String> leaderId() {
@@ -344,15 +367,5 @@ public final class Raft {
 
   public boolean isCandidate() {
     return role instanceof Candidate;
-  }
-
-  /** Returns whether a leader was heard from within the minimum election timeout. */
-  public boolean hasLiveLeader() {
-    return leaderId().isPresent() && electionTimer.isLeaderContactRecent();
-  }
-
-  /** Returns whether the log has entries that a follower is not known to have (§5.3). */
-  public boolean hasEntriesFor(Progress follower) {
-    return log.lastIndex() >= follower.nextIndex();
   }
 }
