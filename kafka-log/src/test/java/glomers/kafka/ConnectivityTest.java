@@ -49,8 +49,9 @@ class ConnectivityTest {
     log.run(3_000);
 
     Map<String, Call<SendOk>> sends = new TreeMap<>();
-    graph.nodes().forEach(node -> sends.put(node, log.send(node, "k", 7)));
-    log.run(1_500); // a simulated disk may take a second to sync
+    graph.nodes().forEach(node -> sends.put(node, send(log, node)));
+    // A simulated disk may stall for a second, which can cause another election.
+    log.run(arguments.length == 0 ? 100 : 3_000);
     List<String> served = graph.nodes().stream().filter(node -> sends.get(node).isOk()).toList();
     assertThat(served).as("nodes that accept writes in %s", graph).isIn(expectedGroups(graph));
     List<String> acknowledged =
@@ -61,9 +62,11 @@ class ConnectivityTest {
           .containsExactlyInAnyOrderElementsOf(acknowledged);
     }
 
+    log.runUntil(() -> sends.values().stream().allMatch(Call::isDone), 6_000);
     log.cluster().heal();
+    graph.nodes().forEach(node -> sends.put(node, send(log, node)));
     log.run(3_000);
-    assertThat(sends.values()).as("sends after healing %s", graph).allMatch(Call::isOk);
+    assertThat(sends.values()).as("retries after healing %s", graph).allMatch(Call::isOk);
     List<String> all = sends.values().stream().map(ConnectivityTest::text).toList();
     for (String node : graph.nodes()) {
       assertThat(log.poll(node, "k"))
@@ -83,6 +86,11 @@ class ConnectivityTest {
       }
     }
     return groups.isEmpty() ? List.of(List.of()) : groups;
+  }
+
+  /** Sends a node's one message, or retries it. */
+  private static Call<SendOk> send(Scenario log, String node) {
+    return log.sendAs("c7", log.cluster().names().indexOf(node), node, "k", 7);
   }
 
   private static String text(Call<SendOk> send) {

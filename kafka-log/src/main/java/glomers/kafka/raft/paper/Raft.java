@@ -80,14 +80,14 @@ public final class Raft {
     // 1. A lower term means that the sender has been deposed, and must not change this log. The
     // rejection carries currentTerm, which makes the sender step down (§5.1).
     if (request.term() < currentTerm) {
-      return appendEntriesResult(false, commitIndex);
+      return appendEntriesResult(false, 0);
     }
     follow(leader);
 
     // 2. The consistency check (§5.3). Agreeing on the preceding entry implies agreeing on all
     // earlier ones, so new entries only ever extend a copy of the leader's log.
     if (!log.hasEntry(request.prevLogIndex(), request.prevLogTerm())) {
-      return appendEntriesResult(false, commitIndex);
+      return appendEntriesResult(false, 0);
     }
 
     // Skip the entries that are already in the log, so that a delayed request deletes nothing.
@@ -116,8 +116,9 @@ public final class Raft {
     return appendEntriesResult(true, lastNewIndex);
   }
 
-  /** Builds a result. A rejection matches up to commitIndex, as every leader has those entries. */
-  private AppendEntriesResult appendEntriesResult(boolean success, long match) {
+  private AppendEntriesResult appendEntriesResult(boolean success, long verifiedIndex) {
+    // Committed entries match without being verified, because every leader has them (§5.4).
+    long match = Math.max(verifiedIndex, commitIndex);
     return new AppendEntriesResult(currentTerm, success, match, commitIndex, membership.self());
   }
 
