@@ -2,45 +2,15 @@ package glomers.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.core.message.KafkaVerbs.Request;
-import glomers.core.message.Message;
-import glomers.core.node.Context;
-import glomers.core.node.NodeProgram;
-import glomers.core.node.Options;
-import glomers.kafka.raft.RaftMessage;
 import glomers.kafka.raft.RaftMessage.AppendEntriesResult;
 import glomers.kafka.raft.RaftMessage.PreVoteResult;
 import glomers.kafka.raft.RaftMessage.RequestVoteResult;
-import glomers.kafka.raft.server.InstrumentedRaftNode;
-import glomers.kafka.raft.server.RaftServer;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.OptionalLong;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Isolates n0, the leader of term 2, and plays the part of n1. */
+/** Checks which replies keep n0, the leader of term 2, from stepping down. */
 class CheckQuorumTest {
 
-  /** The first leader's no-op, and three admissions. */
-  private static final long LAST_INDEX = 4;
-
-  private final Map<String, InstrumentedRaftNode> nodes = new HashMap<>();
-  private final Map<String, String> voterIds = new HashMap<>();
-  private Scenario log;
-
-  @BeforeEach
-  void isolateTheLeader() {
-    log = Scenario.of(NodeProgram.of(Request.class, RaftMessage.class, this::createNode), 3);
-    log.connectOnly();
-    log.run(150);
-  }
-
-  private InstrumentedRaftNode createNode(Context context, Options options) {
-    voterIds.put(context.self(), context.incarnation());
-    nodes.put(context.self(), RaftServer.create(context, options));
-    return nodes.get(context.self());
-  }
+  private final ScriptedPeers peers = ScriptedPeers.ofLeader(3);
 
   @Test
   void a_reply_of_the_current_term_counts() {
@@ -63,26 +33,27 @@ class CheckQuorumTest {
     assertThat(nextCheckRestartsTheTimer()).isFalse();
   }
 
+  @Test
+  void a_new_leader_has_a_full_timeout_to_receive_replies() {
+    reelectInTerm4();
+    assertThat(peers.state().remainingMillis()).isEqualTo(peers.state().timeoutMillis());
+  }
+
   private void reelectInTerm4() {
     replyInTerm(3); // deposes n0
-    log.run(2_000);
-    deliver(new PreVoteResult(3, true, 4, voterIds.get("n1")));
-    deliver(new RequestVoteResult(4, true, voterIds.get("n0"), voterIds.get("n1")));
-    assertThat(nodes.get("n0").raftState().role()).isEqualTo("leader");
+    peers.run(2_000);
+    peers.deliver("n1", new PreVoteResult(3, true, 4, "n1"));
+    peers.run(50);
+    peers.deliver("n1", new RequestVoteResult(4, true, "n0", "n1"));
+    assertThat(peers.state().role()).isEqualTo("leader");
   }
 
   private void replyInTerm(long term) {
-    deliver(new AppendEntriesResult(term, true, LAST_INDEX, LAST_INDEX, voterIds.get("n1")));
-  }
-
-  private void deliver(RaftMessage body) {
-    var message = new Message<>("n1", "n0", body, OptionalLong.empty(), OptionalLong.empty());
-    nodes.get("n0").onPeerMessage(message);
+    peers.deliver("n1", new AppendEntriesResult(term, true, 1, 1, "n1"));
   }
 
   private boolean nextCheckRestartsTheTimer() {
-    log.run(100);
-    var state = nodes.get("n0").raftState();
-    return state.timeoutMillis() - state.remainingMillis() < 100;
+    peers.run(100);
+    return peers.state().timeoutMillis() - peers.state().remainingMillis() < 100;
   }
 }

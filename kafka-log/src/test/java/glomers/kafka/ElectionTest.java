@@ -76,6 +76,13 @@ class ElectionTest {
     }
   }
 
+  /** As a process, the first node stays silent for 5 s unless it receives a message. */
+  @Test
+  void a_new_follower_contacts_the_first_node_at_once() {
+    Scenario log = Scenario.of(ScriptedCluster.of(Scenario.step("raft"), 2, 1));
+    assertThat(log.conversation()).contains("n1 -> n0 asks for a pre-vote for term 2");
+  }
+
   private static Duration outage(Scenario log) {
     var append = log.send("n1", "k", 2);
     return log.runUntil(append::isDone, 10_000);
