@@ -76,6 +76,13 @@ class PreVoteTest {
     assertThat(peers.take("n3", PreVoteRequest.class)).isNotEmpty();
   }
 
+  @Test
+  void each_timeout_has_a_random_duration() {
+    long firstMillis = peers.state().timeoutMillis();
+    peers.run(MAX_TIMEOUT_MILLIS);
+    assertThat(peers.state().timeoutMillis()).isBetween(600L, 1_200L).isNotEqualTo(firstMillis);
+  }
+
   private boolean grants(Position lastEntry, boolean wasRefused) {
     peers.deliver("n2", new PreVoteRequest(3, lastEntry, EMPTY_LOG, wasRefused));
     return peers.take("n2", PreVoteResult.class).getFirst().voteGranted();
