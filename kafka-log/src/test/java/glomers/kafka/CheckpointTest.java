@@ -34,8 +34,11 @@ class CheckpointTest {
     isCompactionDue = true;
     Scenario log = cluster(3);
     assertThat(checkpoints).isPositive();
+    log.cluster().isolate("n2");
+    log.commit("n0", "k", 1); // n2 lacks this entry, so only n0 can win
     log.cluster().crash("n0");
     log.cluster().crash("n1");
+    log.cluster().heal();
     log.cluster().restart("n0");
     var send = log.send("n0", "k", 7);
     log.run(3_000);

@@ -89,7 +89,8 @@ final class ScriptedPeers {
   /** Lets a client send a message of the given size. */
   void write(int bytes) {
     Send send = new Send("k", StringNode.valueOf("x".repeat(bytes)));
-    var request = new Message<>("c1", "n0", send, OptionalLong.of(++lastMsgId), OptionalLong.empty());
+    var request =
+        new Message<>("c1", "n0", send, OptionalLong.of(++lastMsgId), OptionalLong.empty());
     host.receive(new Inbound.Delivered(request));
   }
 
