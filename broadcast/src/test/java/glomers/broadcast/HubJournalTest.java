@@ -71,7 +71,8 @@ class HubJournalTest {
     run("n0", "'n0','n1'", BROADCAST);
     Files.delete(folder.resolve("n0.members"));
 
-    assertThat(run("n0", "'n0','n1'", READ)).contains("assuming that the journal belongs to the cluster [n0, n1]", "\"messages\":[7]");
+    assertThat(run("n0", "'n0','n1'", READ))
+        .contains("assuming that the journal belongs to the cluster [n0, n1]", "\"messages\":[7]");
     assertThatThrownBy(() -> run("n0", "'n0'", READ)).hasMessageContaining("[n0, n1]");
   }
 

@@ -38,12 +38,19 @@ final class ScriptedPeers {
 
   private final List<Message<?>> sent = new ArrayList<>();
   private final List<String> names;
+  private final String serverId;
   private final NodeHost host;
   private InstrumentedRaftNode node;
   private long nowMillis;
   private long lastMsgId;
 
   ScriptedPeers(int nodes) {
+    this(nodes, "n0");
+  }
+
+  /** Gives n0 another server ID, as after a restart without a disk. */
+  ScriptedPeers(int nodes, String serverId) {
+    this.serverId = serverId;
     names = IntStream.range(0, nodes).mapToObj(i -> "n" + i).toList();
     var program = NodeProgram.of(Request.class, RaftMessage.class, this::createNode);
     host = new NodeHost(program, Options.parse(List.of()), new RecordingPlatform());
@@ -55,7 +62,7 @@ final class ScriptedPeers {
         new ForwardingContext(context) {
           @Override
           public String incarnation() {
-            return self();
+            return serverId;
           }
         };
     node = RaftServer.create(named, options);

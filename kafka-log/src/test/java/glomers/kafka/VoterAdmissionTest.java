@@ -68,6 +68,27 @@ class VoterAdmissionTest {
     assertThat(peers.state().role()).isEqualTo("leader");
   }
 
+  @Test
+  void a_restarted_node_that_wins_an_election_admits_itself() {
+    ScriptedPeers peers = new ScriptedPeers(3, "n0@new");
+    peers.deliver("n1", new RequestVoteResult(2, true, "n0@new", "n1"));
+    peers.deliver("n2", new RequestVoteResult(2, true, "n0@new", "n2"));
+
+    assertThat(peers.take("n1", AppendEntries.class).getFirst().entries())
+        .contains(new Entry(2, AdmitVoter.joining("n0@new")));
+  }
+
+  @Test
+  void a_node_that_learns_of_a_commit_from_a_rival_rejects_the_leaders_of_earlier_terms() {
+    ScriptedPeers peers = ScriptedPeers.ofFollower(7, new NoOp());
+    Position committedInTerm4 = new Position(2, 1);
+    peers.deliver("n2", new PreVoteRequest(5, committedInTerm4, committedInTerm4, false));
+    peers.deliver("n3", new AppendEntries(3, "n3", 0, 0, List.of(new Entry(3, new NoOp())), 0));
+
+    assertThat(peers.take("n3", AppendEntriesResult.class))
+        .containsExactly(new AppendEntriesResult(4, false, 1, 1, "n0"));
+  }
+
   /** Waits for n0's election timeout, and then lets n2 and n3 support it. */
   private static void vote(ScriptedPeers peers, long term, String idOfN2) {
     peers.run(1_200);

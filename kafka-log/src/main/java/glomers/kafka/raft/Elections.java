@@ -18,9 +18,9 @@ import java.util.Set;
  * Decides when a node starts an election. Safety does not depend on that decision.
  *
  * <p>A node whose election timer expires first holds a <b>pre-vote</b> (dissertation, §9.6): it
- * asks whether a quorum would vote for it. Asking changes nobody's term, so a node that returns
- * from a partition does not depose a healthy leader. A candidate keeps collecting votes until its
- * next pre-vote succeeds, so elections work even if a round trip takes longer than the timeout.
+ * asks whether a quorum would vote for it. Asking starts no new term, so a node that returns from a
+ * partition does not depose a healthy leader. A candidate keeps collecting votes until its next
+ * pre-vote succeeds, so elections work even if a round trip takes longer than the timeout.
  */
 public final class Elections {
 
@@ -71,7 +71,7 @@ public final class Elections {
   // ------------------------------------------------------------------------------- Requesting
 
   private void startPreVote() {
-    raft.giveUpOnLeader();
+    raft.onElectionTimeout();
     preVoteTerm = raft.currentTerm() + 1;
     granted.clear();
     refused.clear();

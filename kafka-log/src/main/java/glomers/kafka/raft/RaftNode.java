@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>{@link Elections} replaces a failed leader, and {@link QuorumCheck} deposes an isolated one.
  * You can skip the packages {@code storage}, {@code diskless} and {@code server}, because none of
- * these classes depends on them.
+ * these classes depends on them. {@code RaftServer.create} connects all parts.
  *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of a minority. With a disk, all nodes may crash.
@@ -49,7 +49,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>Liveness: a leader is elected whenever a node with an up-to-date log has links to a majority.
  * Writes succeed at every node that has a link to the leader. Without disks, the majority must
- * consist of admitted voters, and a new log starts once the first node has reached all others.
+ * consist of admitted voters, and a new log starts once the first node reaches all others at the
+ * same time.
  */
 public final class RaftNode implements Node<Request, RaftMessage> {
 

@@ -121,7 +121,10 @@ public final class NodeHost {
 
   private void complete(Inbound.Response response) {
     if (isClient(response.src())) {
-      platform.log("a message from " + response.src() + " gets no reply, because in_reply_to marks it as a reply");
+      platform.log(
+          "a message from "
+              + response.src()
+              + " gets no reply, because in_reply_to marks it as a reply");
     }
     if (node instanceof MemoryLimit<?, ?> limit && context.peers().contains(response.src())) {
       limit.handlePeerInput(() -> context.calls().complete(response));

@@ -371,7 +371,8 @@ public final class StdioRuntime {
       disk =
           Optional.of(
               new FileDisk(path, StdioRuntime.this::print, StdioRuntime.this::fail, this::log));
-      MembersFile.checkAndRecord(Path.of(folder), host.context().self(), host.context().members(), this::log);
+      MembersFile.checkAndRecord(
+          Path.of(folder), host.context().self(), host.context().members(), this::log);
       return disk.get();
     }
 

@@ -369,6 +369,7 @@ class StdioRuntimeTest {
     String stray = echo(1).replace("msg_id", "in_reply_to");
 
     assertThat(logOf(new EchoProgram(), INIT + stray + stray.replace("c1", "lin-kv")))
-        .containsExactly("a message from c1 gets no reply, because in_reply_to marks it as a reply");
+        .containsExactly(
+            "a message from c1 gets no reply, because in_reply_to marks it as a reply");
   }
 }

@@ -80,7 +80,8 @@ final class Puller {
   }
 
   private boolean mayPullFrom(String peer) {
-    return !awaitingReply.contains(peer) && (!haveLargeDelta.contains(peer) || downloader.wantsOfferFrom(peer));
+    return !awaitingReply.contains(peer)
+        && (!haveLargeDelta.contains(peer) || downloader.wantsOfferFrom(peer));
   }
 
   private void pull(String peer) {

@@ -38,7 +38,10 @@ public final class AdmittingNode implements Node<Request, RaftMessage> {
           raft.propose(List.of(AdmitVoter.joining(result.serverId())));
       // A leader may crash when only some nodes know that an admission is committed. The others
       // learn it here, because they may need the new voter to win the next election.
-      case PreVoteRequest request -> raft.observeCommit(request.lastCommitted());
+      case PreVoteRequest request -> {
+        long peerTerm = request.term() - 1; // a pre-vote is for the sender's next term
+        raft.observeCommit(peerTerm, request.lastCommitted());
+      }
       default -> {}
     }
   }

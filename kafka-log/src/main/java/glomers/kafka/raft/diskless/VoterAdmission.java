@@ -58,6 +58,10 @@ public final class VoterAdmission implements Membership, ReplicatedLog.Listener<
     return voters.stream().filter(this::counts).count();
   }
 
+  /**
+   * Counts the admitted voters. Two incarnations of a node never commit an entry together: the old
+   * one stored only entries that precede the admission of the new one, which is already committed.
+   */
   @Override
   public boolean isQuorum(Collection<String> voters) {
     return 2 * count(voters) > clusterSize;
@@ -72,7 +76,8 @@ public final class VoterAdmission implements Membership, ReplicatedLog.Listener<
   private boolean canFound(Collection<String> voters) {
     // Only one node may start a log, because two candidates that need every vote block each other.
     boolean startsNewLog = log.lastIndex() == 0 && isFirstNode;
-    // Half of the nodes, such as one of two, are no quorum, but they overlap with every quorum.
+    // Half of the nodes are no quorum, but they overlap with every quorum. If one of two nodes
+    // restarts, for example, the other has every committed entry, and votes only for such a log.
     boolean halfRemembers = 2 * count(voters) == clusterSize;
     return voters.size() == clusterSize && (startsNewLog || halfRemembers);
   }
@@ -80,7 +85,8 @@ public final class VoterAdmission implements Membership, ReplicatedLog.Listener<
   @Override
   public List<Command> changesAfterElection(Collection<String> electors) {
     if (isQuorum(electors)) {
-      return List.of();
+      // The others can elect a restarted node, and no reply would ever prompt its admission.
+      return needsAdmission(self) ? List.of(AdmitVoter.joining(self)) : List.of();
     }
     return electors.stream()
         .filter(voter -> !counts(voter))

@@ -109,10 +109,7 @@ public final class Raft {
     // up to its last entry. Anything beyond that may be left over from an earlier term.
     long lastNewIndex = request.lastIndex();
     commitUpTo(Math.min(request.leaderCommit(), lastNewIndex));
-
-    // Beyond the paper: in a cluster of two or three, the leader's copy and this one are a quorum.
-    // The follower then need not wait for leaderCommit, which a crashed leader would never send.
-    commitIfStoredBy(List.of(request.leaderId(), membership.self()), lastNewIndex);
+    commitWithLeader(request);
     return appendEntriesResult(true, lastNewIndex);
   }
 
@@ -172,14 +169,7 @@ public final class Raft {
   private void commitUpTo(long index) {
     commitIndex = Math.max(commitIndex, index);
     while (commitIndex > log.lastApplied()) {
-      log.applyNext();
-    }
-  }
-
-  /** Commits an entry that another server knows to be committed, if this log has it (§5.3). */
-  public void observeCommit(Position entry) {
-    if (entry.offset() > commitIndex && log.hasEntry(entry.offset(), entry.epoch())) {
-      commitUpTo(entry.offset());
+      log.applyNext(); // notifies its listeners: Topics stores a message, and Clients replies
     }
   }
 
@@ -223,7 +213,7 @@ public final class Raft {
    * Handles an election timeout (§5.2). A follower forgets its leader, and a leader steps down. A
    * candidate keeps its votes, because more may be in transit.
    */
-  public void giveUpOnLeader() {
+  public void onElectionTimeout() {
     if (!isCandidate()) {
       becomeFollower();
     }
@@ -333,6 +323,33 @@ public final class Raft {
     leader.matchIndex().merge(serverId, index, Math::max);
     for (long matchIndex : leader.matchIndex().values()) {
       commitIfStoredBy(leader.serversWith(matchIndex), matchIndex);
+    }
+  }
+
+  // ------------------------------------------------------------------------------- Beyond the
+  // paper
+
+  // A leader may crash before it announces a commit. These two rules let the others find out
+  // without an election, which matters if the entry admits a voter that the election needs.
+
+  /**
+   * Commits a batch on arrival if the leader's copy and this one are a quorum, as in a cluster of
+   * two or three. The leader's copy counts because a leader stores entries before it sends them.
+   */
+  private void commitWithLeader(AppendEntries request) {
+    commitIfStoredBy(List.of(request.leaderId(), membership.self()), request.lastIndex());
+  }
+
+  /**
+   * Commits an entry that a peer knows to be committed, if this log has it. The node also adopts
+   * the peer's term, because a leader of an earlier term may lack the entry, and would overwrite
+   * it.
+   */
+  public void observeCommit(long peerTerm, Position entry) {
+    long index = entry.offset();
+    if (index > commitIndex && log.hasEntry(index, entry.epoch())) {
+      observeTerm(peerTerm);
+      commitUpTo(index);
     }
   }
 

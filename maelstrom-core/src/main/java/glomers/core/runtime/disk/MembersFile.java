@@ -28,7 +28,8 @@ public final class MembersFile {
    *
    * @throws UncheckedIOException if a member has stored data in the folder for another membership
    */
-  public static void checkAndRecord(Path folder, String self, List<String> members, Consumer<String> log) {
+  public static void checkAndRecord(
+      Path folder, String self, List<String> members, Consumer<String> log) {
     Path file = fileOf(folder, self);
     try {
       for (String member : members) {
@@ -61,7 +62,12 @@ public final class MembersFile {
       String text =
           ("cannot use %s: %s says that its data belongs to the cluster %s, but init lists %s. The data is"
                   + " unchanged. Start the original nodes, or give this cluster another %s folder")
-              .formatted(file.toAbsolutePath().getParent(), file.getFileName(), recorded, members, Journal.OPTION);
+              .formatted(
+                  file.toAbsolutePath().getParent(),
+                  file.getFileName(),
+                  recorded,
+                  members,
+                  Journal.OPTION);
       throw new UncheckedIOException(text, new IOException(text));
     }
   }
