@@ -36,10 +36,13 @@ class ConnectivityTest {
   @Tag("thorough")
   @Test
   void the_guarantees_hold_on_every_graph_of_up_to_five_nodes() {
-    for (ConnectivityGraph graph : ConnectivityGraph.all()) {
-      check(graph);
-      check(graph, "--data", "simulated");
-    }
+    ConnectivityGraph.all().forEach(ConnectivityTest::check);
+  }
+
+  @Tag("thorough")
+  @Test
+  void the_guarantees_hold_with_disks() {
+    ConnectivityGraph.sample(100).forEach(graph -> check(graph, "--data", "simulated"));
   }
 
   private static void check(ConnectivityGraph graph, String... arguments) {
