@@ -22,9 +22,6 @@ class BrokenRuleTest {
   /** The first leader is elected in term 2. */
   private static final String TWO_LEADERS = "both lead in term 3";
 
-  /** The error of a node that is asked to overwrite a committed entry. */
-  private static final String LOST = "would delete committed entries";
-
   private static final String START_OF_TERM_3 = " replicate [start of term 3";
 
   @Test
@@ -193,7 +190,7 @@ class BrokenRuleTest {
   void counting_an_uncommitted_admission_lets_a_deposed_leader_commit() {
     assertThat(
             contradictionOf(BrokenRule.COUNTS_UNCOMMITTED_ADMISSIONS, BrokenRuleTest::serveOldOne))
-        .contains(LOST);
+        .contains("n0 committed another one: true");
   }
 
   private static void serveOldOne(NodeProgram<?, ?> program, long seed) {
@@ -332,7 +329,7 @@ class BrokenRuleTest {
   @Test
   void counting_a_vote_from_before_a_restart_elects_a_leader_that_lacks_a_committed_entry() {
     assertThat(contradictionOf(BrokenRule.COUNTS_UNADMITTED_VOTERS, BrokenRuleTest::countTheDead))
-        .contains(LOST);
+        .contains("the acknowledged message at n1");
   }
 
   /** Michael et al., 2017: a vote in transit outlives the voter. */
@@ -367,7 +364,9 @@ class BrokenRuleTest {
     log.cluster().heal();
     log.run(3_000);
     for (String node : log.cluster().names()) {
-      assertThat(log.poll(node, "k")).as(node).containsExactly(append.reply().offset() + ":7");
+      assertThat(log.poll(node, "k"))
+          .as("the acknowledged message at " + node)
+          .containsExactly(append.reply().offset() + ":7");
     }
   }
 
