@@ -77,6 +77,8 @@ final class LargeDeltaTest {
   void an_interrupted_download_does_not_hold_back_the_small_deltas_of_another_peer() {
     cluster = ScriptedCluster.of(new SlowReplies(), 3, 1).latency(Duration.ofMillis(10));
     cluster.partition(List.of("n1"), List.of("n2"));
+    run(cluster, "n2", w("earlier", "'" + "v".repeat(100_000) + "'"));
+    cluster.run(Duration.ofSeconds(3));
     run(cluster, "n1", w("large", "'" + "v".repeat(3_000_000) + "'"));
     runUntilNextFetch();
     cluster.isolate("n1");

@@ -297,6 +297,7 @@ final class LimitsTest {
     run(cluster, "n0", w("a", LARGE));
     cluster.run(Duration.ofSeconds(3));
 
+    assertThat(readTexts(cluster, "n1", "a").getFirst()).hasSameSizeAs(LARGE);
     assertThat(start(cluster, "n1", w("b", "1")).isOk()).isTrue();
   }
 }

@@ -95,7 +95,7 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
       List<Version> versions =
           registers.commit(context.incarnation(), context.wallClockMillis(), writes);
       journal.appendCommit(versions, request);
-      puller.enqueueAllPeers();
+      puller.announceVector();
     }
     replies.reply(request, new TxnOk(executed));
     journal.compactIfNeeded();
@@ -113,7 +113,11 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
     }
   }
 
-  /** Merges a whole delta between two transactions, so that none of them sees only a part. */
+  /**
+   * Merges a whole delta between two transactions, so that none of them sees only a part. The delta
+   * omits what this node had when it pulled. The node still has all that, because the runtime drops
+   * replies to the pulls of an earlier incarnation.
+   */
   private void merge(Delta delta) {
     if (registers.known().covers(delta.known())) {
       return;
@@ -121,7 +125,7 @@ public final class DeltaTxnNode implements Node<Request, DeltaMessage> {
     registers.merge(delta);
     // Remote writes are persisted too: a local write that depends on them must not outlive them.
     journal.appendDelta(delta);
-    puller.enqueueAllPeers();
+    puller.announceVector();
     journal.compactIfNeeded();
   }
 

@@ -8,7 +8,9 @@ import glomers.txn.deltas.DeltaMessage.Fetch;
 import glomers.txn.deltas.DeltaMessage.Offer;
 import glomers.txn.deltas.DeltaMessage.Page;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -36,14 +38,22 @@ final class Downloader {
   private long progress;
   private long stallsAtNanos;
 
+  /** The peers that have made an offer since the current download began. */
+  private final Set<String> offerers = new HashSet<>();
+
   Downloader(Context context, RetryPolicy pullRetries, Consumer<Delta> onDelta) {
     this.context = context;
     this.pullRetries = pullRetries;
     this.onDelta = onDelta;
   }
 
+  /** Returns whether a pull would only bring another offer that this node cannot accept yet. */
+  boolean postponesPullFrom(String peer) {
+    return offerers.contains(peer) && !wantsOfferFrom(peer);
+  }
+
   /** Returns whether no download is running, or this peer could replace one that has stalled. */
-  boolean wantsOfferFrom(String peer) {
+  private boolean wantsOfferFrom(String peer) {
     return current == null || (context.nanoTime() > stallsAtNanos && !peer.equals(current.peer()));
   }
 
@@ -52,8 +62,16 @@ final class Downloader {
     return progress;
   }
 
+  /** Accepts an offer, unless another download is running or has advanced since the pull. */
+  void onOffer(String peer, Offer offer, long progressAtPull) {
+    if (wantsOfferFrom(peer) && progress == progressAtPull) {
+      start(peer, offer);
+    }
+    offerers.add(peer);
+  }
+
   /** Starts a download, which replaces the current one. */
-  void start(String peer, Offer offer) {
+  private void start(String peer, Offer offer) {
     discardDownload();
     int window = Math.min(WINDOW, offer.pageCount());
     current = new Download(peer, offer, retriesFor(window * offer.maxPageBytes()));
@@ -109,5 +127,6 @@ final class Downloader {
   private void discardDownload() {
     current = null;
     pages.clear();
+    offerers.clear();
   }
 }

@@ -39,9 +39,6 @@ final class Puller {
 
   private final Set<String> awaitingReply = new HashSet<>();
 
-  /** The peers whose last reply was an offer. Pulls from them wait for the running download. */
-  private final Set<String> haveLargeDelta = new HashSet<>();
-
   Puller(Context context, DeltaOptions options, Registers registers, Consumer<Delta> onDelta) {
     this.context = context;
     this.options = options;
@@ -51,12 +48,12 @@ final class Puller {
   }
 
   void start() {
-    enqueueAllPeers();
+    announceVector();
     runRound();
   }
 
   /** Applies rule 1. After a local write, these pulls announce it, and the peers pull back. */
-  void enqueueAllPeers() {
+  void announceVector() {
     queue.addAll(context.peers());
   }
 
@@ -80,8 +77,7 @@ final class Puller {
   }
 
   private boolean mayPullFrom(String peer) {
-    return !awaitingReply.contains(peer)
-        && (!haveLargeDelta.contains(peer) || downloader.wantsOfferFrom(peer));
+    return !awaitingReply.contains(peer) && !downloader.postponesPullFrom(peer);
   }
 
   private void pull(String peer) {
@@ -95,24 +91,15 @@ final class Puller {
         options.retries(),
         result -> {
           awaitingReply.remove(peer);
-          haveLargeDelta.remove(peer);
           if (result instanceof Answered(Delta delta)) {
             onDelta.accept(delta);
-            return;
+          } else {
+            queue.add(peer); // only a delta ends a peer's turn, because a download can fail
           }
-          queue.add(peer); // this node still lacks the peer's writes, and a download can fail
           if (result instanceof Answered(Offer offer)) {
-            onOffer(peer, offer, progressAtPull);
+            downloader.onOffer(peer, offer, progressAtPull);
           }
         });
-  }
-
-  private void onOffer(String peer, Offer offer, long progressAtPull) {
-    haveLargeDelta.add(peer);
-    // If another download has advanced since the pull, this offer would mostly duplicate it.
-    if (downloader.wantsOfferFrom(peer) && downloader.progress() == progressAtPull) {
-      downloader.start(peer, offer);
-    }
   }
 
   boolean isIdle() {
