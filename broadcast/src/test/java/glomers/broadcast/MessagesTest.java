@@ -2,6 +2,7 @@ package glomers.broadcast;
 
 import glomers.core.runtime.CodecAgreement;
 import glomers.core.runtime.Nodes;
+import glomers.core.testing.PipedLesson;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,5 +23,10 @@ class MessagesTest {
   @Test
   void the_warm_up_script_contains_valid_messages() throws Exception {
     CodecAgreement.checkWarmUpScript(Nodes.programOf(BroadcastProgram::main));
+  }
+
+  @Test
+  void the_requests_of_the_lesson_get_its_replies_when_they_are_piped() throws Exception {
+    PipedLesson.assertReplies(Nodes.programOf(BroadcastProgram::main));
   }
 }

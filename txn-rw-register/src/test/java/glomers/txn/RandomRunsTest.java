@@ -81,7 +81,7 @@ final class RandomRunsTest {
       totallyAvailable = true,
       seeds = 5,
       arguments = {"--max-message-bytes", "2000"})
-  void three_nodes_are_valid_with_chunked_messages(Seeds seeds) {
+  void three_nodes_are_valid_with_paged_deltas(Seeds seeds) {
     seeds.areValid(TxnProgram::main);
   }
 
@@ -101,7 +101,7 @@ final class RandomRunsTest {
       totallyAvailable = true,
       seeds = 1,
       arguments = {"--max-message-bytes", "6000"})
-  void nine_nodes_are_valid_with_chunked_messages(Seeds seeds) {
+  void nine_nodes_are_valid_with_paged_deltas(Seeds seeds) {
     seeds.areValid(TxnProgram::main);
   }
 

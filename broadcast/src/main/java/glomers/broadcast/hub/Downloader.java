@@ -66,7 +66,7 @@ final class Downloader {
     downloadIfBehind(source, chunk.known());
   }
 
-  /** Forgets all sources, because a partition may have cut off the others too. */
+  /** Forgets all sources, which may be cut off too. Heartbeats queue the reachable ones again. */
   private void onChunkTimeout() {
     sources.clear();
     chunkTimer = null;

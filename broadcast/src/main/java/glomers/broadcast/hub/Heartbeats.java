@@ -18,7 +18,10 @@ final class Heartbeats {
 
   private static final long INTERVAL_MILLIS = 1_200;
 
-  /** This timeout and one pass over the peers must fit into the 3 s that a read may be stale. */
+  /**
+   * The step guarantees that reads are at most 3 s stale. This timeout (1.4 s), a pass over the
+   * peers (1.2 s) and an exchange (three messages of 100 ms) fit into that time.
+   */
   private static final Duration HUB_TIMEOUT = Duration.ofMillis(INTERVAL_MILLIS + 200);
 
   /** Contacting one peer at a time makes a short false suspicion cheap. */

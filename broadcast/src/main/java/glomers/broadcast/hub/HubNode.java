@@ -34,11 +34,13 @@ import tools.jackson.databind.JsonNode;
  *       values with the hub periodically, and with all nodes while the hub does not reply.
  * </ol>
  *
+ * <p>Rounds and heartbeats leave out a large backlog, which the {@link Downloader} fetches instead.
+ *
  * <p>Tolerates: network faults, one-way partitions, pauses, clock faults, retries at any node,
  * crashes of all nodes but one.
  *
- * <p>Despite these faults, a value reaches every node that is connected to a node that has it,
- * unless its node had no disk and crashed before replicating it.
+ * <p>Despite these faults, a value reaches every node that is connected in both directions to a
+ * node that has it, unless its node had no disk and crashed before replicating it.
  */
 public final class HubNode implements Node<Request, Gossip> {
 

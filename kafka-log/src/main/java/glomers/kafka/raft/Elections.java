@@ -117,7 +117,7 @@ public final class Elections {
   // ------------------------------------------------------------------------------- Granting
 
   PreVoteResult onPreVote(String peer, PreVoteRequest request) {
-    boolean hasLiveLeader = raft.leaderId().isPresent() && timer.isFresh();
+    boolean hasLiveLeader = raft.leaderId().isPresent() && timer.isWithinMinTimeout();
     boolean wouldVote =
         !hasLiveLeader && raft.isUpToDate(request.lastEntry()) && !hasHeadStartOver(peer, request);
     return new PreVoteResult(raft.currentTerm(), wouldVote, request.term(), membership.self());

@@ -23,6 +23,10 @@ import java.util.TreeSet;
  *   <li><b>Founding.</b> If too few voters exist to commit anything, as in a new cluster, a leader
  *       needs the vote of every node. That vote admits them, so their entries take effect at once.
  * </ol>
+ *
+ * <p>For example, n0 and n1 commit an entry that n2 lacks, and n1 restarts. If n1 counted at once,
+ * its vote would elect n2, and the entry would be lost. Instead, n1 counts only after n0 and n2
+ * have stored its admission, and by then both have the entry.
  */
 public final class VoterAdmission implements Membership, ReplicatedLog.Listener<Entry> {
 

@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /**
  * The Raft algorithm, in the order and with the names of Figure 2 of the paper: the state, the two
- * RPCs, and the rules for servers.
+ * RPCs, and the rules for servers. Two extra commit rules follow under "Extensions".
  *
  * <p>The caller decides when to start an election and when to send heartbeats, and safety does not
  * depend on its timing. Numbered comments are the figure's rules.
@@ -109,7 +109,8 @@ public final class Raft {
     // up to its last entry. Anything beyond that may be left over from an earlier term.
     long lastNewIndex = request.lastIndex();
     commitUpTo(Math.min(request.leaderCommit(), lastNewIndex));
-    commitWithLeader(request);
+
+    commitWithLeader(request); // an extension, which is not part of the figure
     return appendEntriesResult(true, lastNewIndex);
   }
 
@@ -326,8 +327,7 @@ public final class Raft {
     }
   }
 
-  // ------------------------------------------------------------------------------- Beyond the
-  // paper
+  // ------------------------------------------------------------------------------- Extensions
 
   // A leader may crash before it announces a commit. These two rules let the others find out
   // without an election, which matters if the entry admits a voter that the election needs.
