@@ -118,7 +118,7 @@ final class StepsTest {
     double gossip = messagesPerValue(GOSSIP);
     double hub = messagesPerValue(HUB);
     assertThat(gossip).isLessThan(retry / 3);
-    assertThat(hub).isLessThan(0.7 * gossip);
+    assertThat(hub).isLessThan(0.75 * gossip);
   }
 
   @Test

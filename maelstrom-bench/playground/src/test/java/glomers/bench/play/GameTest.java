@@ -122,7 +122,7 @@ final class GameTest {
     assertThat(hub.after(again.subList(0, again.size() - 1)).flying())
         .filteredOn(sent -> Optional.of(sent.name()).equals(last.message()))
         .extracting(sent -> sent.type() + " " + sent.values())
-        .containsExactly("gossip [1]");
+        .containsExactly("push [1]");
     assertThat(hub.after(again).isBroken()).isFalse();
   }
 
