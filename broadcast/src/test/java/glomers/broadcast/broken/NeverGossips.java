@@ -3,11 +3,14 @@ package glomers.broadcast.broken;
 import glomers.broadcast.hub.Gossip;
 import glomers.core.message.Body;
 import glomers.core.message.BroadcastVerbs.Request;
+import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.Options;
+import glomers.core.node.RetryPolicy;
 import glomers.core.runtime.Nodes;
 import glomers.core.testing.ForwardingContext;
+import java.util.function.Consumer;
 
 /** Stores its own clients' values, but never sends a message to a peer. */
 public final class NeverGossips extends TamperedProgram {
@@ -23,6 +26,14 @@ public final class NeverGossips extends TamperedProgram {
         new ForwardingContext(context) {
           @Override
           public void send(String dest, Body body) {}
+
+          @Override
+          public <T extends Body> void call(
+              String dest,
+              Body request,
+              Class<T> replyType,
+              RetryPolicy policy,
+              Consumer<CallResult<T>> onResult) {}
         },
         options);
   }
