@@ -78,7 +78,6 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     List<String> closing = new ArrayList<>();
     failure.exceptionsLine(shrunk.isPresent()).ifPresent(closing::add);
-    closing.addAll(exceededGuarantees(failure.trial().test()));
     closing.addAll(remarks.get());
     closing.addAll(
         shrunk
@@ -87,6 +86,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     int headlines = (runaway.isPresent() ? 1 : 0) + (shrunk.isPresent() ? 1 : 0);
     int room = Summary.MAX_LINES - linesAbove - headlines - closing.size();
     findings(failure, shrunk, room).forEach(terminal::println);
+    exceededGuarantees(failure.trial().test()).forEach(terminal::println);
     closing.forEach(terminal::println);
   }
 
