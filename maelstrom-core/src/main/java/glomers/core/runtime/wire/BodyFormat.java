@@ -67,8 +67,30 @@ public final class BodyFormat {
    * @throws JacksonException if the input does not match the type
    */
   public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
-    T bound = bindWithCodec(bytes, offset, length, type);
+    Class<? extends T> named = type.isInterface() ? namedRecord(bytes, offset, length, type) : type;
+    T bound = bindWithCodec(bytes, offset, length, named);
     return bound != null ? bound : databind(type).bind(bytes, offset, length, type);
+  }
+
+  /**
+   * Returns the record of a sealed family that a body's first key names, if it has a generated
+   * codec. Core always writes the type first. In any other case, returns the family itself.
+   */
+  private <T extends Body> Class<? extends T> namedRecord(
+      byte[] bytes, int offset, int length, Class<T> family) {
+    try (JsonParser in = parser(bytes, offset, length)) {
+      in.nextToken();
+      if (family.isSealed() && "type".equals(in.nextName())) {
+        String name = in.nextStringValue();
+        for (Class<?> member : family.getPermittedSubclasses()) {
+          Class<? extends T> record = member.asSubclass(family);
+          if (BodyCodecs.of(record).filter(codec -> codec.verb().equals(name)).isPresent()) {
+            return record;
+          }
+        }
+      }
+      return family;
+    }
   }
 
   /** Reads a record that this node wrote to disk. Unlike a message, it may have null fields. */
