@@ -32,9 +32,10 @@ class OlderReleaseTest {
         .run();
 
     assertThat(log.toString(StandardCharsets.UTF_8).lines())
-        .filteredOn(line -> line.contains("rejected a line"))
+        .filteredOn(line -> line.contains("rejected") || line.contains("release"))
         .satisfiesExactly(
-            peer -> assertThat(peer).contains("malformed gossip", "Does n1 run another release"),
+            peer -> assertThat(peer).startsWith("@rejected gossip from n1: malformed gossip"),
+            hint -> assertThat(hint).contains("n1 runs the same release"),
             client -> assertThat(client).contains("malformed add").doesNotContain("release"));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.counter.quiescent;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.crdt.GCounter;
 import glomers.core.message.CounterVerbs.Add;
@@ -43,7 +44,10 @@ public final class QuiescentNode implements Node<Request, QuiescentNode.Gossip> 
    * @param knownBy the nodes that have reached exactly this state, including the sender
    */
   @JsonTypeName("gossip")
-  public record Gossip(GCounter counter, List<String> unusedSlots, List<String> knownBy)
+  public record Gossip(
+      @JsonProperty(required = true) GCounter counter,
+      List<String> unusedSlots,
+      List<String> knownBy)
       implements PeerMessage {}
 
   private final Context context;

@@ -98,7 +98,8 @@ final class CodecSource {
             codecPackage.isUnnamed() ? "" : "package " + codecPackage.getQualifiedName() + ";\n",
             className.substring(className.lastIndexOf('.') + 1),
             body.asType(),
-            new JsonAnnotations(body).valueOf("JsonTypeName.value", ""),
+            ShapeResolver.requirePlainName(
+                new JsonAnnotations(body).valueOf("JsonTypeName.value", "")),
             readKeys(body.asType(), properties, "others.read(key, in)").indent(4),
             writeKeys(properties).indent(4),
             String.join("", methods));
@@ -150,13 +151,15 @@ final class CodecSource {
           return value;
           """
               .formatted(type, implementation, read(value));
-      case JsonShape.Constant(String method) ->
-          """
-          String text = readString(in);
-          for (var each : %s.values()) if (each.%s.equals(text)) return each;
-          throw irregular(in);
-          """
-              .formatted(type, method);
+      case JsonShape.Constant(String method) -> {
+        String search = "for (var each : %s.values()) if (each.%s.equals(text)) return each;\n";
+        // The journals of earlier releases hold a constant's name, even if it overrides toString.
+        String byName = method.equals("toString()") ? search.formatted(type, "name()") : "";
+        yield "String text = readString(in);\n"
+            + search.formatted(type, method)
+            + byName
+            + "throw irregular(in);";
+      }
       case JsonShape.Tuple(List<Property> properties) -> {
         var code = new StringBuilder("beginArray(in);\n");
         for (Property each : properties) {

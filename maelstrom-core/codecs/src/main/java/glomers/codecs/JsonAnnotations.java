@@ -31,12 +31,18 @@ final class JsonAnnotations {
   private void add(AnnotationMirror mirror) {
     DeclaredType type = mirror.getAnnotationType();
     String name = type.asElement().getSimpleName().toString();
-    if (type.toString().matches("(com\\.fasterxml|tools)\\.jackson\\..*") && !has(name)) {
+    boolean isBundle =
+        type.asElement().getAnnotationMirrors().stream().anyMatch(JsonAnnotations::isJacksons);
+    if ((isJacksons(mirror) || isBundle) && !has(name)) {
       values.put(name, "");
       mirror
           .getElementValues()
           .forEach((key, value) -> values.put(name + "." + key.getSimpleName(), format(value)));
     }
+  }
+
+  private static boolean isJacksons(AnnotationMirror mirror) {
+    return mirror.getAnnotationType().toString().matches("(com\\.fasterxml|tools)\\.jackson\\..*");
   }
 
   /** Formats a value: an enum constant as its name, and an array like {@link List#toString}. */
@@ -51,6 +57,10 @@ final class JsonAnnotations {
 
   boolean has(String name) {
     return values.containsKey(name);
+  }
+
+  boolean includes(JsonAnnotations other) {
+    return values.entrySet().containsAll(other.values.entrySet());
   }
 
   boolean hasValue(String attribute, String value) {

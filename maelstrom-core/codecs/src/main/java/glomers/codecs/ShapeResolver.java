@@ -53,6 +53,7 @@ final class ShapeResolver {
     Optional<ExecutableElement> value = findAnnotated(element, "JsonValue");
     if (value.isPresent() && element.getKind() != ElementKind.ENUM) {
       requireAccessible(value.get());
+      new JsonAnnotations(value.get()).requireOnly("JsonValue");
       return new JsonShape.Converted(
           returnType((DeclaredType) type, value.get()), "%s." + value.get());
     }
@@ -102,7 +103,10 @@ final class ShapeResolver {
         || value.isPresent() && !isString(value.get().getReturnType())) {
       throw new UnsupportedTypeException("values of type " + type);
     }
-    return new JsonShape.Constant(value.map(Object::toString).orElse("name()"));
+    if (value.isPresent()) {
+      requireAccessible(value.get());
+    }
+    return new JsonShape.Constant(value.map(Object::toString).orElse("toString()"));
   }
 
   private JsonShape creatorShape(DeclaredType type, ExecutableElement creator)
@@ -162,8 +166,10 @@ final class ShapeResolver {
         && !type.toString().contains("JsonNode")) {
       supported.add("JsonSetter.contentNulls");
     }
-    Presence presence =
-        type.toString().startsWith("java.util.Optional") ? Presence.OPTIONAL : Presence.REQUIRED;
+    boolean isOptional =
+        type.toString().startsWith("java.util.Optional")
+            && !annotations.hasValue("JsonProperty.required", "true");
+    Presence presence = isOptional ? Presence.OPTIONAL : Presence.REQUIRED;
     if (isString(type) && annotations.hasValue("JsonSetter.nulls", "AS_EMPTY")) {
       supported.add("JsonSetter.nulls");
       presence = Presence.EMPTY_IF_ABSENT;
@@ -174,7 +180,18 @@ final class ShapeResolver {
       presence = Presence.OMITTED_IF_FALSE;
     }
     annotations.requireOnly(supported.toArray(String[]::new));
-    return new Property(name, type, annotations.valueOf("JsonProperty.value", name), presence);
+    String key = annotations.valueOf("JsonProperty.value", name);
+    return new Property(name, type, requirePlainName(key), presence);
+  }
+
+  /**
+   * Rejects a name that Jackson replaces with a default, or that a string literal cannot contain.
+   */
+  static String requirePlainName(String name) throws UnsupportedTypeException {
+    if (!name.matches("[^\"\\\\\\p{Cntrl}]+")) {
+      throw new UnsupportedTypeException("the name \"" + name + "\"");
+    }
+    return name;
   }
 
   /**
@@ -188,14 +205,37 @@ final class ShapeResolver {
         member ->
             components.contains(member.getSimpleName().toString())
                 && !new JsonAnnotations(member).has("JsonValue"));
-    for (ExecutableElement method : ElementFilter.methodsIn(record.getEnclosedElements())) {
-      if (method.toString().matches("(get|is)[A-Z].*\\(\\)")
+    requireAnnotationsOnAccessors(record);
+    for (ExecutableElement method :
+        ElementFilter.methodsIn(env.getElementUtils().getAllMembers(record))) {
+      if (method.toString().matches("(?!getClass\\()(get|is)[A-Z].*\\(\\)")
           && !method.getModifiers().contains(Modifier.STATIC)
           && !components.contains(method.getSimpleName().toString())) {
         throw new UnsupportedTypeException("the getter-style method " + method);
       }
     }
     requirePlainSupertypes(record);
+  }
+
+  /**
+   * Rejects an annotation that Databind finds only on a field or on a constructor's parameter. That
+   * happens if the record declares the accessor or the constructor explicitly.
+   */
+  private static void requireAnnotationsOnAccessors(TypeElement record)
+      throws UnsupportedTypeException {
+    List<Element> variables = new ArrayList<>(ElementFilter.fieldsIn(record.getEnclosedElements()));
+    ElementFilter.constructorsIn(record.getEnclosedElements())
+        .forEach(constructor -> variables.addAll(constructor.getParameters()));
+    for (Element variable : variables) {
+      var annotations = new JsonAnnotations(variable);
+      boolean isOnAccessor =
+          record.getRecordComponents().stream()
+              .filter(component -> component.getSimpleName().equals(variable.getSimpleName()))
+              .anyMatch(component -> new JsonAnnotations(component).includes(annotations));
+      if (!isOnAccessor) {
+        annotations.requireOnly();
+      }
+    }
   }
 
   private void requirePlainSupertypes(TypeElement type) throws UnsupportedTypeException {
@@ -212,7 +252,12 @@ final class ShapeResolver {
   private void requireAccessible(Element element) throws UnsupportedTypeException {
     boolean isSamePackage = env.getElementUtils().getPackageOf(element).equals(codecPackage);
     for (Element e = element; e.getKind() != ElementKind.PACKAGE; e = e.getEnclosingElement()) {
-      if (e.getModifiers().contains(Modifier.PRIVATE)
+      // No other file can name the implicit class of a compact source file.
+      boolean isImplicitClass =
+          e instanceof TypeElement type
+              && !type.equals(env.getElementUtils().getTypeElement(type.getQualifiedName()));
+      if (isImplicitClass
+          || e.getModifiers().contains(Modifier.PRIVATE)
           || !isSamePackage && !e.getModifiers().contains(Modifier.PUBLIC)) {
         throw new UnsupportedTypeException("the inaccessible element " + e);
       }

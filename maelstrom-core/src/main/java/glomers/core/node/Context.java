@@ -14,8 +14,9 @@ import java.util.random.RandomGenerator;
  * A node's only interface to its environment: its identity, the network, clocks, timers and
  * randomness.
  *
- * <p>A context may be used only from the node's own thread. In a simulation, time and randomness
- * are derived from a seed, which makes runs reproducible.
+ * <p>A context may be used only from the node's own thread. On any other thread, sending a message
+ * or setting a timer throws {@link IllegalStateException}. In a simulation, time and randomness are
+ * derived from a seed, which makes runs reproducible.
  */
 public interface Context {
 
@@ -41,7 +42,10 @@ public interface Context {
   /** Sends a one-way message. The network may drop, duplicate, delay or reorder it. */
   void send(String dest, Body body);
 
-  /** Replies to a request. Does nothing if the request has no {@code msg_id}. */
+  /**
+   * Replies to a request. Does nothing if the request has no {@code msg_id}, or if it is a client's
+   * request that has been answered.
+   */
   void reply(Message<?> request, Body body);
 
   /**

@@ -9,10 +9,9 @@ import java.util.Optional;
  * A node in a cluster, written as a deterministic state machine.
  *
  * <p>A node handles a message or a timer, updates its state, and sends messages and sets timers
- * through its {@link Context}. It must not start threads or do I/O, and it gets time and random
- * numbers only from the context. One thread calls all handlers and timers, so a node needs no
- * locks. The same inputs produce the same outputs, so the same class runs in real time under
- * Maelstrom and in virtual time in the bench's simulation.
+ * through its {@link Context}. One thread calls all handlers and timers, so a node needs no locks,
+ * and no other thread may use the context. The same inputs produce the same outputs, so the same
+ * class runs in real time under Maelstrom and in virtual time in the bench's simulation.
  *
  * <p>If a handler throws {@link RequestFailed}, the runtime replies with that error. If a client
  * request causes any other exception, the runtime replies with {@link

@@ -111,6 +111,6 @@ final class Envelope implements OtherKeys {
   }
 
   Inbound rejected(ErrorCode code, String text) {
-    return new Inbound.Rejected(src, msgId, new ErrorReply(code, text));
+    return new Inbound.Rejected(src, verb, msgId, new ErrorReply(code, text));
   }
 }

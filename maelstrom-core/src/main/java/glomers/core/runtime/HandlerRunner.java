@@ -8,6 +8,8 @@ import glomers.core.message.Request;
 import glomers.core.node.Context;
 import glomers.core.node.RequestFailed;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -18,20 +20,17 @@ import java.util.function.Supplier;
  */
 final class HandlerRunner {
 
-  /** A client request, and whether it has been answered. */
-  static final class OpenRequest {
-    private final Message<?> message;
-    private boolean isAnswered;
-
-    private OpenRequest(Message<?> message) {
-      this.message = message;
-    }
-  }
+  /** At the course's highest rate, a request is remembered for longer than its client waits. */
+  private static final int MAX_RECENT_REQUESTS = 8_192;
 
   private final String self;
   private final Class<? extends Request> requestType;
   private final Platform platform;
   private final Agenda timers;
+
+  /** The latest requests, oldest first. Any handler may reply to one of them. */
+  private final Map<OpenRequest, OpenRequest> recent = new LinkedHashMap<>();
+
   private OpenRequest open;
   private long unansweredCount;
 
@@ -54,8 +53,13 @@ final class HandlerRunner {
   }
 
   void runRequestHandler(Message<?> request, Runnable handler) {
-    unansweredCount += expectsReply(request) ? 1 : 0;
-    run(() -> describe(request), new OpenRequest(request), handler);
+    OpenRequest entry = recent.computeIfAbsent(new OpenRequest(request), first -> first);
+    if (recent.size() > MAX_RECENT_REQUESTS) {
+      recent.remove(recent.keySet().iterator().next());
+    }
+    entry.owedReplies++;
+    unansweredCount += entry.msgId.isPresent() ? 1 : 0;
+    run(() -> describe(request), entry, handler);
   }
 
   /**
@@ -99,14 +103,15 @@ final class HandlerRunner {
     } catch (UncheckedIOException e) {
       throw e; // an I/O failure is not the node's bug
     } catch (RuntimeException e) {
-      if (request == null || request.isAnswered) {
+      // A timeout may still refuse a request that has its reply. That is no bug, and has no effect.
+      if (request == null || request.isAnswered() && !(e instanceof RequestFailed)) {
         logException(work.get(), e);
         throw new NodeFailure(work.get(), e);
       }
       if (!(e instanceof RequestFailed)) {
         logException(work.get(), e);
       }
-      reply(request.message, RequestFailed.replyFor(e));
+      replyOnce(request, RequestFailed.replyFor(e));
     } finally {
       open = null;
     }
@@ -114,28 +119,35 @@ final class HandlerRunner {
 
   /** Implements {@link Context#reply}. */
   void reply(Message<?> request, Body body) {
-    if (open != null && open.message == request) {
-      open.isAnswered = true;
+    OpenRequest entry = new OpenRequest(request);
+    OpenRequest known = entry.equals(open) ? open : recent.get(entry);
+    if (known != null) {
+      replyOnce(known, body);
+    } else {
+      transmitReply(entry, body);
+      unansweredCount -= entry.msgId.isPresent() && requestType.isInstance(request.body()) ? 1 : 0;
     }
-    unansweredCount -= expectsReply(request) ? 1 : 0;
-    if (request.msgId().isEmpty()) {
+  }
+
+  private void replyOnce(OpenRequest request, Body body) {
+    if (!request.isAnswered()) {
+      transmitReply(request, body); // first, so that a reply that cannot be encoded is still owed
+      request.owedReplies--;
+      unansweredCount -= request.msgId.isPresent() ? 1 : 0;
+    }
+  }
+
+  private void transmitReply(OpenRequest request, Body body) {
+    if (request.msgId.isEmpty()) {
       return;
     }
     try {
-      transmitReply(request, body);
+      platform.transmit(
+          new Message<>(self, request.src, body, OptionalLong.empty(), request.msgId));
     } catch (MessageEncoder.TooLarge e) {
       // The error is indefinite, because the request may have taken effect.
       transmitReply(request, new ErrorReply(ErrorCode.CRASH, "cannot reply: " + e.getMessage()));
     }
-  }
-
-  private void transmitReply(Message<?> request, Body body) {
-    platform.transmit(
-        new Message<>(self, request.src(), body, OptionalLong.empty(), request.msgId()));
-  }
-
-  private boolean expectsReply(Message<?> message) {
-    return message.msgId().isPresent() && requestType.isInstance(message.body());
   }
 
   static String describe(Message<?> message) {

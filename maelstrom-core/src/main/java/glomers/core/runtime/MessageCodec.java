@@ -6,14 +6,17 @@ import glomers.core.message.ErrorCode;
 import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
 import glomers.core.message.Request;
 import glomers.core.message.WireSize;
 import glomers.core.runtime.wire.BodyCodecs;
 import glomers.core.runtime.wire.BodyFormat;
+import glomers.core.runtime.wire.MessageTypes;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +57,7 @@ public final class MessageCodec {
   private static final SerializableString IN_REPLY_TO = new SerializedString(Body.IN_REPLY_TO);
 
   final BodyFormat bodies = new BodyFormat();
-  private final Map<String, Class<? extends Body>> bodyByVerb = new HashMap<>();
+  private final Map<String, Class<? extends Body>> bodyByVerb = new LinkedHashMap<>();
 
   /** The generated codecs of the registered types. */
   final List<BodyCodec<? extends Body>> bodyCodecs = new ArrayList<>();
@@ -62,26 +65,14 @@ public final class MessageCodec {
   /** Creates a codec for {@code init} and the message types of the given sealed families. */
   @SafeVarargs
   public MessageCodec(Class<? extends Body>... families) {
-    register(Init.class);
+    MessageTypes.register(Init.class, bodyByVerb);
     for (Class<? extends Body> family : families) {
-      register(family);
+      if (family != PeerMessage.class) {
+        MessageTypes.register(family, bodyByVerb);
+      }
     }
-  }
-
-  private void register(Class<? extends Body> family) {
-    if (family.isSealed()) {
-      for (Class<?> member : family.getPermittedSubclasses()) {
-        register(member.asSubclass(Body.class));
-      }
-    } else if (family != PeerMessage.class) {
-      String verb = BodyFormat.verbOf(family);
-      Class<? extends Body> other = bodyByVerb.put(verb, family);
-      if (other != null && other != family) {
-        throw new IllegalArgumentException(
-            "`%s` and `%s` are both named \"%s\"; rename your message type"
-                .formatted(family.getSimpleName(), other.getSimpleName(), verb));
-      }
-      BodyCodecs.of(family).ifPresent(bodyCodecs::add);
+    for (Class<? extends Body> type : bodyByVerb.values()) {
+      BodyCodecs.of(type).ifPresent(bodyCodecs::add);
     }
   }
 
@@ -130,7 +121,10 @@ public final class MessageCodec {
             "its size is %d, counting %d for each JSON token"
                 .formatted(taken, WireSize.TOKEN_BYTES));
       }
-      return envelope.delivered(bind(raw, type));
+      return envelope.delivered(
+          isRequest(type) && isClientName(envelope.src)
+              ? bodies.bindClientRequest(bytes, raw.offset(), raw.length(), type)
+              : bind(raw, type));
     } catch (JacksonException e) {
       return envelope.malformed("malformed " + envelope.verb + ": " + reason(e));
     }
@@ -139,6 +133,11 @@ public final class MessageCodec {
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
     return bodies.bind(body.bytes(), body.offset(), body.length(), type);
+  }
+
+  /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
+  static boolean isClientName(String name) {
+    return name.startsWith("c");
   }
 
   private static boolean isRequest(Class<?> type) {
@@ -185,13 +184,47 @@ public final class MessageCodec {
     }
   }
 
+  /**
+   * Checks that another node could read a body. Databind writes some values that it cannot read,
+   * such as a map with records as keys. A generated codec exists only for types that can be read.
+   *
+   * @throws IllegalArgumentException if the receiver would reject the body
+   */
+  void requireReadable(Body body) {
+    Class<? extends Body> type = body.getClass();
+    if (BodyCodecs.of(type).isPresent()) {
+      return;
+    }
+    try {
+      var out = new ByteArrayOutputStream();
+      encode(new Message<>("", "", body), out);
+      byte[] line = out.toByteArray();
+      Envelope envelope = new Envelope();
+      try (JsonParser in = bodies.parser(line, 0, line.length)) {
+        envelope.read(in, 0, null);
+      }
+      if (!(body instanceof Reply) && !MessageTypes.namesOf(type).contains(envelope.verb)) {
+        throw unreadable(
+            type, "its component 'type' replaces the message type. Rename the component");
+      }
+      bodies.bind(line, envelope.bodyOffset, envelope.bodyLength, type);
+    } catch (JacksonException e) {
+      throw unreadable(type, e.getOriginalMessage());
+    }
+  }
+
+  private static IllegalArgumentException unreadable(Class<?> type, String reason) {
+    return new IllegalArgumentException(
+        "no node could read this " + type.getSimpleName() + ": " + reason);
+  }
+
   <B extends Body> void write(Message<B> message, JsonGenerator json) {
     B body = message.body();
     json.writeStartObject();
     json.writeName(SRC).writeString(message.src());
     json.writeName(DEST).writeString(message.dest());
     json.writeName(BODY).writeStartObject();
-    json.writeName(TYPE).writeString(BodyFormat.verbOf(body.getClass()));
+    json.writeName(TYPE).writeString(MessageTypes.nameOf(body.getClass()));
     if (message.msgId().isPresent()) {
       json.writeName(MSG_ID).writeNumber(message.msgId().getAsLong());
     }

@@ -32,13 +32,16 @@ final class NodeContext implements Context {
   private final Platform platform;
   private final HandlerRunner handlers;
   private final PendingCalls calls;
-  private final BodyFormat bodies = new BodyFormat();
+  private final MessageCodec codec;
+  private final BodyFormat bodies;
 
   /** Null unless the node has opened a journal on disk. */
   private Disk disk;
 
   /** Null until the node opens its archive. */
   private BlockFile blocks;
+
+  private boolean hasMentionedReleases;
 
   NodeContext(Init init, Options options, Platform platform, HandlerRunner handlers) {
     this.self = init.nodeId();
@@ -48,6 +51,8 @@ final class NodeContext implements Context {
     this.members = List.copyOf(init.nodeIds());
     this.peers = members.stream().filter(member -> !member.equals(self)).toList();
     this.options = options;
+    this.codec = platform.codec();
+    this.bodies = codec.bodies;
     this.platform = platform;
     this.handlers = handlers;
     this.calls = new PendingCalls(this, platform, handlers);
@@ -57,11 +62,32 @@ final class NodeContext implements Context {
     return calls;
   }
 
-  /** Logs that a line was unreadable, and adds the likely cause if another node is involved. */
+  /** Logs that a line was unreadable, and once adds a possible cause if a peer is involved. */
   void logUnreadable(String party, String problem) {
-    String hint =
-        ". Does " + party + " run another release or step? All nodes must run the same one";
-    log(peers.contains(party) ? problem + hint : problem);
+    log(problem);
+    if (peers.contains(party) && !hasMentionedReleases) {
+      hasMentionedReleases = true;
+      log("check that " + party + " runs the same release and step as this node");
+    }
+  }
+
+  /** Logs the exception as well, because an executor or a future would hide it. */
+  private void requireNodeThread(String method) {
+    if (!platform.isNodeThread()) {
+      var bug =
+          new IllegalStateException(
+              method
+                  + " was called from another thread. Use the context only in handlers, and in the callbacks of context.after and context.call");
+      handlers.logException("another thread", bug);
+      throw bug;
+    }
+  }
+
+  /** Clients and services do not read a body as its record, so they may be sent any JSON. */
+  private void requireReadable(String dest, Body body) {
+    if (members.contains(dest)) {
+      codec.requireReadable(body);
+    }
   }
 
   @Override
@@ -86,11 +112,15 @@ final class NodeContext implements Context {
 
   @Override
   public void send(String dest, Body body) {
+    requireNodeThread("context.send");
+    requireReadable(dest, body);
     platform.transmit(new Message<>(self, dest, body));
   }
 
   @Override
   public void reply(Message<?> request, Body body) {
+    requireNodeThread("context.reply");
+    requireReadable(request.src(), body);
     handlers.reply(request, body);
   }
 
@@ -101,12 +131,19 @@ final class NodeContext implements Context {
       Class<T> replyType,
       RetryPolicy policy,
       Consumer<CallResult<T>> onResult) {
+    requireNodeThread("context.call");
+    requireReadable(dest, request);
     calls.start(dest, request, replyType, policy, onResult);
   }
 
   @Override
   public Timer after(Duration delay, Runnable action) {
-    return handlers.setTimer(delay.toNanos(), handlers.openRequest(), action);
+    requireNodeThread("context.after");
+    Timer timer = handlers.setTimer(delay.toNanos(), handlers.openRequest(), action);
+    return () -> {
+      requireNodeThread("Timer.cancel");
+      timer.cancel();
+    };
   }
 
   @Override

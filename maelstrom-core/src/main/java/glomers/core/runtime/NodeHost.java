@@ -114,6 +114,11 @@ public final class NodeHost {
     return handlers != null && handlers.hasUnansweredRequests();
   }
 
+  /** Returns the client request that the running handler belongs to, if there is one. */
+  public Optional<OpenRequest> currentRequest() {
+    return Optional.ofNullable(handlers).map(HandlerRunner::openRequest);
+  }
+
   /** Returns what the node is still waiting for: see {@link Node#waitsFor}. */
   public Optional<String> waitsFor() {
     return node == null ? Optional.empty() : node.waitsFor();
@@ -133,9 +138,9 @@ public final class NodeHost {
     }
   }
 
-  /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
   private boolean isClient(String name) {
-    return name.startsWith("c") && (context == null || !context.members().contains(name));
+    return MessageCodec.isClientName(name)
+        && (context == null || !context.members().contains(name));
   }
 
   private void deliver(Message<?> message) {
@@ -194,28 +199,30 @@ public final class NodeHost {
       handlers.runPeerHandler(message, () -> node.onPeerMessage((Message<PeerMessage>) message));
     } else {
       String text = "only nodes may send this message type";
-      handlers.reply(message, new ErrorReply(ErrorCode.NOT_SUPPORTED, text));
+      answer(
+          context.self(),
+          message.src(),
+          message.msgId(),
+          new ErrorReply(ErrorCode.NOT_SUPPORTED, text));
     }
   }
 
   private void reject(Inbound.Rejected rejected) {
     String sender = rejected.src();
-    String problem =
-        "rejected a line"
-            + (sender.isEmpty() ? "" : " from " + sender)
-            + ": "
-            + rejected.error().text();
+    String reason = rejected.error().text();
+    if (node != null && context.members().contains(sender)) {
+      context.logUnreadable(sender, new Rejection(rejected.type(), sender, reason).toLogLine());
+    } else {
+      platform.log("rejected a line" + (sender.isEmpty() ? "" : " from " + sender) + ": " + reason);
+    }
     if (sender.isEmpty()) {
-      platform.log(problem);
       return;
     }
     Runnable replyWithError =
         () -> answer(context.self(), sender, rejected.msgId(), rejected.error());
     if (node == null) {
-      platform.log(problem);
       deferred.add(replyWithError); // a reply needs the node's name
     } else {
-      context.logUnreadable(sender, problem);
       replyWithError.run();
     }
   }

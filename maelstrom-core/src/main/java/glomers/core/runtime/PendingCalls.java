@@ -8,7 +8,6 @@ import glomers.core.message.Reply;
 import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.RetryPolicy;
-import glomers.core.runtime.HandlerRunner.OpenRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -133,8 +132,9 @@ final class PendingCalls {
                 : new CallResult.Answered<>(response.body().as(replyType));
       } catch (JacksonException e) {
         // Treat an unreadable response as lost, so that the call is retried.
-        String reason = e.getOriginalMessage();
-        context.logUnreadable(dest, "the reply from " + dest + " is malformed: " + reason);
+        String subject = Rejection.replyTo(Long.toString(response.inReplyTo()));
+        String reason = "it is no " + replyType.getSimpleName() + ": " + e.getOriginalMessage();
+        context.logUnreadable(dest, new Rejection(subject, dest, reason).toLogLine());
         return;
       }
       if (isToNode

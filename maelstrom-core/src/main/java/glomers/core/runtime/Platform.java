@@ -5,7 +5,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The environment of a {@link NodeHost}: real under {@link StdioRuntime}, and simulated under the
- * bench. Only the host's thread calls these methods.
+ * bench. Only the host's thread calls these methods, except for {@link #isNodeThread} and {@link
+ * #log}.
  */
 public interface Platform {
 
@@ -43,6 +44,18 @@ public interface Platform {
    */
   default Runnable timerAction(Runnable action) {
     return action;
+  }
+
+  /**
+   * Returns a codec. Sharing the one that encodes the messages saves inspecting each record twice.
+   */
+  default MessageCodec codec() {
+    return new MessageCodec();
+  }
+
+  /** Returns whether the caller runs on the thread that runs the node's handlers. */
+  default boolean isNodeThread() {
+    return true;
   }
 
   /** Writes a line to the node's log. */

@@ -98,6 +98,7 @@ public final class StdioRuntime {
   private volatile Throwable failure;
 
   private volatile boolean isSignaled;
+  private volatile Thread eventLoop;
 
   /**
    * Creates a runtime on the given streams. Nothing else may write to {@code out}.
@@ -199,6 +200,7 @@ public final class StdioRuntime {
    * @throws NodeFailure if the node fails outside a client request; its earlier output is flushed
    */
   public void run() {
+    eventLoop = Thread.currentThread();
     Thread.ofVirtual().name("stdin").start(this::read);
     try {
       long flushedNanos = System.nanoTime();
@@ -374,6 +376,16 @@ public final class StdioRuntime {
       MembersFile.checkAndRecord(
           Path.of(folder), host.context().self(), host.context().members(), this::log);
       return disk.get();
+    }
+
+    @Override
+    public MessageCodec codec() {
+      return codec;
+    }
+
+    @Override
+    public boolean isNodeThread() {
+      return Thread.currentThread() == eventLoop;
     }
 
     @Override

@@ -13,13 +13,19 @@ import glomers.core.message.Reply;
 import glomers.core.message.Request;
 import glomers.core.runtime.wire.BodyCodecs;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -157,4 +163,26 @@ class BodyCodecsTest {
 
   @JsonTypeName("ordinary")
   record Ordinary(long a) implements PeerMessage {}
+
+  @Test
+  @Tag("thorough")
+  void a_compact_source_file_compiles_with_the_processor(@TempDir Path folder) throws IOException {
+    Path source =
+        Files.writeString(
+            folder.resolve("Compact.java"),
+            """
+            @com.fasterxml.jackson.annotation.JsonTypeName("ping")
+            record Ping() implements glomers.core.message.PeerMessage {}
+            void main() {}
+            """);
+    var messages = new ByteArrayOutputStream();
+
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null, messages, messages, "-proc:full", "-d", folder.toString(), source.toString());
+
+    assertThat(messages.toString(StandardCharsets.UTF_8)).contains("using Jackson Databind");
+    assertThat(status).isZero();
+  }
 }

@@ -353,6 +353,51 @@ class NodeHostTest {
     }
   }
 
+  @Test
+  void a_request_that_another_handler_has_answered_gets_no_second_reply() {
+    List<Message<Request>> waiting = new ArrayList<>();
+    behaviour =
+        (context, request) -> {
+          waiting.forEach(earlier -> context.reply(earlier, new ReadOk(StringNode.valueOf("v"))));
+          waiting.add(request);
+          context.after(
+              Duration.ofMillis(10),
+              () -> {
+                throw new RequestFailed(ErrorCode.TIMEOUT, "late");
+              });
+        };
+    init();
+    for (String client : List.of("c1", "c2", "c3")) {
+      receive(client, "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+    }
+    world.pass(host, Duration.ofMillis(30));
+
+    assertThat(world.sent.stream().skip(1))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("c1", "read_ok"),
+            second -> assertThat(second).contains("c2", "read_ok"),
+            third -> assertThat(third).contains("c3", "late"));
+  }
+
+  @Test
+  void each_delivery_of_a_retried_request_gets_a_reply() {
+    init();
+    receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+    receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+
+    assertThat(world.sent).filteredOn(line -> line.contains("read_ok")).hasSize(2);
+  }
+
+  @Test
+  void an_unreadable_reply_is_logged_as_a_rejection() {
+    callOnRequest(RetryPolicy.once(Duration.ofMillis(100)), new ArrayList<>());
+    receive("seq-kv", "{\"type\":\"error\",\"in_reply_to\":" + msgIdOfCall() + ",\"code\":[]}");
+
+    Rejection rejection = Rejection.parse(world.logged.getFirst()).orElseThrow();
+    assertThat(rejection.subject()).isEqualTo(Rejection.replyTo(msgIdOfCall()));
+    assertThat(rejection.sender()).isEqualTo("seq-kv");
+  }
+
   private void callOnRequest(RetryPolicy policy, List<CallResult<ReadOk>> results) {
     behaviour =
         (context, request) ->

@@ -12,13 +12,16 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -34,20 +37,36 @@ public final class RandomValues {
 
   private final RandomGenerator random;
   private final boolean hasExactDecimals;
+  private final boolean hasNulls;
 
   /** Creates a generator that uses the given source of randomness. */
   public RandomValues(RandomGenerator random) {
-    this(random, true);
+    this(random, true, false);
   }
 
-  private RandomValues(RandomGenerator random, boolean hasExactDecimals) {
+  private RandomValues(RandomGenerator random, boolean hasExactDecimals, boolean hasNulls) {
+    this.hasNulls = hasNulls;
     this.random = random;
     this.hasExactDecimals = hasExactDecimals;
   }
 
   /** Creates a generator for mappers that read decimals as doubles, which is Jackson's default. */
   public static RandomValues withinDoublePrecision(RandomGenerator random) {
-    return new RandomValues(random, false);
+    return new RandomValues(random, false, false);
+  }
+
+  /** Also makes some components, list elements and map values null. */
+  public static RandomValues withNulls(RandomGenerator random) {
+    return new RandomValues(random, false, true);
+  }
+
+  /** Leaves out the types that have a value of their own for JSON's null. */
+  private Object orNull(Type type, Map<String, Type> variables) {
+    boolean isNullable =
+        !(type instanceof Class<?> plain && plain.isPrimitive())
+            && type != JsonNode.class
+            && !type.getTypeName().startsWith("java.util.Optional");
+    return hasNulls && isNullable && random.nextInt(5) == 0 ? null : of(type, variables);
   }
 
   /** Returns a random value of the type. Transaction operations are always well-formed. */
@@ -67,9 +86,12 @@ public final class RandomValues {
   private Object ofGeneric(ParameterizedType type, Map<String, Type> variables) {
     Class<?> raw = (Class<?>) type.getRawType();
     Type[] arguments = type.getActualTypeArguments();
-    Supplier<Object> last = () -> of(arguments[arguments.length - 1], variables);
+    Supplier<Object> last = () -> orNull(arguments[arguments.length - 1], variables);
     if (raw == List.class || raw == Collection.class) {
       return Stream.generate(last).limit(random.nextInt(MAX_SIZE)).toList();
+    }
+    if (raw == Set.class) {
+      return new HashSet<>(Stream.generate(last).limit(random.nextInt(MAX_SIZE)).toList());
     }
     if (raw == Map.class || raw == SortedMap.class) {
       Map<Object, Object> map = raw == Map.class ? new LinkedHashMap<>() : new TreeMap<>();
@@ -79,7 +101,7 @@ public final class RandomValues {
       return map;
     }
     if (raw == Optional.class) {
-      return random.nextBoolean() ? Optional.empty() : Optional.of(last.get());
+      return random.nextBoolean() ? Optional.empty() : Optional.ofNullable(last.get());
     }
     Map<String, Type> bound = new TreeMap<>();
     for (int i = 0; i < arguments.length; i++) {
@@ -97,6 +119,12 @@ public final class RandomValues {
     }
     if (type == boolean.class || type == Boolean.class) {
       return random.nextBoolean();
+    }
+    if (type == double.class) {
+      return random.nextBoolean() ? random.nextDouble() : Double.NaN;
+    }
+    if (type == UUID.class) {
+      return new UUID(random.nextLong(), random.nextLong());
     }
     if (type == String.class) {
       return text();
@@ -134,7 +162,7 @@ public final class RandomValues {
                   .orElseThrow();
       List<Object> arguments = new ArrayList<>();
       for (Type parameter : maker.getGenericParameterTypes()) {
-        arguments.add(of(parameter, variables));
+        arguments.add(orNull(parameter, variables));
       }
       maker.setAccessible(true);
       return maker instanceof Constructor<?> constructor

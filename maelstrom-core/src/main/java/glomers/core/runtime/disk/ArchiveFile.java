@@ -43,7 +43,7 @@ public final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
               .formatted(file, address.position(), address.length());
       throw new UncheckedIOException(text, new IOException(text));
     }
-    return bodies.bindStored(line, 0, ChecksummedLine.contentLength(line), type);
+    return bodies.bind(line, 0, ChecksummedLine.contentLength(line), type);
   }
 
   @Override

@@ -5,6 +5,7 @@ import glomers.core.node.Journal;
 import glomers.core.runtime.Disk;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.LineReader;
+import glomers.core.runtime.wire.MessageTypes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,8 +73,8 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     this.disk = disk;
     this.node = node;
     this.isFamily = type.isInterface();
-    register(type, type);
-    this.header = isFamily ? FORMAT + "2, node " + node : format1Header(BodyFormat.verbOf(type));
+    MessageTypes.register(type, typesByName);
+    this.header = isFamily ? FORMAT + "2, node " + node : format1Header(MessageTypes.nameOf(type));
     try {
       var reader = new LineReader(disk.read(), Integer.MAX_VALUE); // records have no size limit
       byte[] firstLine = reader.nextLine();
@@ -82,16 +83,6 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + disk + ": " + e.getMessage(), e);
-    }
-  }
-
-  private void register(Class<? extends R> type, Class<R> family) {
-    if (type.isSealed()) {
-      for (Class<?> member : type.getPermittedSubclasses()) {
-        register(member.asSubclass(family), family);
-      }
-    } else {
-      typesByName.put(BodyFormat.verbOf(type), type);
     }
   }
 
@@ -196,7 +187,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
       throw unusable(
           "it contains '%.80s' records, which this program does not define".formatted(name));
     }
-    return bodies.bindStored(line, start, ChecksummedLine.contentLength(line) - start, type);
+    return bodies.bind(line, start, ChecksummedLine.contentLength(line) - start, type);
   }
 
   private static boolean isEmpty(byte[] line) {
@@ -248,7 +239,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
   private byte[] encode(R record, CRC32 chain) {
     var content = new ByteArrayOutputStream();
     if (isFamily) {
-      String name = BodyFormat.verbOf(record.getClass());
+      String name = MessageTypes.nameOf(record.getClass());
       content.writeBytes((name + " ").getBytes(StandardCharsets.UTF_8));
     }
     bodies.encode(record, content);

@@ -34,7 +34,13 @@ public final class BodyCodecs {
   private static Optional<BodyCodec<?>> load(Class<?> body) {
     try {
       String name = body.getName().replace('$', '_') + SUFFIX;
-      var constructor = Class.forName(name, true, body.getClassLoader()).getDeclaredConstructor();
+      Class<?> codec = Class.forName(name, true, body.getClassLoader());
+      if (codec.getClassLoader() != body.getClassLoader()) {
+        // Java's source launcher has compiled its own copy of the record, which the codec does not
+        // know.
+        return Optional.empty();
+      }
+      var constructor = codec.getDeclaredConstructor();
       constructor.setAccessible(true);
       return Optional.of((BodyCodec<?>) constructor.newInstance());
     } catch (ClassNotFoundException e) {

@@ -1,6 +1,5 @@
 package glomers.core.runtime.wire;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.json.BodyCodec;
 import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
@@ -36,20 +35,6 @@ public final class BodyFormat {
   /** The mapper for classes that a simulation reloads per incarnation; null until needed. */
   private Databind databindOfOthers;
 
-  /** Returns the name of a message type on the wire. */
-  public static String verbOf(Class<? extends Body> body) {
-    var codec = BodyCodecs.of(body);
-    if (codec.isPresent()) {
-      return codec.get().verb(); // reading an annotation would slow down startup
-    }
-    JsonTypeName name = body.getAnnotation(JsonTypeName.class);
-    if (name == null) {
-      throw new IllegalArgumentException(
-          body.getName() + (body.isInterface() ? " must be sealed" : " needs a @JsonTypeName"));
-    }
-    return name.value();
-  }
-
   private synchronized Databind databind(Class<?> body) {
     if (body.getClassLoader() == BodyFormat.class.getClassLoader()) {
       return Jackson.DATABIND;
@@ -69,22 +54,21 @@ public final class BodyFormat {
   public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
     Class<? extends T> named = type.isInterface() ? namedRecord(bytes, offset, length, type) : type;
     T bound = bindWithCodec(bytes, offset, length, named);
-    return bound != null ? bound : databind(type).bind(bytes, offset, length, type);
+    return bound != null ? bound : databind(named).bind(bytes, offset, length, named);
   }
 
   /**
-   * Returns the record of a sealed family that a body's first key names, if it has a generated
-   * codec. Core always writes the type first. In any other case, returns the family itself.
+   * Returns the record of a family that a body's first key names. Core always writes the type
+   * first. In any other case, returns the family itself.
    */
   private <T extends Body> Class<? extends T> namedRecord(
       byte[] bytes, int offset, int length, Class<T> family) {
     try (JsonParser in = parser(bytes, offset, length)) {
       in.nextToken();
-      if (family.isSealed() && "type".equals(in.nextName())) {
+      if (Body.TYPE.equals(in.nextName())) {
         String name = in.nextStringValue();
-        for (Class<?> member : family.getPermittedSubclasses()) {
-          Class<? extends T> record = member.asSubclass(family);
-          if (BodyCodecs.of(record).filter(codec -> codec.verb().equals(name)).isPresent()) {
+        for (Class<? extends T> record : MessageTypes.membersOf(family)) {
+          if (name != null && MessageTypes.namesOf(record).contains(name)) {
             return record;
           }
         }
@@ -93,10 +77,10 @@ public final class BodyFormat {
     }
   }
 
-  /** Reads a record that this node wrote to disk. Unlike a message, it may have null fields. */
-  public <T extends Body> T bindStored(byte[] bytes, int offset, int length, Class<T> type) {
+  /** Reads a client's request. Unlike a node's message, it must not lack a required component. */
+  public <T extends Body> T bindClientRequest(byte[] bytes, int offset, int length, Class<T> type) {
     T bound = bindWithCodec(bytes, offset, length, type);
-    return bound != null ? bound : databind(type).bindStored(bytes, offset, length, type);
+    return bound != null ? bound : databind(type).bindClientRequest(bytes, offset, length, type);
   }
 
   /** Returns null if the type has no generated codec, or if the codec rejects the input. */

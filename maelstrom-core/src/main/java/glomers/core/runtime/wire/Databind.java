@@ -1,33 +1,41 @@
 package glomers.core.runtime.wire;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.core.json.Values;
 import glomers.core.message.Body;
-import glomers.core.message.Request;
 import java.io.OutputStream;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.ext.jdk8.Jdk8OptionalDeserializer;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.module.SimpleDeserializers;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.type.ReferenceType;
 
 /**
  * Binds bodies with Jackson Databind. It handles records without a generated {@link
@@ -42,36 +50,39 @@ import tools.jackson.databind.type.LogicalType;
  */
 public final class Databind {
 
-  /** Binds everything except client requests. */
-  private final JsonMapper binder = mapper(JsonLimits.PEERS);
+  /** Accepts whatever a plain mapper accepts, so that a node can read all that another writes. */
+  private final JsonMapper binder = builder(JsonLimits.PEERS).build();
 
-  /** Binds client requests, which have stricter limits. */
-  private final JsonMapper requestBinder = mapper(JsonLimits.REQUESTS);
+  /**
+   * Binds the requests of clients, which have stricter limits, and whose values are never coerced.
+   */
+  private final JsonMapper requestBinder =
+      builder(JsonLimits.REQUESTS)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .withCoercionConfig(
+              LogicalType.Textual,
+              config ->
+                  config
+                      .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+          .build();
 
-  private final Map<Class<?>, ObjectReader> readers = new ConcurrentHashMap<>();
-
-  private static JsonMapper mapper(JsonLimits limits) {
+  private static JsonMapper.Builder builder(JsonLimits limits) {
     return JsonMapper.builder(limits.factory())
         .annotationIntrospector(new UntypedRecords())
-        .addModule(new SimpleModule().addDeserializer(JsonNode.class, new AnyValueDeserializer()))
-        .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .addModule(
+            new SimpleModule()
+                .setDeserializers(new EmptyOptionals())
+                .addDeserializer(JsonNode.class, new AnyValueDeserializer()))
+        // The runtime has chosen the record already, whichever key its family uses for the type.
+        .disable(MapperFeature.REQUIRE_TYPE_ID_FOR_SUBTYPES)
+        // An object whose fields Jackson cannot see would otherwise arrive without its data.
+        .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
         // Preserve clients' numbers exactly, even beyond the precision of a double.
         .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-        .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-        .withCoercionConfig(
-            LogicalType.Textual,
-            config ->
-                config
-                    .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-                    .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-        .changeDefaultPropertyInclusion(
-            inclusion -> inclusion.withValueInclusion(JsonInclude.Include.ALWAYS))
-        .build();
+        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
   }
 
   /** Writes a body's fields as a JSON object. */
@@ -95,16 +106,74 @@ public final class Databind {
    * @throws tools.jackson.core.JacksonException if the input does not match the type
    */
   public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
-    JsonMapper mapper = Request.class.isAssignableFrom(type) ? requestBinder : binder;
-    return readers.computeIfAbsent(type, mapper::readerFor).readValue(bytes, offset, length);
+    return binder.readValue(bytes, offset, length, type);
   }
 
-  /** Does the same as {@link #bind}, but accepts null fields. */
-  <T extends Body> T bindStored(byte[] bytes, int offset, int length, Class<T> type) {
-    return readers
-        .computeIfAbsent(type, binder::readerFor)
-        .without(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-        .readValue(bytes, offset, length);
+  /** Parses a client's request, which must have a value for every required component. */
+  <T extends Body> T bindClientRequest(byte[] bytes, int offset, int length, Class<T> type) {
+    T request = requestBinder.readValue(bytes, offset, length, type);
+    if (type.isRecord()) {
+      for (RecordComponent component : type.getRecordComponents()) {
+        if (isRequired(component) && valueOf(component, request) == null) {
+          throw new StreamReadException(null, "'" + component.getName() + "' is missing or null");
+        }
+      }
+    }
+    return request;
+  }
+
+  /** A component is required unless an annotation says that its key may be left out. */
+  private static boolean isRequired(RecordComponent component) {
+    return !component.getAccessor().isAnnotationPresent(JsonIgnore.class)
+        && !component.getAccessor().isAnnotationPresent(JsonInclude.class)
+        && !component.getDeclaringRecord().isAnnotationPresent(JsonInclude.class);
+  }
+
+  private static Object valueOf(RecordComponent component, Body record) {
+    try {
+      component.getAccessor().setAccessible(true);
+      return component.getAccessor().invoke(record);
+    } catch (ReflectiveOperationException e) {
+      throw new StreamReadException(null, "cannot read '" + component.getName() + "'", e);
+    }
+  }
+
+  /** Reads null as an empty {@code Optional}. Jackson would wrap the null node of a JSON tree. */
+  private static final class EmptyOptionals extends SimpleDeserializers {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public ValueDeserializer<?> findReferenceDeserializer(
+        ReferenceType type,
+        DeserializationConfig config,
+        BeanDescription.Supplier bean,
+        TypeDeserializer contentType,
+        ValueDeserializer<?> content) {
+      return type.hasRawClass(Optional.class)
+          ? new EmptyIfNull(new Jdk8OptionalDeserializer(type, null, contentType, content))
+          : null;
+    }
+  }
+
+  private static final class EmptyIfNull extends DelegatingDeserializer {
+    EmptyIfNull(ValueDeserializer<?> standard) {
+      super(standard);
+    }
+
+    @Override
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
+      return new EmptyIfNull(standard);
+    }
+
+    @Override
+    public Object getNullValue(DeserializationContext context) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Object getAbsentValue(DeserializationContext context) {
+      return Optional.empty();
+    }
   }
 
   /** Reads an arbitrary JSON value exactly as the generated codecs do. */
