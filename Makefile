@@ -100,11 +100,19 @@ describe-program = $(if $(filter --bin --bin=%,$(ARGS)),echo the program that --
 # points to an earlier run.
 if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" || $(1)
 
+# Runs the test tool with the given arguments, and then checks the scenario's limits.
+define run-scenario
+@readlink store/latest > target/latest || true
+$(call word-of-shell,$(HARNESS)) test $(1)
+$(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(call limits,$@)))
+endef
+
 .PHONY: $(SCENARIOS)
 $(foreach s,$(SCENARIOS),$(eval $(s): target/built-$($(s).module)))
 
 # FILE names the reader's own node, which replaces our solution. The bench compiles and simulates it, so an edit needs
-# no Maven build, and a check takes seconds. One check covers all scenarios of a challenge.
+# no Maven build, and a check takes seconds. One check covers all scenarios of a challenge. If MAELSTROM is set too,
+# the bench only builds the node, and each scenario runs on that Maelstrom.
 FILE :=
 ifneq ($(FILE),)
 ifneq ($(STEP)$(DISK),)
@@ -113,6 +121,15 @@ endif
 ifneq ($(filter list all simulate swarm play perf,$(MAKECMDGOALS)),)
 $(error make $(MAKECMDGOALS) runs our solutions. To check your file, name its challenge, as in: make 3b FILE=$(call word-of-shell,$(FILE)))
 endif
+endif
+
+ifneq ($(and $(FILE),$(MAELSTROM)),)
+$(SCENARIOS):
+	@$(find-harness)
+	@echo "$($@.challenge) ($@) on $(HARNESS_NAME): your file "$(call quoted,$(FILE))
+	@$(call quoted,$(JDK))/bin/java -cp $(BENCH) glomers.bench.project.StartScript $($@.challenge) $(call quoted,$(FILE)) target/your-$@
+	$(call run-scenario,$(strip $($@.flags) --bin target/your-$@ $(ARGS)))
+else ifneq ($(FILE),)
 CHECKS := $(sort $(foreach s,$(SCENARIOS),check-$($(s).challenge)))
 .PHONY: $(CHECKS)
 $(foreach s,$(SCENARIOS),$(eval $(s): check-$($(s).challenge)))
@@ -123,9 +140,7 @@ else
 $(SCENARIOS):
 	@$(find-harness)
 	@echo "$($@.challenge) ($@) on $(HARNESS_NAME): $$($(call describe-program,$@))"
-	@readlink store/latest > target/latest || true
-	$(call word-of-shell,$(HARNESS)) test $(call arguments,$@)
-	$(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(call limits,$@)))
+	$(call run-scenario,$(call arguments,$@))
 endif
 
 jackson-version = $(shell sed -n 's,.*<jackson.version>\(.*\)<.*,\1,p' pom.xml)
@@ -219,7 +234,7 @@ help: ## Show this help
 	@echo
 	@echo "Variables:"
 	@echo "  STEP=<solution>       Run or play an earlier solution, such as STEP=flood"
-	@echo "  FILE=<file>           Check your own node instead of our solution, on the test bench"
+	@echo "  FILE=<file>           Check your own node instead of our solution, on the test bench unless MAELSTROM is set"
 	@echo "  DISK=1                Enable persistence and crash nodes (challenges 3 to 6)"
 	@echo "  MAELSTROM=<program>   Run scenarios on this copy of Maelstrom"
 	@echo "  TIME_LIMIT=<seconds>  Change how long a scenario runs"

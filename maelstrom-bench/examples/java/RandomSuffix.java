@@ -7,7 +7,7 @@ import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 
-/** Generates unique IDs, but its runs are not reproducible because it calls {@code Math.random}. */
+/** Generates unique IDs, but its runs are not reproducible because it uses identity hash codes. */
 public final class RandomSuffix implements NodeProgram<Request, PeerMessage> {
   public static void main(String[] commandLine) {
     glomers.core.runtime.Nodes.run(commandLine, new RandomSuffix());
@@ -32,7 +32,7 @@ public final class RandomSuffix implements NodeProgram<Request, PeerMessage> {
       public void onRequest(Message<Request> request) {
         context.reply(
             request,
-            new GenerateOk(context.self() + "-" + Math.random() + "-" + count++));
+            new GenerateOk(context.self() + "-" + new Object().hashCode() + "-" + count++));
       }
     };
   }

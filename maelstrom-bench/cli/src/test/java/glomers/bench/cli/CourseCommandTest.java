@@ -488,12 +488,12 @@ final class CourseCommandTest {
   @Test
   void uncontrolled_randomness_fails_no_correct_node_and_is_named_below_a_failure()
       throws IOException {
-    writeIds("String id = UUID.randomUUID().toString();");
+    writeIds("String id = UUID.randomUUID().toString() + new Object().hashCode();");
     assertThat(run("2 --time-limit 1 --rate 10").out()).contains("\nVALID  2 passes");
-    writeIds("String id = \"id-\" + (int) (Math.random() * 10);");
+    writeIds("String id = \"id-\" + new Object().hashCode() % 10;");
     assertThat(run("2 --no-quick --time-limit 1 --rate 100").out())
         .containsSubsequence(
-            "\nINVALID", "duplicate-id", "not deterministic", "context.random()", "Math.random")
+            "\nINVALID", "duplicate-id", "not deterministic", "identity hash codes")
         .doesNotContain("Smallest");
   }
 

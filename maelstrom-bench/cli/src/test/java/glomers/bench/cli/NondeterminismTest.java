@@ -35,18 +35,16 @@ final class NondeterminismTest {
   @Test
   void a_node_that_iterates_over_an_identity_hash_set_is_reported_as_not_repeatable() {
     BenchCli bench = BenchCli.run(BROADCAST + source("IdentitySet.java") + " --seed 1 --runs 2");
-    assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
+    assertThat(bench.status()).as(bench.toString()).isZero();
     assertThat(bench.out())
         .containsPattern(
-            "INVALID  broadcast, seed 1: not-repeatable \\(stricter than Maelstrom\\): .*[.] First run: (n\\d sent n\\d) \\{.*\"told\",\"value\":(\\d+).*"
-                + " at (\\d\\.\\d+ s); second run: \\1 .*\"told\",\"value\":(?!\\2\\D)\\d+.* at \\3\n"
-                + "  reproduce     .* --seed 1 --runs 1\n")
-        .containsPattern(
-            "INVALID  1 of 2 seeds failed \\(0 by Maelstrom's rules\\), 1 not repeatable, in ");
+            "  - not-repeatable \\(warning\\): .*[.] First run: (n\\d sent n\\d) \\{.*\"told\",\"value\":(\\d+).*"
+                + " at (\\d\\.\\d+ s); second run: \\1 .*\"told\",\"value\":(?!\\2\\D)\\d+.* at \\3 \\(1 seed, first 1\\)\n")
+        .contains("VALID  2 of 2 seeds valid, 1 not repeatable, in ");
+
     BenchCli repetition =
         BenchCli.run(BROADCAST + source("IdentitySet.java") + " --seed 1 --runs 1");
-    assertThat(repetition.out())
-        .contains("seed 1: not-repeatable (stricter than Maelstrom): ", "1 not repeatable");
+    assertThat(repetition.out()).contains("not-repeatable (warning): ", "1 not repeatable");
   }
 
   @Test
@@ -55,28 +53,27 @@ final class NondeterminismTest {
     BenchCli sweep = BenchCli.run(lossy + " --runs 2");
     assertThat(sweep.status()).isEqualTo(1);
     assertThat(sweep.out())
+        .containsPattern("INVALID  broadcast, 2 seeds, first seed 2: (lost|incomplete-node)")
         .containsPattern(
-            "INVALID  broadcast, 2 seeds, first seed 2: (lost|incomplete-node).*"
-                + "; not-repeatable \\(stricter than Maelstrom\\): .*[.] First run: n\\d sent .*; second run: n\\d sent .*\n  reproduce")
+            "not-repeatable \\(warning\\): .*[.] First run: n\\d sent .*; second run: n\\d sent ")
         .containsPattern("2 of 2 seeds failed, 2 not repeatable");
     BenchCli alone = BenchCli.run(lossy);
     assertThat(alone.status()).isEqualTo(1);
     assertThat(alone.out())
-        .containsPattern("\n  - lost: ")
+        .contains("\n  - lost: ", "\n  - not-repeatable (warning): ")
         .containsPattern(
-            "\n  - not-repeatable \\(stricter than Maelstrom\\): .*\n"
-                + "  - this run had conditions that Maelstrom never produces: messages lost outside partitions\n"
+            "\n  - this run had conditions that Maelstrom never produces: messages lost outside partitions\n"
                 + "  - Other anomalies, possibly with the same cause: \\d+ × lost");
   }
 
   @Test
-  void a_node_that_calls_math_random_is_reported_as_not_repeatable() {
+  void a_node_that_uses_identity_hash_codes_is_reported_as_not_repeatable() {
     BenchCli bench = BenchCli.run(IDS + RANDOM_SUFFIX + " --seed 1 --runs 2");
-    assertThat(bench.status()).as(bench.toString()).isEqualTo(1);
+    assertThat(bench.status()).as(bench.toString()).isZero();
     assertThat(bench.out())
         .containsPattern(
-            "seed 1: not-repeatable \\(stricter than Maelstrom\\): .*[.] First run: (n\\d sent c\\d+) .*\"id\":\"(\\S+)\".*; second run: \\1 .*\"id\":\"")
-        .contains("1 of 2 seeds failed (0 by Maelstrom's rules), 1 not repeatable");
+            "not-repeatable \\(warning\\): .*[.] First run: (n\\d sent c\\d+) .*\"id\":\"(\\S+)\".*; second run: \\1 .*\"id\":\"")
+        .contains("2 of 2 seeds valid, 1 not repeatable");
   }
 
   @Test

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.project.StartScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PracticeTest {
 
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+  private static final String JAVA = System.getProperty("java.home") + "/bin/java";
+  private static final String CLASS_PATH = System.getProperty("java.class.path");
 
   @TempDir private Path folder;
 
@@ -127,6 +131,31 @@ final class PracticeTest {
         .containsPattern("jackson-databind</artifactId>\\s+<version>\\d");
     assertThat(practice.resolve("glomers/core/node/Context.java")).exists();
     assertThat(check("1", practice.resolve("MyEcho.java")).out()).contains("TODO: ");
+    assertAnswersInit(JAVA, "-cp", CLASS_PATH, practice.resolve("MyEcho.java").toString());
+  }
+
+  @Test
+  void the_readers_file_runs_on_the_maelstrom_that_is_named() throws Exception {
+    assertThat(make(ROOT, "--dry-run", "mnb", "FILE=Node.java", "MAELSTROM=other/maelstrom"))
+        .contains("StartScript 3b 'Node.java' target/your-mnb")
+        .containsPattern("other/maelstrom test -w broadcast .* --bin target/your-mnb\n");
+
+    Path source =
+        Files.copy(ROOT.resolve("echo/starter/MyEcho.java"), folder.resolve("MyEcho.java"));
+    String script = folder.resolve("start").toString();
+    StartScript.main(new String[] {"1", source.toString(), script});
+    assertAnswersInit(script);
+  }
+
+  private static void assertAnswersInit(String... command) throws IOException {
+    Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try (var input = node.outputWriter()) {
+      input.write(
+          """
+          {"src":"c1","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}
+          """);
+    }
+    assertThat(node.inputReader().readAllAsString()).contains("\"type\":\"init_ok\"");
   }
 
   @Test

@@ -63,9 +63,7 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
     try {
       return switch (program.simulation()) {
         case Traced(Launch launch, boolean isNative) ->
-            isNative
-                ? Tracing.load(launch, options)
-                : Tracing.loadAndProbe(launch, arguments, options);
+            isNative ? Tracing.load(launch, options) : loadAndProbe(launch);
         case Scripted(Launch launch) ->
             new ScriptSimulation(program.file(), launch, arguments, options).load();
         case GoLockstep(GoBuild build) ->
@@ -84,6 +82,23 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
       throw new LaunchException(
           "Cannot load %s: %s. Rebuild it with the bench's version of maelstrom-core.",
           program.file(), e.getCause() == null ? e : e.getCause());
+    }
+  }
+
+  /** Replaces the tracer's advice for a JVM, because that advice is for compiled languages. */
+  private ProgramSource loadAndProbe(Launch launch) throws IOException {
+    try {
+      return Tracing.loadAndProbe(launch, arguments, options);
+    } catch (Guest.Unsupported refusal) {
+      boolean isJvm =
+          launch.executableName().equals("java")
+              || program.file().toString().matches(".*\\.(java|jar)");
+      if (!isJvm || Tracing.isAvailable()) {
+        throw refusal;
+      }
+      throw new Guest.Unsupported(
+          refusal.reason(),
+          "Use the bench's dev container (see docs/native.md), or build the node on maelstrom-core, which the bench simulates on every system.");
     }
   }
 

@@ -36,7 +36,7 @@ record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOpt
       } catch (Guest.Unsupported refusal) {
         throw new Guest.Unsupported(
             "%s %s, and tracing it failed: %s".formatted(bin, e.getMessage(), refusal.reason()),
-            "To run it as processes, leave out --simulate.");
+            Guest.Unsupported.USE_PROCESSES);
       }
     }
   }

@@ -1,8 +1,6 @@
 package glomers.bench.project;
 
 import static glomers.bench.project.ProjectException.require;
-import static javax.tools.StandardLocation.CLASS_OUTPUT;
-import static javax.tools.StandardLocation.SOURCE_PATH;
 
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.InProcess;
@@ -13,6 +11,7 @@ import glomers.core.node.NodeProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
@@ -23,13 +22,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject.Kind;
 import javax.tools.ToolProvider;
 
 /**
@@ -38,12 +35,13 @@ import javax.tools.ToolProvider;
  *
  * @param classes the folder with its compiled classes
  * @param className the class with its {@code main}
+ * @param usesNeighbors whether other source files were compiled with it
  */
-record JavaSource(Path classes, String className) {
+record JavaSource(Path classes, String className, boolean usesNeighbors) {
 
   private static final Pattern OWN_PACKAGE = Pattern.compile("(?<![\\w.])glomers\\.\\w");
 
-  /** The compiled files that use {@code maelstrom-core}. Each depends on no other file. */
+  /** The compiled files that use {@code maelstrom-core}, and depend on no other file. */
   private static final Map<SourceFile, JavaSource> COMPILED = new ConcurrentHashMap<>();
 
   private record SourceFile(Path name, ByteBuffer content) {}
@@ -63,10 +61,12 @@ record JavaSource(Path classes, String className) {
     if (target.isOrdinaryProcess() || !usesCore(source)) {
       return BuiltProgram.traced(source, launch(source.toRealPath(), builder), false);
     }
+    var key = new SourceFile(source.getFileName(), ByteBuffer.wrap(Files.readAllBytes(source)));
     JavaSource compiled =
-        COMPILED.computeIfAbsent(
-            new SourceFile(source.getFileName(), ByteBuffer.wrap(Files.readAllBytes(source))),
-            _ -> compile(source, TemporaryFolder.create()));
+        COMPILED.containsKey(key) ? COMPILED.get(key) : compile(source, TemporaryFolder.create());
+    if (!compiled.usesNeighbors) {
+      COMPILED.put(key, compiled);
+    }
     return BuiltProgram.simulatedOnly(source, new InProcess(compiled.classes, compiled.className));
   }
 
@@ -78,7 +78,7 @@ record JavaSource(Path classes, String className) {
     }
     Path scratch = TemporaryFolder.create();
     String main = compile(source, scratch).className;
-    Path classes = usesCore(source) ? scratch : copyToCache(scratch, source, builder);
+    Path classes = copyToCache(scratch, source, builder);
     return Jars.launch(
         source, Jars.OWN_JAVA_HOME, List.of("-Xmx256m", "--class-path", classPath(classes), main));
   }
@@ -98,8 +98,7 @@ record JavaSource(Path classes, String className) {
   }
 
   /**
-   * Compiles the file into a folder. A file that does not use {@code maelstrom-core} may refer to
-   * the source files around it.
+   * Compiles the file into a folder, together with the source files around it that it refers to.
    *
    * @throws ProjectException if the file does not compile, or does not have exactly one {@code
    *     main}
@@ -109,17 +108,22 @@ record JavaSource(Path classes, String className) {
     require(compiler != null, "Run the bench on a JDK to compile %s.", source);
 
     List<String> options = List.of("--class-path", classPath(classes), "-proc:none", "-g");
-    var messages = new StringWriter();
-    try (var files = compiler.getStandardFileManager(null, null, null)) {
-      files.setLocationFromPaths(CLASS_OUTPUT, List.of(classes));
-      files.setLocationFromPaths(
-          SOURCE_PATH, usesCore(source) ? List.of() : List.of(sourceRoot(source)));
-      if (usesCore(source)) { // a report quotes this copy
-        Path folder = Files.createDirectories(classes.resolve(JvmProgram.packagePath(source)));
-        Files.write(folder.resolve(source.getFileName()), Files.readAllBytes(source));
+    try (var files =
+        new JavaFiles(compiler.getStandardFileManager(null, null, null), source, classes)) {
+      // A neighbor such as Node.java hides the class of that name in core. Therefore, a file that
+      // compiles by itself is not shown its neighbors.
+      boolean isCompiled =
+          usesCore(source)
+              && compiler
+                  .getTask(Writer.nullWriter(), files, null, options, null, files.mainFile())
+                  .call();
+      boolean usesNeighbors = !isCompiled;
+      var messages = new StringWriter();
+      if (usesNeighbors) {
+        files.addNeighbors(sourceRoot(source));
+        isCompiled =
+            compiler.getTask(messages, files, null, options, null, files.mainFile()).call();
       }
-      var sources = files.getJavaFileObjects(source);
-      boolean isCompiled = compiler.getTask(messages, files, null, options, null, sources).call();
       require(
           isCompiled,
           "%s does not compile%s:\n%s",
@@ -130,14 +134,8 @@ record JavaSource(Path classes, String className) {
       URL[] urls = {classes.toUri().toURL()};
       List<String> mains = new ArrayList<>();
       try (var loader = new URLClassLoader(urls, NodeProgram.class.getClassLoader())) {
-        for (var file : files.list(CLASS_OUTPUT, "", Set.of(Kind.CLASS), true)) {
-          String name = files.inferBinaryName(CLASS_OUTPUT, file);
-          Path otherSource = sourceRoot(source).resolve(name.replace('.', '/') + ".java");
-          boolean isOwn =
-              usesCore(source)
-                  || !Files.exists(otherSource)
-                  || Files.isSameFile(otherSource, source);
-          if (isOwn && LoadedProgram.hasMain(Class.forName(name, false, loader))) {
+        for (String name : files.classesOfMainFile()) {
+          if (LoadedProgram.hasMain(Class.forName(name, false, loader))) {
             mains.add(name);
           }
         }
@@ -147,7 +145,7 @@ record JavaSource(Path classes, String className) {
           "%s must contain exactly one class with a main method, but it has %d.",
           source,
           mains.size());
-      return new JavaSource(classes, mains.getFirst());
+      return new JavaSource(classes, mains.getFirst(), usesNeighbors);
     } catch (IOException e) {
       throw new ProjectException("Cannot compile %s: %s", source, e);
     } catch (ClassNotFoundException | LinkageError e) {

@@ -14,6 +14,7 @@ import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.plan.Plan;
 import glomers.bench.runner.Policy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -275,6 +276,9 @@ public final class Runtimes implements Policy.Fallback {
    * processes.
    */
   private ProgramSource next(RuntimeException refusal, String reason) {
+    if (canMoveToOwnJvm() && Tracing.isAvailable()) {
+      targets.add(1, Target.TRACING);
+    }
     if (targets.size() == 1) {
       throw refusal;
     }
@@ -293,6 +297,14 @@ public final class Runtimes implements Policy.Fallback {
             "%s. To run the nodes as processes, which can change your files, add --processes.",
             reason)
         : refusal;
+  }
+
+  /** Returns whether the program ran inside the bench, and can also start in a JVM of its own. */
+  private boolean canMoveToOwnJvm() {
+    return targets.getFirst() == Target.SIMULATION
+        && launcher != null
+        && launcher.program().simulation() instanceof BuiltProgram.InProcess
+        && !Files.isDirectory(launcher.program().file());
   }
 
   private ProgramSource webAssembly(RuntimeException refusal, String reason) {

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.fixture.TestResult;
+import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.launch.NamedPrograms;
+import glomers.bench.launch.NodeLauncher;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.node.Guest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +43,13 @@ final class JavaHabitsTest {
 
   @TempDir Path directory;
 
+  private Path write(String members, String handler) throws IOException {
+    return Files.writeString(directory.resolve("Habit.java"), NODE.formatted(members, handler));
+  }
+
   private TestResult run(String members, String handler) throws IOException {
-    Path source =
-        Files.writeString(directory.resolve("Habit.java"), NODE.formatted(members, handler));
     return TestResult.of(
-        NamedPrograms.simulated(source),
+        NamedPrograms.simulated(write(members, handler)),
         "-w unique-ids --node-count 2 --concurrency 2n --seed 1 --time-limit 20 --availability total");
   }
 
@@ -52,11 +59,11 @@ final class JavaHabitsTest {
         "new CompletableFuture<>().join();",
         "List.of(new CompletableFuture<>()).forEach(CompletableFuture::join);",
         "Runnable bound = new CompletableFuture<String>() {}::join; bound.run();",
-        "new CompletableFuture<>().get(100, TimeUnit.MILLISECONDS);",
-        "new CountDownLatch(1).await(1, TimeUnit.SECONDS);",
+        "new CompletableFuture<>().get(1, TimeUnit.MINUTES);",
+        "new CountDownLatch(1).await();",
         "new Semaphore(0).acquireUninterruptibly();",
-        "new LinkedBlockingQueue<>().poll(1, TimeUnit.SECONDS);",
-        "synchronized (this) { wait(100); }",
+        "new LinkedBlockingQueue<>().take();",
+        "synchronized (this) { wait(); }",
         "for (long end = System.nanoTime() + 20_000_000_000L; System.nanoTime() < end; ) {}",
         "var lock = new StampedLock(); lock.readLock(); lock.writeLock();",
         "while (true) { Thread.sleep(100); }",
@@ -77,23 +84,99 @@ final class JavaHabitsTest {
         "Supplier<Timer> timers = Timer::new; timers.get();",
         "Executors.newSingleThreadScheduledExecutor();",
         "new ScheduledThreadPoolExecutor(1);",
-        "CompletableFuture.runAsync(() -> {});",
-        "new CompletableFuture<>().orTimeout(1, TimeUnit.SECONDS);",
-        "context.peers().parallelStream().count();"
+        "synchronized (this) { wait(100); }",
+        "CompletableFuture.runAsync(() -> LockSupport.parkNanos(1));",
+        "try { new Timer(); } catch (Throwable ignored) {}"
       })
-  void a_handler_that_uses_another_thread_is_stopped_at_its_line(String handler)
-      throws IOException {
-    assertThat(run("", handler).text())
-        .startsWith("ABORTED")
-        .contains("Habit.java:4", "Use context.after");
+  void a_handler_that_needs_a_thread_is_left_to_the_next_runtime(String handler) {
+    assertThatThrownBy(() -> run("", handler))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContainingAll("Habit.java:4", "use context.after");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CompletableFuture.runAsync(() -> context.after(Duration.ZERO, () -> {}));",
+        "CompletableFuture.supplyAsync(() -> 1).thenRun(() -> context.after(Duration.ZERO, () -> {}));",
+        "new CompletableFuture<>().orTimeout(1, TimeUnit.SECONDS).exceptionally(_ -> context.after(Duration.ZERO, () -> {}));",
+        "context.members().parallelStream().forEach(_ -> context.after(Duration.ZERO, () -> {})); "
+      })
+  void using_the_context_on_another_thread_is_logged(String handler) throws IOException {
+    assertThat(run("", handler).log().toString())
+        .contains("context.after was called from another thread");
+  }
+
+  @Test
+  void a_process_reports_the_use_of_its_context_on_another_thread() throws IOException {
+    Path source =
+        write(
+            "",
+            "try (var pool = Executors.newCachedThreadPool()) { pool.submit(() -> context.send(\"n0\", new Generate())); }");
+    assertThat(
+            NamedPrograms.runProcesses(source, "-w unique-ids --node-count 1 --time-limit 1")
+                .log()
+                .toString())
+        .contains("context.send was called from another thread", "Habit.java:4");
+  }
+
+  @Test
+  void futures_timeouts_and_parallel_streams_work_on_virtual_time() throws IOException {
+    run(
+            "",
+            """
+            require(CompletableFuture.supplyAsync(() -> 1).thenApplyAsync(x -> x + 1).orTimeout(1, TimeUnit.DAYS).join() == 2);
+            long before = System.nanoTime();
+            require(new CompletableFuture<Integer>().completeOnTimeout(7, 30, TimeUnit.MILLISECONDS).get() == 7);
+            require(new LinkedBlockingQueue<>().poll(20, TimeUnit.MILLISECONDS) == null);
+            require(!new Semaphore(0).tryAcquire(2, 10, TimeUnit.MILLISECONDS));
+            CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(40, TimeUnit.MILLISECONDS)).join();
+            require(System.nanoTime() - before == 100_000_000);
+            require(IntStream.range(0, 100).parallel().sum() == 4_950);
+            require(context.members().parallelStream().map(String::length).toList().equals(List.of(2, 2)));
+            context.peers().parallelStream().forEach(_ -> context.after(Duration.ZERO, () -> {}));
+            """)
+        .assertValid();
+  }
+
+  @Test
+  void all_random_sources_repeat_with_the_seed_and_differ_between_nodes() throws IOException {
+    String members =
+        "record Name(UUID id) {} static final Name NAME = new Name(UUID.randomUUID()); boolean isDone;";
+    String handler =
+        """
+        if (isDone) return;
+        isDone = true;
+        var list = new ArrayList<>(IntStream.range(0, 20).boxed().toList());
+        Collections.shuffle(list);
+        Collections.shuffle(list, ThreadLocalRandom.current());
+        Supplier<Random> reference = Random::new;
+        require(UUID.randomUUID().version() == 4 && UUID.randomUUID().variant() == 2);
+        require(new Random(42).nextInt() == -1170105035);
+        Stream.of(NAME, list, Math.random(), StrictMath.random(), reference.get().nextLong(),
+            new SplittableRandom().nextLong(), ThreadLocalRandom.current().longs(3).sum(),
+            new SecureRandom().nextLong(1L << 60), new BigInteger(99, new SecureRandom()),
+            RandomGenerator.getDefault().nextLong(), RandomGenerator.of("SecureRandom").nextLong(),
+            RandomGeneratorFactory.of("Random").create().nextLong(), ProcessHandle.current().pid(),
+            java.lang.management.ManagementFactory.getRuntimeMXBean().getName())
+          .forEach(value -> IO.println(value));
+        """;
+    List<String> log = run(members, handler).log();
+
+    assertThat(log).hasSize(28).doesNotHaveDuplicates();
+    assertThat(run(members, handler).log()).isEqualTo(log);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Timer timer;", "static Timer timer;", "static final Timer timer;"})
-  void a_field_that_starts_a_thread_is_rejected_with_its_line(String field) {
-    assertThatThrownBy(() -> run(field.replace(";", " = new Timer();"), ""))
-        .isInstanceOf(LaunchException.class)
-        .hasMessageContainingAll("Habit.java:3", "Use context.after");
+  void a_field_that_starts_a_thread_is_refused_with_its_line(String field) throws IOException {
+    Path source = write(field.replace(";", " = new Timer();"), "");
+    BuiltProgram built =
+        NamedFile.describe(source, Builder.inUserCache(_ -> {}), Target.SIMULATION);
+
+    assertThatThrownBy(() -> new NodeLauncher(built, List.of(), NodeOptions.DEFAULTS).simulate())
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContainingAll("Habit.java:3", "use context.after");
   }
 
   @ParameterizedTest

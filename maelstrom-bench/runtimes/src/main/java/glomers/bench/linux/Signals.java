@@ -18,6 +18,7 @@ import java.util.OptionalLong;
  */
 final class Signals {
 
+  static final int SIGQUIT = 3;
   static final int SIGTRAP = 5;
   static final int SIGKILL = 9;
   static final int SIGSEGV = 11;

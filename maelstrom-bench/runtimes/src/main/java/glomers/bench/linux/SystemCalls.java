@@ -39,7 +39,7 @@ final class SystemCalls {
       throw new Guest.Unsupported(
           "%s made the system call %s%s, which the bench does not simulate"
               .formatted(node.name(), Syscall.nameOf(number), detail(thread)),
-          "To run it as processes, leave out --simulate.");
+          Guest.Unsupported.USE_PROCESSES);
     }
     return true;
   }

@@ -1,6 +1,7 @@
 package glomers.bench.linux;
 
 import glomers.bench.node.BlockedThread;
+import glomers.bench.node.JvmThreadDump;
 import glomers.bench.node.StreamGuest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,9 @@ final class TracedGuest extends StreamGuest {
 
   /** Output is collected at least once per this many turns, so that the pipes rarely fill up. */
   private static final int TURNS_PER_DRAIN = 16;
+
+  /** How much virtual time a JVM gets to print its threads. */
+  private static final long MAX_DUMP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TracedCluster cluster;
   private final FileOverlay overlay;
@@ -52,15 +56,15 @@ final class TracedGuest extends StreamGuest {
     node.shared.advanceTo(world.nanoTime());
     node.shared.setWallOffset(world.wallClockNanos() - world.nanoTime());
     do {
-      wakeUpNanos = runUntilIdle();
+      wakeUpNanos = runUntilIdle(world.nanoTime());
     } while (node.drainOutput());
     return node.ending();
   }
 
   /** Runs turns until no thread can run, and returns the time at which a thread can run again. */
-  private long runUntilIdle() {
+  private long runUntilIdle(long startNanos) {
     for (int turns = 1; node.ending().isEmpty(); turns++) {
-      if (node.shared.nowNanos() > world.nanoTime() + MAX_LEAD_NANOS) {
+      if (node.shared.nowNanos() > startNanos + MAX_LEAD_NANOS) {
         return node.shared.nowNanos();
       }
       if (node.streams.feed()) {
@@ -85,13 +89,35 @@ final class TracedGuest extends StreamGuest {
     try {
       return node == null
           ? List.of()
-          : node.processes.stream()
-              .flatMap(
-                  one -> one.executable.stacks().blockedThreads(one, node.threadsOf(one)).stream())
+          : List.copyOf(node.processes).stream()
+              .flatMap(one -> blockedThreads(one).stream())
               .toList();
-    } catch (RuntimeException e) { // unexpected memory fails a bounds check
+    } catch (RuntimeException
+        | Breakdown e) { // for example, unexpected memory fails a bounds check
       return List.of();
     }
+  }
+
+  private List<BlockedThread> blockedThreads(TracedProcess process) {
+    // A JVM that has sent nothing may still be starting, and may not handle the signal yet.
+    return output.lineCount() > 0
+            && ProcessHandle.of(process.pid).filter(JvmThreadDump::isJvm).isPresent()
+        ? dumpThreads(process)
+        : process.executable.stacks().blockedThreads(process, node.threadsOf(process));
+  }
+
+  /** Lets a JVM run on after the end of the run, until it has printed its threads. */
+  private List<BlockedThread> dumpThreads(TracedProcess jvm) {
+    var dump = new JvmThreadDump(output, errors);
+    node.signals.send(jvm, Signals.SIGQUIT);
+    long nowNanos = node.shared.nowNanos();
+    long endNanos = nowNanos + MAX_DUMP_NANOS;
+    while (!dump.isComplete() && nowNanos < endNanos) {
+      node.shared.advanceTo(nowNanos);
+      long nextNanos = runUntilIdle(nowNanos);
+      nowNanos = node.drainOutput() ? node.shared.nowNanos() : nextNanos;
+    }
+    return dump.blockedThreads();
   }
 
   @Override

@@ -108,7 +108,7 @@ public final class TracedProgram implements ProgramSource {
                   ? "The bench's dev container provides Linux; see docs/native.md. "
                   : "";
       throw new Guest.Unsupported(
-          "Simulating a native program needs Linux on x86-64 or arm64, and this is %s on %s"
+          "Simulating this program needs Linux on x86-64 or arm64, and this is %s on %s"
               .formatted(system, processor),
           linux + ALTERNATIVES);
     }
@@ -144,7 +144,10 @@ public final class TracedProgram implements ProgramSource {
     }
     executable(
         launch.file()); // for a script, the probe has already read the programs that it starts
-    if (policy != PreemptionPolicy.NEVER
+    boolean isJvm = executables.keySet().stream().anyMatch(path -> path.endsWith("bin/java"));
+    if (policy != PreemptionPolicy.NEVER && isJvm) {
+      notices.add("The bench preempts a JVM's threads only at system calls, so it may miss races.");
+    } else if (policy != PreemptionPolicy.NEVER
         && executables.values().stream().allMatch(each -> each.lines().isEmpty())) {
       notices.add(
           "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races."
@@ -163,8 +166,8 @@ public final class TracedProgram implements ProgramSource {
   public Optional<String> uncontrolledInputs() {
     return Optional.of(
         "The program uses something that the bench does not control, such as the RDRAND instruction,"
-            + " file timestamps, or random addresses."
-            + " To run it as processes, leave out --simulate.");
+            + " file timestamps, or random addresses. "
+            + Guest.Unsupported.USE_PROCESSES);
   }
 
   @Override

@@ -245,7 +245,7 @@ final class Tracer {
       throw new Guest.Unsupported(
           "%s blocked in the system call %s, which the bench does not simulate"
               .formatted(node.name(), Syscall.nameOf(number)),
-          "To run it as processes, leave out --simulate.");
+          Guest.Unsupported.USE_PROCESSES);
     }
     if (++fullPipes > MAX_FULL_PIPES) {
       throw new Guest.Breakdown(

@@ -17,7 +17,7 @@ record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
 
   /** The types of anomalies that do not concern any request. */
   private static final Set<String> WITHOUT_REQUESTS =
-      Set.of("invariant", RunRecord.Violation.NOT_REPEATABLE, RunRecord.Violation.FAILED_RETRY);
+      Set.of("invariant", RunRecord.Violation.FAILED_RETRY);
 
   boolean isAborted() {
     return recorded.record().failure().isPresent();

@@ -87,6 +87,19 @@ final class ProtocolErrors {
         growth.map(Explanation::events).orElse(List.of(message.event())));
   }
 
+  /** Finds the first message that its receiver could not read. */
+  static Optional<Explanation> rejection(RecordedRun run) {
+    return run.serverMessages()
+        .filter(one -> run.rejectionOf(one).isPresent())
+        .findFirst()
+        .map(one ->
+            about(
+                one,
+                format(
+                    "%s, and %s rejected it: %s.",
+                    one.asSent(), one.dest(), run.rejectionOf(one).orElseThrow())));
+  }
+
   /** Finds messages without a type, unless their receivers handle such messages successfully. */
   static Optional<Explanation> missingType(RecordedRun run) {
     List<Message> untyped =

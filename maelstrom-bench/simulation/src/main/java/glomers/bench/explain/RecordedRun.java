@@ -2,11 +2,13 @@ package glomers.bench.explain;
 
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
+import glomers.bench.node.LogLine;
 import glomers.bench.node.Origin;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
+import glomers.core.runtime.Rejection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,7 @@ final class RecordedRun {
   private Set<String> answeredRequests;
   private Set<Message> retries;
   private Long firstRecoveryNanos;
+  private Map<List<String>, String> rejections;
   private Handlers handlers;
   private SendSites sendSites;
 
@@ -194,6 +197,25 @@ final class RecordedRun {
                     && !receivers
                         .computeIfAbsent(one.src() + " " + one.id(), _ -> one.dest())
                         .equals(one.dest()));
+  }
+
+  /**
+   * Returns why the receiver of a message could not read it, if it has logged a {@link Rejection}.
+   */
+  Optional<String> rejectionOf(Message message) {
+    if (rejections == null) {
+      rejections = new HashMap<>();
+      for (LogLine line : result.logs().lines()) {
+        Rejection.parse(line.text())
+            .ifPresent(one ->
+                rejections.putIfAbsent(
+                    List.of(one.sender(), line.node(), one.subject()), one.reason()));
+      }
+    }
+    String subject =
+        message.request().map(request -> Rejection.replyTo(request.id())).orElse(message.type());
+    return Optional.ofNullable(rejections.get(List.of(message.src(), message.dest(), subject)))
+        .filter(_ -> message.hasArrived());
   }
 
   /** Returns whether the run was aborted because this node exited. */

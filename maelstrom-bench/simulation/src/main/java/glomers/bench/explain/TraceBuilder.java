@@ -37,6 +37,7 @@ final class TraceBuilder {
   /** A group with more similar messages than this is folded into the line of its first message. */
   private static final int MAX_SIMILAR = 4;
 
+  private static final int MAX_REASON_CHARS = 70;
   private static final long MIN_NOTED_DELAY_NANOS = 10_000_000;
 
   /** A line, and when its event took effect. */
@@ -223,6 +224,7 @@ final class TraceBuilder {
   /** Returns whether a reply is unremarkable. An outline shows each message by itself. */
   private boolean sharesLineOfRequest(Message reply) {
     return reply.hasArrived()
+        && run.rejectionOf(reply).isEmpty()
         && bursts.isEmpty()
         && !named.contains(reply.traced())
         && reply.reply().isEmpty()
@@ -234,7 +236,10 @@ final class TraceBuilder {
     List<TracedMessage> equal = bursts.getOrDefault(traced, List.of(traced));
     String fate =
         switch (traced.fate()) {
-          case DELIVERED -> "";
+          case DELIVERED ->
+              run.rejectionOf(message)
+                  .map(reason -> "rejected: " + JsonSummary.cut(reason, MAX_REASON_CHARS))
+                  .orElse("");
           case LOST -> "lost";
           case CUT -> "dropped by partition";
           case GONE ->

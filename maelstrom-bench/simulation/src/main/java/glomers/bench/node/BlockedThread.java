@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A thread of a simulated node that is waiting for another thread or for a reply.
+ * A thread of a node that is waiting for another thread or for a reply.
  *
  * @param location the innermost lines of the program's own source, such as {@code node.go:41};
  *     empty if the program has no debug information
@@ -38,9 +38,11 @@ public record BlockedThread(
     READ_WRITE_LOCK("for a read-write lock"),
     CHANNEL_SEND("to send on a channel"),
     RPC_REPLY("for the reply to an RPC"),
+    FUTURE("for a future"),
     OTHER_THREADS("for other threads to finish"),
     CONDITION("on a condition variable"),
     CHANNEL_RECEIVE("to receive from a channel"),
+    QUEUE("on a queue"),
     SELECT("in a select statement"),
     AWAIT("in an await");
 
@@ -52,7 +54,11 @@ public record BlockedThread(
 
     /** Returns whether idle workers and timers wait in this way too. */
     public boolean isNormalWhenIdle() {
-      return this == CONDITION || this == CHANNEL_RECEIVE || this == SELECT || this == AWAIT;
+      return this == CONDITION
+          || this == CHANNEL_RECEIVE
+          || this == QUEUE
+          || this == SELECT
+          || this == AWAIT;
     }
 
     public boolean isLock() {

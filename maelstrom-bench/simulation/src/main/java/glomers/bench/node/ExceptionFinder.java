@@ -35,7 +35,7 @@ final class ExceptionFinder {
 
   private static final Pattern AT =
       Pattern.compile(
-          "\\s+at (?!java|jdk\\.|sun\\.|tools\\.jackson|com\\.fasterxml|glomers\\.core\\.|(?:.*\\()?node:"
+          "\\s+at (?!java|jdk\\.|sun\\.|tools\\.jackson|com\\.fasterxml|glomers\\.core\\.|glomers\\.bench\\.node\\.|(?:.*\\()?node:"
               + "|.*/(?:node_modules|lockstep|maelstrom-bench-\\d[^/]*/javascript)/).*?([^\\s()/:]+:\\d+)(?::\\d+)?\\)?");
 
   /** Go prints the function of a frame on one line, and its file on the next. */

@@ -51,6 +51,9 @@ public interface Guest {
     return List.of();
   }
 
+  /** Logs an exception that a library has hidden, if it left a request without a reply. */
+  default void logHiddenException() {}
+
   /** See {@link ServerNode#lastOutput}. */
   default String lastOutput() {
     return "";
@@ -97,6 +100,12 @@ public interface Guest {
       this.advice = advice;
     }
 
+    /** Creates an error that carries a refusal through the program's own exception handlers. */
+    Breakdown(Unsupported refusal) {
+      super(refusal.reason(), refusal);
+      this.advice = "";
+    }
+
     Optional<String> advice() {
       return advice.isEmpty() ? Optional.empty() : Optional.of(advice);
     }
@@ -107,6 +116,9 @@ public interface Guest {
    * cannot run on this machine. The message says why, and what to do instead.
    */
   final class Unsupported extends RuntimeException {
+    /** The advice for a user who has asked for a simulation with {@code --simulate}. */
+    public static final String USE_PROCESSES = "To run it as processes, leave out --simulate.";
+
     private static final long serialVersionUID = 1L;
 
     private final String reason;

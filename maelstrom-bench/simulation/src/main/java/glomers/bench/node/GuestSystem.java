@@ -1,6 +1,7 @@
 package glomers.bench.node;
 
 import glomers.bench.node.Guest.Breakdown;
+import java.lang.management.RuntimeMXBean;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,13 +13,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The replacements for the JDK methods in {@link InterceptedCalls}. Only a node's rewritten code
  * calls them. The replacement of an instance method takes the receiver as its first argument.
  *
- * <p>Clocks and sleeping use virtual time. A call that cannot work on a node's single thread stops
- * the node with a {@link Breakdown}, which names the line and the alternative.
+ * <p>Clocks and sleeping use virtual time. A wait that can never end stops the node with a {@link
+ * Breakdown}, which names the line and the alternative. A call that needs a real thread is {@link
+ * Guest.Unsupported}, so the next runtime decides.
  */
 public final class GuestSystem {
 
@@ -27,8 +30,7 @@ public final class GuestSystem {
           + " Instead of waiting, continue in the callback of context.call or context.after";
 
   private static final String INSTEAD_OF_THREADS =
-      "A node's state and its context belong to one thread."
-          + " Use context.after for delayed or periodic work, and context.call to send requests concurrently";
+      "use context.after for delayed or periodic work, and context.call for concurrent requests";
 
   /** No client waits longer for a reply, so a longer sleep in one step counts as a hang. */
   private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -88,10 +90,37 @@ public final class GuestSystem {
   }
 
   public static void parkNanos(long nanos) {
-    if (nanos > MAX_SLEEP_NANOS - environment().remainingSleepNanos()) {
-      throw refuse("hung", INSTEAD_OF_WAITING);
+    waitUntil(() -> false, nanos);
+  }
+
+  /** Lets virtual time pass, and runs the background tasks that become due in that time. */
+  private static void waitUntil(BooleanSupplier isOver, long maxNanos) {
+    JavaEnvironment node = environment();
+    long leftNanos = maxNanos;
+    while (leftNanos > 0 && !isOver.getAsBoolean()) {
+      if (node.background.isRunning()) {
+        refuseThread(); // the node's own thread would go on in the meantime
+      }
+      long nanos = Math.clamp(node.background.nextTimeNanos() - node.nanoTime(), 0, leftNanos);
+      if (nanos > MAX_SLEEP_NANOS - node.remainingSleepNanos()) {
+        throw refuse(maxNanos == Long.MAX_VALUE ? "blocked" : "hung", INSTEAD_OF_WAITING);
+      }
+      node.sleep(nanos);
+      leftNanos -= nanos;
+      node.background.runDue(node.nanoTime());
     }
-    environment().sleep(Math.max(0, nanos));
+  }
+
+  public static long pid(ProcessHandle process) {
+    return process.equals(ProcessHandle.current()) ? environment().pid() : process.pid();
+  }
+
+  public static long getPid(RuntimeMXBean runtime) {
+    return environment().pid();
+  }
+
+  public static String getName(RuntimeMXBean runtime) {
+    return environment().pid() + "@localhost";
   }
 
   public static void exit(int status) {
@@ -112,27 +141,41 @@ public final class GuestSystem {
   /** Ignores the hook, because a node is always killed. */
   public static void addShutdownHook(Runtime runtime, Thread hook) {}
 
-  /** Stops the node unless the object that it is about to wait for is ready. */
-  public static void requireReady(Object awaited) {
-    boolean isReady =
-        switch (awaited) {
-          case Future<?> future -> future.isDone();
-          case CountDownLatch latch -> latch.getCount() == 0;
-          case Semaphore semaphore -> semaphore.availablePermits() > 0;
-          case BlockingQueue<?> queue -> !queue.isEmpty();
-          case null, default -> true;
-        };
-    if (!isReady) {
-      refuseWaiting();
-    }
+  /** Waits until an object is ready, so that the call which follows does not block. */
+  public static void await(Object awaited) {
+    waitUntil(() -> isReady(awaited), Long.MAX_VALUE);
   }
 
+  /** Waits until an object is ready or a timeout has passed. */
+  public static void await(Object awaited, long timeout, TimeUnit unit) {
+    waitUntil(() -> isReady(awaited), unit.toNanos(timeout));
+  }
+
+  private static boolean isReady(Object awaited) {
+    return switch (awaited) {
+      case Future<?> future -> future.isDone();
+      case CountDownLatch latch -> latch.getCount() == 0;
+      case Semaphore semaphore -> semaphore.availablePermits() > 0;
+      case BlockingQueue<?> queue -> !queue.isEmpty();
+      case null, default -> true;
+    };
+  }
+
+  /**
+   * Refuses a wait that only another thread could end. Without background tasks, it is a deadlock.
+   */
   public static void refuseWaiting() {
+    BackgroundTasks background = environment().background;
+    if (background.isRunning() || background.nextTimeNanos() != Long.MAX_VALUE) {
+      refuseThread();
+    }
     throw refuse("blocked", INSTEAD_OF_WAITING);
   }
 
   public static void refuseThread() {
-    throw refuse("tried to use another thread", INSTEAD_OF_THREADS);
+    String reason =
+        "The simulator for Java has one thread per node, but " + caller() + " needs another";
+    throw Watchdog.stop(new Breakdown(Guest.Unsupported.withRemedy(reason, INSTEAD_OF_THREADS)));
   }
 
   public static void refuseInput() {
@@ -163,7 +206,7 @@ public final class GuestSystem {
     return environment();
   }
 
-  private static JavaEnvironment environment() {
+  static JavaEnvironment environment() {
     return JavaEnvironment.current().orElseGet(JavaEnvironment::forInspection);
   }
 }

@@ -2,13 +2,17 @@ package glomers.bench.node;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /**
- * The clocks and the console that one incarnation of a Java node sees through the JDK.
+ * The clocks, the randomness, the process ID and the console that one incarnation of a Java node
+ * sees through the JDK.
  *
  * <p>A simulated node cannot block, because it runs on the event loop's thread. To sleep, it moves
  * its own clocks ahead of the simulation, and {@link LoadedGuest} then holds back its messages
@@ -18,14 +22,27 @@ final class JavaEnvironment {
 
   private static final ScopedValue<JavaEnvironment> CURRENT = ScopedValue.newInstance();
 
+  final BackgroundTasks background = new BackgroundTasks();
+  final FailedStages failedStages = new FailedStages();
+
+  private final Random random;
+  private final long pid;
   private final LongSupplier monotonicNanos;
   private final LongSupplier wallNanos;
   private final Consumer<String> log;
   private final ByteArrayOutputStream unfinishedLine = new ByteArrayOutputStream();
   private long wakeUpNanos;
   private long clockReads;
+  private boolean hasBeenRead;
 
-  JavaEnvironment(LongSupplier monotonicNanos, LongSupplier wallNanos, Consumer<String> log) {
+  JavaEnvironment(
+      LongSupplier monotonicNanos,
+      LongSupplier wallNanos,
+      RandomGenerator random,
+      long pid,
+      Consumer<String> log) {
+    this.random = Random.from(random);
+    this.pid = pid;
     this.monotonicNanos = monotonicNanos;
     this.wallNanos = wallNanos;
     this.log = log;
@@ -40,7 +57,8 @@ final class JavaEnvironment {
     long nanos =
         TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())
             + ThreadLocalRandom.current().nextLong(TimeUnit.DAYS.toNanos(365));
-    return new JavaEnvironment(() -> nanos, () -> nanos, _ -> {});
+    return new JavaEnvironment(
+        () -> nanos, () -> nanos, new SplittableRandom(), nanos % Integer.MAX_VALUE, _ -> {});
   }
 
   /** Returns the environment of the program's code that runs on this thread, if any does. */
@@ -69,7 +87,23 @@ final class JavaEnvironment {
 
   /** Counts a reading of a clock, and returns how many the current step has made. */
   long countClockRead() {
+    hasBeenRead = true;
     return ++clockReads;
+  }
+
+  Random random() {
+    hasBeenRead = true;
+    return random;
+  }
+
+  long pid() {
+    hasBeenRead = true;
+    return pid;
+  }
+
+  /** Returns whether the program has read anything that differs between nodes. */
+  boolean hasBeenRead() {
+    return hasBeenRead;
   }
 
   long nanoTime() {

@@ -9,6 +9,7 @@ import glomers.core.runtime.LineDecoder;
 import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.MessageEncoder;
 import glomers.core.runtime.NodeHost;
+import glomers.core.runtime.OpenRequest;
 import glomers.core.runtime.Platform;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -64,6 +65,10 @@ public class JavaGuest implements Guest, Platform {
     return host.nextTimerNanos();
   }
 
+  Optional<OpenRequest> currentRequest() {
+    return host.currentRequest();
+  }
+
   /** Returns the node object; empty before {@code init}. */
   public Optional<Object> node() {
     return host.node();
@@ -110,6 +115,11 @@ public class JavaGuest implements Guest, Platform {
   @Override
   public Disk disk(String folder, String file) {
     return world.disk();
+  }
+
+  @Override
+  public MessageCodec codec() {
+    return codec;
   }
 
   @Override

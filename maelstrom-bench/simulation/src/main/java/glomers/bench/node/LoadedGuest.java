@@ -29,6 +29,7 @@ final class LoadedGuest extends JavaGuest {
       JavaEnvironment environment) {
     super(program, codec, arguments, world);
     this.environment = environment;
+    environment.failedStages.follow(this::currentRequest);
   }
 
   @Override
@@ -44,9 +45,14 @@ final class LoadedGuest extends JavaGuest {
     if (isAwake()) {
       unread.forEach(packet -> batch.add(() -> deliver(packet)));
       unread.clear();
-      batch.add(super::runTimers);
+      batch.add(this::runDueWork);
       work();
     }
+  }
+
+  private void runDueWork() {
+    environment.background.runDue(nanoTime());
+    super.runTimers();
   }
 
   private void work() {
@@ -64,7 +70,9 @@ final class LoadedGuest extends JavaGuest {
 
   @Override
   public long nextTimerNanos() {
-    return isAwake() ? super.nextTimerNanos() : environment.nanoTime();
+    return isAwake()
+        ? Math.min(super.nextTimerNanos(), environment.background.nextTimeNanos())
+        : environment.nanoTime();
   }
 
   @Override
@@ -84,5 +92,15 @@ final class LoadedGuest extends JavaGuest {
   @Override
   public long wallClockMillis() {
     return TimeUnit.NANOSECONDS.toMillis(environment.wallClockNanos());
+  }
+
+  @Override
+  public boolean isNodeThread() {
+    return !environment.background.isRunning();
+  }
+
+  @Override
+  public void logHiddenException() {
+    environment.failedStages.logFirstUnanswered(this::log);
   }
 }

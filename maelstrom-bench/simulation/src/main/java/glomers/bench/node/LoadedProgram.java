@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 public final class LoadedProgram implements ProgramSource {
 
   private static final String MAIN = "main";
+  private static final long FIRST_PID = 10_000;
 
   private final Classes classes;
 
@@ -211,11 +213,27 @@ public final class LoadedProgram implements ProgramSource {
   /** Ignores {@code arguments}: guests use the command line that the program was loaded with. */
   @Override
   public Function<Guest.World, Guest> starter(List<String> arguments) {
+    return starter(arguments, new AtomicLong(FIRST_PID));
+  }
+
+  /** Gives every incarnation in a run a process ID of its own. */
+  @Override
+  public ServerNode.Factory nodes(int count, List<String> arguments) {
+    var nextPid = new AtomicLong(FIRST_PID);
+    ProgramSource cluster = words -> starter(words, nextPid);
+    return cluster.nodes(count, arguments);
+  }
+
+  private Function<Guest.World, Guest> starter(List<String> arguments, AtomicLong nextPid) {
     return world -> {
       Classes own = changingField.isPresent() ? classes.again() : classes;
       var environment =
           new JavaEnvironment(
-              world::nanoTime, () -> world.clock().rounded(world.wallClockNanos()), world::log);
+              world::nanoTime,
+              () -> world.clock().rounded(world.wallClockNanos()),
+              world.random(),
+              nextPid.getAndIncrement(),
+              world::log);
       NodeProgram<?, ?> program = newProgram(own, environment);
       return new LoadedGuest(program, own.codecFor(program), arguments, world, environment);
     };

@@ -34,7 +34,7 @@ public final class OutputLines extends OutputStream {
   private static final int MAX_LEADING_DUMPS = 1;
 
   private final String name;
-  private final Consumer<byte[]> lines;
+  private volatile Consumer<byte[]> lines;
   private final ByteArrayOutputStream open = new ByteArrayOutputStream(256);
   private final Deque<byte[]> kept = new ArrayDeque<>();
   private long lineCount;
@@ -89,6 +89,11 @@ public final class OutputLines extends OutputStream {
     lines.accept(line);
   }
 
+  /** Passes all further lines to another receiver. */
+  void divertTo(Consumer<byte[]> receiver) {
+    lines = receiver;
+  }
+
   public void endOpen() {
     if (open().length > 0) {
       end();
@@ -96,7 +101,7 @@ public final class OutputLines extends OutputStream {
   }
 
   /** Returns the number of lines that have been completed. */
-  synchronized long lineCount() {
+  public synchronized long lineCount() {
     return lineCount;
   }
 

@@ -14,6 +14,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs any program as an operating-system process that exchanges JSON lines, with one thread for
@@ -23,6 +25,7 @@ final class ProcessGuest implements Guest {
 
   private static final long MAX_KILL_MILLIS = 5_000;
   private static final long MAX_DRAIN_MILLIS = 500;
+  private static final long MAX_DUMP_MILLIS = 2_000;
   private static final byte[] END = {};
 
   private final List<String> command;
@@ -49,6 +52,7 @@ final class ProcessGuest implements Guest {
   private Thread errorReader;
 
   private boolean isOver;
+  private boolean isPaused;
 
   private ProcessGuest(List<String> command, Path directory, NodeOutput output, Executor control) {
     this.command = command;
@@ -119,8 +123,9 @@ final class ProcessGuest implements Guest {
 
   @Override
   public void setPaused(boolean isPaused) {
+    this.isPaused = isPaused;
     newlines.setPaused(isPaused);
-    control.execute(() -> signal(isPaused ? "STOP" : "CONT"));
+    control.execute(() -> signal(isPaused ? "STOP" : "CONT", processes()));
   }
 
   @Override
@@ -142,13 +147,32 @@ final class ProcessGuest implements Guest {
     control.execute(this::kill);
   }
 
-  /** Sends a signal to the process and its descendants. */
-  private void signal(String signal) {
-    if (process == null) {
+  @Override
+  public List<BlockedThread> blockedThreads() {
+    List<ProcessHandle> jvms = processes().stream().filter(JvmThreadDump::isJvm).toList();
+    // A JVM that has sent nothing may still be starting, and may not handle the signal yet.
+    if (jvms.isEmpty() || isPaused || messages.lineCount() == 0) {
+      return List.of();
+    }
+    var dump = new JvmThreadDump(messages, errors);
+    signal("QUIT", List.of(jvms.getLast())); // any earlier JVM is a launcher
+    dump.await(MAX_DUMP_MILLIS);
+    return dump.blockedThreads();
+  }
+
+  /** Returns the process and its descendants. */
+  private List<ProcessHandle> processes() {
+    return process == null
+        ? List.of()
+        : Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+  }
+
+  private static void signal(String signal, List<ProcessHandle> targets) {
+    if (targets.isEmpty()) {
       return;
     }
-    StringBuilder pids = new StringBuilder().append(process.pid());
-    process.descendants().forEach(child -> pids.append(' ').append(child.pid()));
+    String pids =
+        targets.stream().map(target -> "" + target.pid()).collect(Collectors.joining(" "));
     try {
       // Use the shell's built-in kill, because the kill program may not be installed.
       ProgramFile.status("sh", "-c", "kill -" + signal + " " + pids);

@@ -235,8 +235,12 @@ public final class ServerNode implements Receiver {
     return guest().map(Guest::lastOutput).orElse("");
   }
 
-  /** Returns the first exception that the node logged, and its origin. */
+  /**
+   * Returns the first exception that the node logged, and its origin. Call it when the run has
+   * ended.
+   */
   public Optional<String> exception() {
+    guest().ifPresent(Guest::logHiddenException);
     return output.exception();
   }
 

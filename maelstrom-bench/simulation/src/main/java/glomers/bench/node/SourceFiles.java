@@ -17,7 +17,7 @@ public final class SourceFiles {
 
   private static final long MAX_BYTES = 2 << 20;
   private static final List<String> JAVA_ROOTS =
-      List.of("src/main/java", "src/test/java", "src/main/kotlin");
+      List.of("", "src/main/java", "src/test/java", "src/main/kotlin");
 
   private SourceFiles() {}
 
@@ -54,11 +54,10 @@ public final class SourceFiles {
     try {
       Path compiled = Path.of(URI.create(classFile.toString().replaceAll("^jar:|!/.*", "")));
       long compiledMillis = Files.getLastModifiedTime(compiled).toMillis();
-      Stream<Path> inProject =
+      Stream<Path> candidates =
           Stream.iterate(compiled.getParent(), Objects::nonNull, Path::getParent)
               .flatMap(folder -> JAVA_ROOTS.stream().map(root -> folder.resolve(root, name)));
-      return Stream.concat(
-              Stream.of(compiled.resolveSibling(Path.of(name).getFileName())), inProject)
+      return candidates
           .filter(Files::exists)
           .findFirst()
           .map(file -> read(file.toString(), compiledMillis))

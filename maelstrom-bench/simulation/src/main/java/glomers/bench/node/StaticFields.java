@@ -41,6 +41,8 @@ final class StaticFields {
 
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private final JavaEnvironment environment = JavaEnvironment.forInspection();
+
   private StaticFields() {}
 
   /**
@@ -63,10 +65,16 @@ final class StaticFields {
   private List<Field> changingOf(String name, ClassLoader loader, ClassLoader secondLoader) {
     try {
       // Skip the synthetic fields that the compiler generates for enums, which never change.
-      return Arrays.stream(Class.forName(name, false, loader).getDeclaredFields())
-          .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
-          .filter(field -> !isFixed(field, null) || differsBetweenLoads(field, secondLoader))
-          .toList();
+      List<Field> fields =
+          Arrays.stream(Class.forName(name, false, loader).getDeclaredFields())
+              .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
+              .toList();
+      List<Field> changing =
+          fields.stream()
+              .filter(field -> !isFixed(field, null) || differsBetweenLoads(field, secondLoader))
+              .toList();
+      // A random number or a time may be hidden in any field, for example inside a record.
+      return changing.isEmpty() && environment.hasBeenRead() ? fields.reversed() : changing;
     } catch (ClassNotFoundException | LinkageError e) {
       return List.of(); // the program cannot load this class either
     }
@@ -79,30 +87,30 @@ final class StaticFields {
     if (field.getType().isPrimitive() || field.getType() == String.class) {
       return true;
     }
-    return isFixed(read(field, owner));
+    return isFixed(read(field, owner, environment));
   }
 
   /** Detects a constant that each process would compute differently, such as a random ID. */
-  private static boolean differsBetweenLoads(Field field, ClassLoader secondLoader) {
-    Object value = read(field, null);
+  private boolean differsBetweenLoads(Field field, ClassLoader secondLoader) {
+    Object value = read(field, null, environment);
     // Only the JDK's value classes, which are comparable, can be equal across class loaders.
     if (!(value instanceof Comparable) || value.getClass().getClassLoader() != null) {
       return false;
     }
     try {
       Class<?> copy = Class.forName(field.getDeclaringClass().getName(), false, secondLoader);
-      return !value.equals(read(copy.getDeclaredField(field.getName()), null));
+      return !value.equals(
+          read(copy.getDeclaredField(field.getName()), null, JavaEnvironment.forInspection()));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
   }
 
   /** Reads a field, which may run the static initializer of its class. */
-  private static Object read(Field field, Object owner) {
+  private static Object read(Field field, Object owner, JavaEnvironment environment) {
     field.setAccessible(true);
     try {
-      return Watchdog.runWhileLoading(
-          () -> JavaEnvironment.forInspection().call(() -> field.get(owner)));
+      return Watchdog.runWhileLoading(() -> environment.call(() -> field.get(owner)));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }

@@ -170,6 +170,9 @@ public final class Watchdog {
       Breakdown why = thrown == null ? end : thrown;
       end = null;
       Thread.interrupted(); // the interrupt was meant only for the node
+      if (why.getCause() instanceof Guest.Unsupported refusal) {
+        throw refusal;
+      }
       throw why;
     }
   }

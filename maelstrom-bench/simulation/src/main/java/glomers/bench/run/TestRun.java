@@ -141,6 +141,7 @@ public final class TestRun {
     loop.busyPart(); // starts the utilization measurement
     observer.starts(this);
     loop.post(() -> cluster.start(this::begin));
+    Optional<Plan> plan;
     Map<String, String> exceptions;
     Map<String, List<BlockedThread>> blockedThreads;
     try {
@@ -153,6 +154,8 @@ public final class TestRun {
       if (failure.isPresent()) {
         open.forEach((index, operation) -> operations.set(index, operation.get()));
       }
+      // A traced JVM runs on to print its threads, and those decisions are no part of the plan.
+      plan = isRecorded ? Optional.of(plan()) : test.plan();
       exceptions = cluster.ask(ServerNode::exception);
       blockedThreads =
           origins.isPresent() || mayBeDeadlocked()
@@ -179,7 +182,7 @@ public final class TestRun {
         nowNanos,
         exceptions,
         busyPart,
-        isRecorded ? Optional.of(plan()) : test.plan(),
+        plan,
         cluster.logs(beganNanos),
         List.copyOf(violations),
         blockedThreads,

@@ -24,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The compact result of a {@link SeedRun}, small enough to keep for thousands of seeds. It contains
@@ -34,8 +32,7 @@ import java.util.stream.Stream;
  * @param validity the verdict under the deciding rule set
  * @param isValidByOtherRules whether the run is valid under the other rule set
  * @param findings the violations of the deciding rule set, by type
- * @param reason the first reason for the failure, with a note if the run is not reproducible; empty
- *     if the run passed
+ * @param reason the first reason for the failure; empty if the run passed
  * @param details empty if the seed did not finish, or if an earlier release wrote the outcome
  */
 public record SeedOutcome(
@@ -120,10 +117,8 @@ public record SeedOutcome(
     if (run.record().failure().isPresent()) {
       findings.add(run.record().failure().get().type());
     } else if (verdict.hasSymptom()) {
-      verdict.anomalies().stream()
-          .map(Anomaly::type)
-          .filter(type -> !type.equals(NOT_REPEATABLE))
-          .forEach(findings::add);
+      verdict.anomalies().stream().map(Anomaly::type).forEach(findings::add);
+
     } else if (verdict.has(Diagnostic.Kind.CHECKER_CRASHED)) {
       findings.add(BENCH_FAILED);
     } else if (verdict.validity() == Validity.UNKNOWN
@@ -131,23 +126,14 @@ public record SeedOutcome(
         && !verdict.anomalies().isEmpty()) {
       findings.add(BUSY_MACHINE); // unlike a run with too little to check, it may show a bug
     }
-    Optional<String> divergence =
-        verdict.anomalies().stream()
-            .filter(one -> one.type().equals(NOT_REPEATABLE))
-            .map(Anomaly::reason)
-            .findFirst();
-    divergence.ifPresent(_ -> findings.add(NOT_REPEATABLE));
-    Stream<String> firstReason =
-        verdict.reasons().stream()
-            .filter(reason ->
-                verdict.validity() != Validity.VALID && !divergence.equals(Optional.of(reason)))
-            .limit(findings.equals(Set.of(NOT_REPEATABLE)) ? 0 : 1);
+    Optional<String> firstReason =
+        verdict.reasons().stream().findFirst().filter(_ -> verdict.validity() != Validity.VALID);
     return new SeedOutcome(
         run.options().seed(),
         verdict.validity(),
         verdict.validity(others) == Validity.VALID,
         findings,
-        Stream.concat(firstReason, divergence.stream()).collect(Collectors.joining("; ")),
+        firstReason.orElse(""),
         RunMetrics.of(verdict.validity() == Validity.VALID, verdict.results()),
         Optional.of(Details.of(run)));
   }
@@ -208,18 +194,14 @@ public record SeedOutcome(
 
   /** Returns false if a second run of the seed diverged from the first. */
   public boolean isRepeatable() {
-    return !findings.contains(NOT_REPEATABLE);
-  }
-
-  /** Returns whether the run's only problem is that it is not reproducible. */
-  @JsonIgnore
-  public boolean isOnlyNotRepeatable() {
-    return findings.equals(Set.of(NOT_REPEATABLE));
+    // Earlier releases stored the warning as a finding.
+    return !findings.contains(NOT_REPEATABLE)
+        && details.stream().noneMatch(one -> one.warnings.containsKey(NOT_REPEATABLE));
   }
 
   /** Returns whether the run has no verdict because it gave the checkers too little to check. */
   public boolean isUndecided() {
-    return validity == Validity.UNKNOWN && (findings.isEmpty() || isOnlyNotRepeatable());
+    return validity == Validity.UNKNOWN && Set.of(NOT_REPEATABLE).containsAll(findings);
   }
 
   @JsonIgnore

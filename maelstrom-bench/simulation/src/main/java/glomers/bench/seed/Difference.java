@@ -139,7 +139,7 @@ public record Difference(String first, String second) {
   RunRecord.Violation toViolation(ProgramSource program) {
     String advice =
         program.program().isPresent()
-            ? "Use context.random() and context.nanoTime() in place of Math.random, new Random, UUID.randomUUID and the system's clocks, and do not iterate over keys that lack a hashCode"
+            ? "To make failures reproducible, do not depend on identity hash codes, such as those of enums and of keys that lack a hashCode, or on files that change"
             : "Get time and randomness only from the language's standard library, and do not depend on memory addresses or on files that change";
     return new RunRecord.Violation(
         RunRecord.Violation.NOT_REPEATABLE,

@@ -102,7 +102,7 @@ public final class RunChecker {
     if (run.network().all().sendCount() == 0) {
       check("content", new ContentChecker()); // an imported history may have nothing to check
     }
-    if (!run.violations().isEmpty()) {
+    if (!run.violations().stream().allMatch(RunChecker::isNondeterminism)) {
       check("observed", this::observedViolations);
     }
     Demands demands = options.demands();
@@ -220,6 +220,9 @@ public final class RunChecker {
   private Verdict observedViolations(List<Operation> history) {
     AnomalyList found = new AnomalyList();
     for (RunRecord.Violation violation : run.violations()) {
+      if (isNondeterminism(violation)) {
+        continue;
+      }
       found
           .add(AnomalyType.ours(violation.type()), "%s", violation.description())
           .shownBy(
@@ -306,6 +309,9 @@ public final class RunChecker {
               : validity);
     }
     smallMachine.ifPresent(diagnostics::add);
+    run.violations().stream()
+        .filter(RunChecker::isNondeterminism)
+        .forEach(one -> diagnostics.add(Diagnostic.warning(one.type(), one.description())));
     List<String> harsh = HarshCondition.in(run).stream().map(HarshCondition::name).toList();
     if (validities.get(options.demands().rules()).isFailure() && !harsh.isEmpty()) {
       diagnostic(
@@ -319,6 +325,11 @@ public final class RunChecker {
         anomalies,
         anomalyCounts,
         results);
+  }
+
+  /** Nondeterminism hinders debugging, but breaks no guarantee, so it is only a warning. */
+  private static boolean isNondeterminism(RunRecord.Violation violation) {
+    return violation.type().equals(RunRecord.Violation.NOT_REPEATABLE);
   }
 
   private Validity validityOfAbort(RunRecord.Failure failure, RuleSet rules, boolean isOverloaded) {

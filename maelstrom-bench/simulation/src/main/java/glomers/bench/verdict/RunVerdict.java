@@ -3,7 +3,6 @@ package glomers.bench.verdict;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
-import glomers.bench.recording.RunRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -123,7 +122,7 @@ public record RunVerdict(
   private List<Anomaly> listedAnomalies() {
     Map<String, Anomaly> firsts = new LinkedHashMap<>();
     anomalies.stream()
-        .filter(anomaly -> !has(Diagnostic.Kind.ABORTED) || isNondeterminism(anomaly))
+        .filter(_ -> !has(Diagnostic.Kind.ABORTED))
         .forEach(anomaly -> firsts.putIfAbsent(anomaly.type(), anomaly));
     Set<Object> mentioned = new HashSet<>();
     List<Anomaly> distinct =
@@ -135,14 +134,7 @@ public record RunVerdict(
                     .allMatch(mentioned::add))
             .toList();
     int count = causes().isEmpty() ? MAX_LISTED_ANOMALIES : 1;
-    return distinct.stream()
-        .filter(one -> distinct.indexOf(one) < count || isNondeterminism(one))
-        .toList();
-  }
-
-  /** Nondeterminism is always reported, because it is not a consequence of another anomaly. */
-  private static boolean isNondeterminism(Anomaly anomaly) {
-    return anomaly.type().equals(RunRecord.Violation.NOT_REPEATABLE);
+    return distinct.stream().limit(count).toList();
   }
 
   /** Counts, by type, the anomalies that are not listed as reasons for the verdict. */

@@ -72,7 +72,9 @@ final class SolutionCheck {
   private static final long FIRST_SEED = 0;
 
   private static final Pattern USAGE =
-      Pattern.compile("\\b(usage|argv|args|subcommand)\\b", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "\\b(usage|argv|args|subcommand)\\b|ArrayIndexOutOfBounds.* length 0",
+          Pattern.CASE_INSENSITIVE);
 
   private final CourseCommand command;
   private final Session session;
@@ -99,6 +101,20 @@ final class SolutionCheck {
 
   /** Checks one challenge, and explains a failure or suggests the next step. */
   int one(Challenge challenge) {
+    try {
+      return checkAndExplain(challenge);
+    } catch (Guest.Unsupported refusal) {
+      if (!command.deep || command.flags.simulate) {
+        throw refusal;
+      }
+      throw new LaunchException(
+          "%s\n--deep needs a simulation. To check the nodes as processes instead, run: %s",
+          refusal.getMessage().replace(Guest.Unsupported.USE_PROCESSES, "").strip(),
+          command.commandAsProcesses(challenge.id()));
+    }
+  }
+
+  private int checkAndExplain(Challenge challenge) {
     long startNanos = System.nanoTime();
     Choice choice =
         command

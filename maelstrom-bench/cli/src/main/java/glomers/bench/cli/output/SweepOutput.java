@@ -133,11 +133,7 @@ public final class SweepOutput implements Runner.Listener {
   public void finished(Finished run) {
     Subject subject = subjects.get(run.trial().series().name());
     SeedTest test = run.trial().test();
-    // Only a sweep simulates a valid run twice, so reproducing nondeterminism needs --runs.
-    String command =
-        run.outcome().isOnlyNotRepeatable()
-            ? subject.program.testCommand(test, "--runs", "1")
-            : subject.program.testCommand(test);
+    String command = subject.program.testCommand(test);
     var line =
         new SeedLine(
             subject.line,

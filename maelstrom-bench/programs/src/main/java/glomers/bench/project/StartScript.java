@@ -1,0 +1,30 @@
+package glomers.bench.project;
+
+import glomers.bench.launch.LaunchException;
+import java.nio.file.Path;
+
+/**
+ * Builds a learner's program, and writes the executable script that Maelstrom needs as {@code
+ * --bin}. The Makefile calls this class if both {@code FILE} and {@code MAELSTROM} are set.
+ */
+public final class StartScript {
+  private StartScript() {}
+
+  /** Takes the challenge, the program's path, and the script's path. */
+  public static void main(String[] arguments) {
+    try {
+      write(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]));
+    } catch (ProjectException | LaunchException e) {
+      System.err.println(e.getMessage());
+      System.exit(2);
+    }
+  }
+
+  private static void write(String challenge, Path path, Path script) {
+    Builder builder = Builder.inUserCache(System.err::println);
+    Program program =
+        new Project(Path.of("").toAbsolutePath(), builder).choose(challenge, path).program();
+    builder.launcher(
+        script.toAbsolutePath(), program.build(builder, Target.PROCESSES).process().orElseThrow());
+  }
+}

@@ -1,0 +1,43 @@
+package glomers.bench.node;
+
+import glomers.core.node.Context;
+import glomers.core.runtime.Agenda;
+
+/**
+ * The work that the JDK would give to threads of its own, such as an asynchronous stage or a
+ * future's timeout. A simulated node runs it between its handlers, or while a handler waits. Not
+ * thread-safe.
+ */
+final class BackgroundTasks {
+  private final Agenda tasks = new Agenda();
+  private int depth;
+
+  /** Schedules a task for a time on the node's monotonic clock. */
+  Context.Timer schedule(long timeNanos, Runnable task) {
+    return tasks.add(timeNanos, () -> run(task));
+  }
+
+  /** Returns when the next task is due, or {@code Long.MAX_VALUE} if there is none. */
+  long nextTimeNanos() {
+    return tasks.nextTimeNanos();
+  }
+
+  void runDue(long nowNanos) {
+    tasks.runDue(nowNanos);
+  }
+
+  /** Runs a task at once. */
+  void run(Runnable task) {
+    depth++;
+    try {
+      task.run();
+    } finally {
+      depth--;
+    }
+  }
+
+  /** Returns whether a process would run the current code on another thread than the node's. */
+  boolean isRunning() {
+    return depth > 0;
+  }
+}
