@@ -24,7 +24,7 @@ export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_
 # Search for JDK 25 or later to run Maven, because the first Java on the PATH may be older.
 JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
 MVN := JAVA_HOME=$(call quoted,$(JDK)) MAVEN_OPTS='--sun-misc-unsafe-memory-access=allow' \
-	mvn --batch-mode --no-transfer-progress
+	mvn --batch-mode --no-transfer-progress --threads 2
 
 # Runs Maven and prints only its progress and errors. The first build downloads dependencies, which takes minutes.
 build-with = @$(MVN) $(1) | { status=1; while read -r line; do case "$$line" in \
@@ -92,7 +92,7 @@ arguments = $(strip $(call flags,$(1)) --bin $($(1).module)/target/$($(1).module
 	$(if $(strip $(call node-options,$(1))),-- $(call node-options,$(1))))
 
 # Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
-describe-step = sh maelstrom-core/src/main/packaging/describe-step.sh $($(1).module) $(call quoted,$(STEP)) \
+describe-step = sh .mvn/scripts/describe-step.sh $($(1).module) $(call quoted,$(STEP)) \
 	'$(if $(call has-disk,$(1)),,$($(1).simpler))'
 describe-program = $(if $(filter --bin --bin=%,$(ARGS)),echo the program that --bin names in ARGS,$(describe-step))
 
@@ -249,7 +249,7 @@ find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot
  Maelstrom's script, unset it to use the test bench, or download Maelstrom with: make maelstrom" >&2; exit 1; }
 
 need-jdk:
-	@sh maelstrom-core/src/main/packaging/need-jdk.sh
+	@sh .mvn/scripts/need-jdk.sh
 
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
 
@@ -266,7 +266,7 @@ target/built: $(SOURCES) $(wildcard $(BENCH)) | need-jdk
 # Builds only what one scenario needs: its program and the bench, in parallel.
 target/built-%: $(SOURCES) | need-jdk
 	@echo "Building $* and the bench. This takes about 30 seconds, or up to two minutes the first time."
-	$(call build-with,--threads 2 package -Dmaven.test.skip --projects $*$(comma)maelstrom-bench/cli --also-make)
+	$(call build-with,package -Dmaven.test.skip --projects $*$(comma)maelstrom-bench/cli --also-make)
 	@mkdir -p target && touch $@
 
 build: target/built
@@ -284,8 +284,10 @@ test: need-jdk
 	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=thorough -Dsimulated.maxSeeds=1 \
 		-Dtest=$(call classes-of,$(MODULE)),spotless:check)
 
+# Limits Javadoc to the types that maelstrom-bench/docs/api.md lists.
+only-api = "-Dapi.sources=$$(paste -s -d , .mvn/api-sources.txt)"
 javadoc: need-jdk
-	$(MVN) --quiet javadoc:aggregate
+	$(MVN) --quiet javadoc:aggregate $(only-api)
 	@echo "See target/reports/apidocs/index.html"
 
 # Writes the bench's software bill of materials to maelstrom-bench/target/sbom.
@@ -305,7 +307,7 @@ bundle: build
 ARTIFACTS := $(CURDIR)/target/artifacts
 REPOSITORY := local/gossip-glomers
 artifacts: need-jdk
-	$(MVN) --quiet deploy -Prelease -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
+	$(MVN) --quiet deploy -Prelease $(only-api) -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
 		-DaltDeploymentRepository=$(call quoted,libraries::file:$(ARTIFACTS)) \
 		--projects maelstrom-bench/cli,:maelstrom-wasm --also-make
 	@echo "The libraries are in $(ARTIFACTS). To use them, add the following to your POM:"

@@ -12,7 +12,7 @@
   <description>Fly.io's distributed-systems challenges in Java, with a test bench of their own.</description>
   <url>https://github.com/${repository}</url>
 
-  <!-- In published POMs, which `make artifacts` writes: there it is asked for. -->
+  <!-- Repositories require this element in the POMs that `make artifacts` writes. -->
   <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
     <connection>scm:git:https://github.com/${repository}.git</connection>
     <url>https://github.com/${repository}</url>
@@ -38,44 +38,31 @@
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <playwright.version>1.64.0</playwright.version>
-    <sigtest.version>2.6</sigtest.version>
-    <archunit.version>1.5.1</archunit.version>
-    <slf4j.version>2.0.20</slf4j.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <picocli.version>4.7.7</picocli.version>
-    <fressian.version>0.6.8</fressian.version>
-    <endive.version>1.0.0</endive.version>
-    <wabt.version>1.7.5</wabt.version>
-    <teavm.version>0.16.0</teavm.version>
-    <commonmark.version>0.33.0</commonmark.version>
-    <!-- Stands in PageWriter, too. -->
-    <chart.js.version>4.5.1</chart.js.version>
 
     <!--
-      How an executable jar is started, and trained for its ahead-of-time cache; see below. Many nodes
-      share few cores, and a node has little to do: the quick compiler serves it better than the thorough
-      one, whose work would be repeated in each of them just when the load begins.
+      The JVM options of an executable jar, and the input that trains its ahead-of-time cache. Nodes use only the C1
+      compiler, because many of them share few cores, and would all run C2 just when the load begins.
     -->
     <program.jvmOptions>-XX:+UseSerialGC -Xms16m -Xmx256m -Xss512k -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -Djdk.reflect.useNativeAccessorOnly=true</program.jvmOptions>
     <program.training>src/main/resources/META-INF/training.jsonl</program.training>
     <program.training.arguments/>
 
     <!--
-      Tests are many short programs one after the other: a quick compiler, and memory that is rarely cleaned up. Large pages
-      are Linux's alone. What is exported are the virtual threads' insides: each simulated WebAssembly node is one.
+      Tests are short, so they use the C1 compiler and a large young generation. Only Linux knows the option for huge pages.
+      java.lang is opened because the bench schedules the virtual threads of WebAssembly nodes itself.
     -->
     <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</tests.jvmOptions>
+    <!-- Further options of the test JVMs. Tools such as JaCoCo set this property. -->
+    <argLine/>
     <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <!--
-      How many test classes run side by side, for each core. Two modules are tested at once, and more threads would only delay
-      the JIT compiler. Modules whose tests wait for processes raise this number.
-    -->
-    <tests.perCore>0.5</tests.perCore>
+    <!-- How many test classes run in parallel on each core. Modules whose tests wait for processes raise this number. -->
+    <tests.perCore>1</tests.perCore>
     <!-- JUnit's tags of the tests to run, and of those to leave out; see the profiles. -->
     <groups/>
     <excludedGroups>thorough</excludedGroups>
-    <!-- With how many seeds a test tries what has to hold with each; with all of its own if empty. -->
+    <!-- The maximum number of seeds for an assertion that must hold for every seed. Empty means no limit. -->
     <simulated.maxSeeds>1</simulated.maxSeeds>
   </properties>
 
@@ -104,48 +91,6 @@
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.fressian</groupId>
-        <artifactId>fressian</artifactId>
-        <version>${fressian.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>run.endive</groupId>
-        <artifactId>runtime</artifactId>
-        <version>${endive.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>run.endive</groupId>
-        <artifactId>compiler</artifactId>
-        <version>${endive.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>run.endive</groupId>
-        <artifactId>wasi</artifactId>
-        <version>${endive.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.dylibso.chicory</groupId>
-        <artifactId>wabt</artifactId>
-        <version>${wabt.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>chart.js</artifactId>
-        <version>${chart.js.version}</version>
-        <exclusions>
-          <!-- Is in the bundle already. -->
-          <exclusion>
-            <groupId>org.webjars.npm</groupId>
-            <artifactId>kurkle__color</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>org.junit.jupiter</groupId>
         <artifactId>junit-jupiter</artifactId>
         <version>${junit.version}</version>
@@ -155,12 +100,6 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit</artifactId>
-        <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>
@@ -175,26 +114,6 @@
             <artifactId>driver-bundle</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <!-- Used as a library, so it needs none of Maven's classes. -->
-      <dependency>
-        <groupId>jakarta.tck</groupId>
-        <artifactId>sigtest-maven-plugin</artifactId>
-        <version>${sigtest.version}</version>
-        <scope>test</scope>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <!-- ArchUnit asks for a logger, and complains on STDERR without one. -->
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-nop</artifactId>
-        <version>${slf4j.version}</version>
-        <scope>test</scope>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -231,10 +150,10 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <!-- What is on the class path: core brings what writes the messages' codecs. -->
+            <!-- Runs the annotation processor that generates the codecs. It is a dependency of core. -->
             <proc>full</proc>
             <compilerArgs>
-              <!-- But for annotations that are none of a processor's business. -->
+              <!-- "processing" would warn about every annotation that no processor claims. -->
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
             </compilerArgs>
@@ -245,23 +164,15 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds}</argLine>
-            <!--
-              Classes side by side, each one's tests one after the other: most of the real-time ones wait, and so
-              those that take longest have an @Order and come first. No test has a time limit of its own, which a busy
-              machine could exceed: one that takes half an hour hangs.
-            -->
-            <properties>
-              <configurationParameters>
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.default = same_thread
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                junit.jupiter.execution.parallel.config.strategy = dynamic
-                junit.jupiter.execution.parallel.config.dynamic.factor = ${tests.perCore}
-                junit.jupiter.execution.timeout.default = 30 m
-                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-              </configurationParameters>
-            </properties>
+            <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds} @{argLine}</argLine>
+            <!-- This folder holds JUnit's settings. -->
+            <additionalClasspathElements>
+              <element>${maven.multiModuleProjectDirectory}/.mvn/tests</element>
+            </additionalClasspathElements>
+            <systemPropertyVariables>
+              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/tests/logging.properties</java.util.logging.config.file>
+              <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -269,13 +180,13 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
-            <!-- Without tests, maven.test.skip, their jars are empty; but others ask for them. -->
+            <!-- Other modules depend on the test jars, so an empty one is built even with maven.test.skip. -->
             <skip>false</skip>
           </configuration>
         </plugin>
         <!--
-          An executable program: a jar of all that it needs, with a shell script before it, and an
-          ahead-of-time cache beside it. A module takes part by naming both plugins and its main class.
+          An executable program is a fat jar that begins with a launcher script, and has an ahead-of-time cache beside it.
+          To become one, a module lists the Shade plugin and sets program.mainClass.
         -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -344,7 +255,7 @@
                 <goal>run</goal>
               </goals>
               <configuration>
-                <target>
+                <target if="program.mainClass">
                   <property name="jar" location="${project.build.directory}/${project.artifactId}.jar"/>
                   <property name="launcher" location="${maven.multiModuleProjectDirectory}/maelstrom-core/src/main/packaging"/>
                   <move file="${jar}" tofile="${jar}.body"/>
@@ -359,7 +270,7 @@
                   <delete file="${jar}.options"/>
                   <chmod file="${jar}" perm="755"/>
                   <exec executable="sh" dir="${project.basedir}" failonerror="true">
-                    <arg file="${launcher}/train.sh"/>
+                    <arg file="${maven.multiModuleProjectDirectory}/.mvn/scripts/train.sh"/>
                     <arg file="${jar}"/>
                     <arg value="${program.training}"/>
                     <arg line="${program.training.arguments}"/>
@@ -369,10 +280,7 @@
             </execution>
           </executions>
         </plugin>
-        <!--
-          `make javadoc`. The first sentence says what comes back, and a parameter whose name says it all
-          is not explained again: so every check but the one for missing tags.
-        -->
+        <!-- `make javadoc`. Missing tags are allowed, because they would only repeat a name or the first sentence. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
@@ -383,74 +291,8 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectJavaApiLink>false</detectJavaApiLink>
-            <!-- The API, as maelstrom-bench/docs/api.md lists it. ReleasedApiTest prints this filter if the two differ. -->
-            <sourceFileIncludes>
-              <include>glomers/core/node/*.java</include>
-              <include>glomers/core/message/*.java</include>
-              <include>glomers/core/runtime/package-info.java</include>
-              <include>glomers/core/runtime/Nodes.java</include>
-              <include>glomers/core/runtime/Step.java</include>
-              <include>glomers/core/crdt/*.java</include>
-              <include>glomers/core/gossip/*.java</include>
-              <include>glomers/core/log/*.java</include>
-              <include>glomers/core/json/*.java</include>
-              <include>glomers/codecs/*.java</include>
-              <include>glomers/bench/history/package-info.java</include>
-              <include>glomers/bench/history/ConnectedPeriod.java</include>
-              <include>glomers/bench/history/Deaths.java</include>
-              <include>glomers/bench/history/History.java</include>
-              <include>glomers/bench/history/MemoryLoss.java</include>
-              <include>glomers/bench/history/Operation.java</include>
-              <include>glomers/bench/checker/package-info.java</include>
-              <include>glomers/bench/checker/Anomaly.java</include>
-              <include>glomers/bench/checker/AnomalyList.java</include>
-              <include>glomers/bench/checker/AnomalyType.java</include>
-              <include>glomers/bench/checker/Checker.java</include>
-              <include>glomers/bench/checker/CounterChecker.java</include>
-              <include>glomers/bench/checker/EchoChecker.java</include>
-              <include>glomers/bench/checker/Rule.java</include>
-              <include>glomers/bench/checker/RuleSet.java</include>
-              <include>glomers/bench/checker/SetChecker.java</include>
-              <include>glomers/bench/checker/Subject.java</include>
-              <include>glomers/bench/checker/UniqueIdsChecker.java</include>
-              <include>glomers/bench/checker/Verdict.java</include>
-              <include>glomers/bench/checker/linear/*.java</include>
-              <include>glomers/bench/checker/kafka/package-info.java</include>
-              <include>glomers/bench/checker/kafka/KafkaChecker.java</include>
-              <include>glomers/bench/checker/txn/package-info.java</include>
-              <include>glomers/bench/checker/txn/ConsistencyModel.java</include>
-              <include>glomers/bench/checker/txn/TxnChecker.java</include>
-              <include>glomers/bench/checker/append/package-info.java</include>
-              <include>glomers/bench/checker/append/ListAppendChecker.java</include>
-              <include>glomers/bench/checker/stale/package-info.java</include>
-              <include>glomers/bench/checker/stale/Freshness.java</include>
-              <include>glomers/bench/json/package-info.java</include>
-              <include>glomers/bench/json/Json.java</include>
-              <include>glomers/bench/junit/package-info.java</include>
-              <include>glomers/bench/junit/Seeds.java</include>
-              <include>glomers/bench/junit/Simulated.java</include>
-              <include>glomers/bench/script/*.java</include>
-              <include>glomers/bench/options/package-info.java</include>
-              <include>glomers/bench/options/TestOptions.java</include>
-              <include>glomers/bench/flag/package-info.java</include>
-              <include>glomers/bench/flag/Flag.java</include>
-              <include>glomers/bench/network/package-info.java</include>
-              <include>glomers/bench/network/Latency.java</include>
-              <include>glomers/bench/network/LinkFaults.java</include>
-              <include>glomers/bench/workload/package-info.java</include>
-              <include>glomers/bench/workload/FinalPhase.java</include>
-              <include>glomers/bench/workload/Workload.java</include>
-              <include>glomers/bench/workload/Workloads.java</include>
-              <include>glomers/bench/client/package-info.java</include>
-              <include>glomers/bench/client/Attempt.java</include>
-              <include>glomers/bench/client/Client.java</include>
-              <include>glomers/bench/client/Invocation.java</include>
-              <include>glomers/bench/client/ReplyShape.java</include>
-              <include>glomers/bench/client/ValueShape.java</include>
-              <include>glomers/bench/engine/package-info.java</include>
-              <include>glomers/bench/engine/Chance.java</include>
-              <include>glomers/bench/engine/Decisions.java</include>
-            </sourceFileIncludes>
+            <!-- The Makefile sets this property to the list in .mvn/api-sources.txt. -->
+            <sourceFileIncludes>${api.sources}</sourceFileIncludes>
           </configuration>
         </plugin>
         <!-- `make sbom`: what the bench's jar is made of. -->
@@ -501,52 +343,37 @@
           </java>
         </configuration>
       </plugin>
+      <!--
+        Maven keeps the copies of deleted resources, and ignores changed compiler options. This step therefore discards a
+        module's output if a POM has changed, or if a file has been added to or removed from a source directory.
+      -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <inherited>false</inherited>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <execution>
-            <id>say-that-a-jdk-is-missing</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/maelstrom-core/src/main/packaging/need-jdk.sh</argument>
-              </arguments>
-            </configuration>
-          </execution>
           <execution>
             <id>remove-stale-output</id>
             <phase>initialize</phase>
             <goals>
-              <goal>exec</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/maelstrom-core/src/main/packaging/remove-stale-output.sh</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Maven itself may run on an older Java: what compiles and tests is a JDK 25 found on this machine. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <id>find-jdk-25</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
+              <target>
+                <property name="stamp" location="${project.build.directory}/${project.artifactId}.checked"/>
+                <uptodate property="isCurrent" targetfile="${stamp}">
+                  <srcresources>
+                    <file file="${maven.multiModuleProjectDirectory}/pom.xml"/>
+                    <file file="pom.xml"/>
+                    <dirset dir="." includes="src/**"/>
+                  </srcresources>
+                </uptodate>
+                <delete includeEmptyDirs="true">
+                  <fileset dir="${project.build.directory}" includes="*classes/ generated-*/ maven-status/ *-markers/ site/">
+                    <exclude name="**" if="isCurrent"/>
+                  </fileset>
+                </delete>
+                <touch file="${stamp}" verbose="false"/>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -555,7 +382,7 @@
   </build>
 
   <profiles>
-    <!-- Where Maven itself runs on an older Java, compiling would take a process for each module's classes and tests. -->
+    <!-- If Maven runs on an older Java, it compiles and tests with a JDK 25 that it finds on this machine. -->
     <profile>
       <id>older-java</id>
       <activation>
@@ -563,48 +390,55 @@
       </activation>
       <build>
         <plugins>
+          <!-- Unlike the Toolchains plugin, this script says how to install a missing JDK. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <inherited>false</inherited>
             <executions>
               <execution>
-                <id>compile-on-new-jdk</id>
-                <phase>compile</phase>
+                <id>require-jdk-25</id>
+                <phase>validate</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
                   <executable>sh</executable>
                   <arguments>
-                    <argument>${project.basedir}/maelstrom-core/src/main/packaging/compile-on-new-jdk.sh</argument>
+                    <argument>${project.basedir}/.mvn/scripts/need-jdk.sh</argument>
                   </arguments>
-                  <!-- A prefix makes Maven convert a list or a boolean to a string. -->
-                  <environmentVariables>
-                    <BUILD_MAVEN_HOME>${maven.home}</BUILD_MAVEN_HOME>
-                    <BUILD_REPOSITORY>${settings.localRepository}</BUILD_REPOSITORY>
-                    <BUILD_SETTINGS>${session.request.userSettingsFile.path}</BUILD_SETTINGS>
-                    <BUILD_GLOBAL_SETTINGS>${session.request.globalSettingsFile.path}</BUILD_GLOBAL_SETTINGS>
-                    <BUILD_OFFLINE>offline=${session.offline}</BUILD_OFFLINE>
-                    <BUILD_GOALS>goals=${session.goals}</BUILD_GOALS>
-                    <BUILD_PROFILES>profiles=${session.request.activeProfiles}</BUILD_PROFILES>
-                    <BUILD_INACTIVE_PROFILES>profiles=${session.request.inactiveProfiles}</BUILD_INACTIVE_PROFILES>
-                    <BUILD_PROJECTS>projects=${session.request.selectedProjects}</BUILD_PROJECTS>
-                    <BUILD_EXCLUDED_PROJECTS>projects=${session.request.excludedProjects}</BUILD_EXCLUDED_PROJECTS>
-                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <id>find-jdk-25</id>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Each compilation starts a JVM. These options suit a short run, and let it reuse javac's loaded classes. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- What is newer than this build has just been compiled. -->
-              <useIncrementalCompilation>false</useIncrementalCompilation>
               <compilerArgs combine.children="append">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms512m</arg>
+                <arg>-J-XX:+AutoCreateSharedArchive</arg>
+                <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac.jsa</arg>
+                <arg>-J-Xlog:disable</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -648,7 +482,7 @@
                 <configuration>
                   <executable>sh</executable>
                   <arguments>
-                    <argument>${project.basedir}/maelstrom-core/src/main/packaging/check-test-names.sh</argument>
+                    <argument>${project.basedir}/.mvn/scripts/check-test-names.sh</argument>
                     <argument>${test}</argument>
                   </arguments>
                 </configuration>

@@ -28,6 +28,15 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>chart.js</artifactId>
+      <!-- PageWriter names this version too. -->
+      <version>4.5.1</version>
+      <exclusions>
+        <!-- Chart.js's bundle already contains this library. -->
+        <exclusion>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>kurkle__color</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>glomers</groupId>

@@ -15,6 +15,7 @@
   <description>Runs nodes in other languages on virtual time: Linux executables, WebAssembly, Go, Python and JavaScript.</description>
 
   <properties>
+    <endive.version>1.0.0</endive.version>
     <!-- Many tests wait for a compiler or a node. -->
     <tests.perCore>3</tests.perCore>
   </properties>
@@ -28,14 +29,17 @@
     <dependency>
       <groupId>run.endive</groupId>
       <artifactId>runtime</artifactId>
+      <version>${endive.version}</version>
     </dependency>
     <dependency>
       <groupId>run.endive</groupId>
       <artifactId>compiler</artifactId>
+      <version>${endive.version}</version>
     </dependency>
     <dependency>
       <groupId>run.endive</groupId>
       <artifactId>wasi</artifactId>
+      <version>${endive.version}</version>
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
@@ -48,6 +52,7 @@
     <dependency>
       <groupId>com.dylibso.chicory</groupId>
       <artifactId>wabt</artifactId>
+      <version>1.7.5</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

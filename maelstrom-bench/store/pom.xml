@@ -23,6 +23,7 @@
     <dependency>
       <groupId>org.fressian</groupId>
       <artifactId>fressian</artifactId>
+      <version>0.6.8</version>
     </dependency>
     <dependency>
       <groupId>glomers</groupId>

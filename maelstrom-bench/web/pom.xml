@@ -15,6 +15,8 @@
   <description>The course as a static website, with the bench and all solutions compiled for the browser.</description>
 
   <properties>
+    <teavm.version>0.16.0</teavm.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <site>${project.build.directory}/site</site>
     <!-- The phase that builds the site. Use "none" to test a site that is already built. -->
     <site.phase>process-classes</site.phase>

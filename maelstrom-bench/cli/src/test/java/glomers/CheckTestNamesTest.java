@@ -23,7 +23,7 @@ final class CheckTestNamesTest {
           """)
   void only_an_unknown_class_is_rejected(String names, int status) throws Exception {
     Process script =
-        new ProcessBuilder("sh", "../maelstrom-core/src/main/packaging/check-test-names.sh", names)
+        new ProcessBuilder("sh", "../.mvn/scripts/check-test-names.sh", names)
             .directory(new File("../../echo"))
             .redirectErrorStream(true)
             .start();

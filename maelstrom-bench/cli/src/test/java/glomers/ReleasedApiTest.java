@@ -98,13 +98,10 @@ final class ReleasedApiTest {
                     ? Stream.of(entry)
                     : Stream.of(entry.replaceFirst("\\w+$", "package-info"), entry))
             .distinct()
-            .map(entry -> "<include>" + entry.replace('.', '/') + ".java</include>")
-            .collect(Collectors.joining("\n", "<sourceFileIncludes>\n", "\n</sourceFileIncludes>"));
-    assertThat(
-            Files.readString(Path.of("../../pom.xml")).replaceAll("(?m)^ +", "").contains(filter))
-        .as("docs/api.md requires this Javadoc filter in the root pom.xml:%n%s%n", filter)
-        .isTrue();
-  }
+            .map(entry -> entry.replace('.', '/') + ".java\n").collect(Collectors.joining());
+
+assertThat(Path.of("../../.mvn/api-sources.txt")).as("the sources that docs/api.md lists").hasContent(filter);
+}
 
   @Test
   void a_workload_that_implements_newClient_still_compiles_and_finds_a_bug() throws Exception {
