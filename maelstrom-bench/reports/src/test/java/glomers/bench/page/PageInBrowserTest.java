@@ -502,21 +502,23 @@ final class PageInBrowserTest {
   }
 
   @Test
-  void a_large_run_renders_in_less_than_two_processor_seconds()
+  void a_large_run_takes_only_a_few_times_as_long_to_render_as_a_small_one()
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.large(directory, 3_000, 25)); // warm up the browser
+open(Pages.large(directory, 300, 5));
+double smallMillis = browser.processorMillis();
     for (FinishedRun run :
         List.of(Pages.large(directory, 3_000, 25), Pages.large(directory, 30_000, 5))) {
       open(run);
       System.out.printf(
-          "a page of %,d operations and %,d messages: %,d bytes, drawn in %.0f ms%n",
+          "a page of %,d operations and %,d messages: %,d bytes, drawn in %.0f ms, against %.0f ms for 300 operations%n",
           run.history().size(),
           run.messages().size(),
           Files.size(directory.resolve(PageWriter.NAME)),
-          browser.processorMillis());
-      assertThat(browser.complaints()).isEmpty();
-      assertThat(browser.processorMillis()).isLessThan(2_000);
+          browser.processorMillis(), smallMillis);
+assertThat(browser.complaints()).isEmpty();
+      assertThat(browser.processorMillis()).isLessThan(10 * smallMillis);
     }
   }
 
