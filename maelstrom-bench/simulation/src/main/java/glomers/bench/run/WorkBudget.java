@@ -235,7 +235,7 @@ final class WorkBudget implements Network.Observer {
 
   /** Adds the budget for requests after the main phase, once, however often they are retried. */
   void allowFor(int laterRequests) {
-    requests += laterRequests;
+    requests += laterRequests * work(run.options.data().valueBytes());
   }
 
   private void charge(String sender, int size, boolean isChained) {
