@@ -99,7 +99,8 @@ jobs:
       - run: make build
       # All shards have the seed of their run, and each night another one.
       - name: Simulate this shard's configurations
-        run: make swarm SWARM_SEED="$SEED" RUNS="$RUNS" SHARD="$SHARD/$SHARDS"
+        # Nondeterminism is only a warning, but our own solutions must not have any.
+        run: make swarm SWARM_SEED="$SEED" RUNS="$RUNS" SHARD="$SHARD/$SHARDS" && ! grep -rl not-repeatable target/swarm
         env:
           SEED: ${{ github.run_number }}000000
           SHARD: ${{ matrix.shard }}

@@ -12,7 +12,7 @@
 //                                             resends a message until the peer replies;
 //                                             the result is Answered(reply) or Failed(error)
 //
-// One thread runs the node, so a handler must not wait for a reply or start a thread: continue in
+// One thread runs the node, so a handler must not wait for a reply: continue in
 // a callback instead. System.out goes to the node's log.
 
 import com.fasterxml.jackson.annotation.JsonTypeName;

@@ -29,7 +29,7 @@ public sealed interface Inbound {
       implements Inbound {}
 
   /** An unparsed body: a slice of its input line. */
-  record RawBody(MessageCodec codec, byte[] bytes, int offset, int length) {
+  record RawBody(MessageCodec codec, String verb, byte[] bytes, int offset, int length) {
 
     /**
      * Parses the body as the given type.

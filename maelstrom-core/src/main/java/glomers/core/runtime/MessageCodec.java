@@ -101,7 +101,7 @@ public final class MessageCodec {
 
   /** Runs the second pass on a line with a valid envelope. */
   Inbound open(Envelope envelope, byte[] bytes, int offset, int length) {
-    var raw = new Inbound.RawBody(this, bytes, envelope.bodyOffset, envelope.bodyLength);
+    var raw = new Inbound.RawBody(this, envelope.verb, bytes, envelope.bodyOffset, envelope.bodyLength);
     if (envelope.inReplyTo.isPresent()) {
       boolean isError = envelope.verb.equals("error");
       return new Inbound.Response(envelope.src, envelope.inReplyTo.getAsLong(), isError, raw);
@@ -123,7 +123,7 @@ public final class MessageCodec {
       }
       return envelope.delivered(
           isRequest(type) && isClientName(envelope.src)
-              ? bodies.bindClientRequest(bytes, raw.offset(), raw.length(), type)
+              ? bodies.bindStrictly(bytes, raw.offset(), raw.length(), type)
               : bind(raw, type));
     } catch (JacksonException e) {
       return envelope.malformed("malformed " + envelope.verb + ": " + reason(e));
@@ -132,7 +132,11 @@ public final class MessageCodec {
 
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
-    return bodies.bind(body.bytes(), body.offset(), body.length(), type);
+    // A reply of another type must not be read as a record of nulls.
+if (type.isRecord() && !MessageTypes.namesOf(type).contains(body.verb())) {
+return bodies.bindStrictly(body.bytes(), body.offset(), body.length(), type);
+}
+return bodies.bind(body.bytes(), body.offset(), body.length(), type);
   }
 
   /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
@@ -192,7 +196,8 @@ public final class MessageCodec {
    */
   void requireReadable(Body body) {
     Class<? extends Body> type = body.getClass();
-    if (BodyCodecs.of(type).isPresent()) {
+    // The caller chooses the type of a reply, and need not read it as the class that was sent.
+if (BodyCodecs.of(type).isPresent() || body instanceof Reply && !type.isRecord()) {
       return;
     }
     try {

@@ -1,5 +1,7 @@
 package glomers.core.runtime;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -353,8 +355,8 @@ class NodeHostTest {
     }
   }
 
-  @Test
-  void a_request_that_another_handler_has_answered_gets_no_second_reply() {
+  @ParameterizedTest @ValueSource(booleans = {true, false})
+void a_request_that_another_handler_has_answered_gets_no_second_reply(boolean isRefusal) {
     List<Message<Request>> waiting = new ArrayList<>();
     behaviour =
         (context, request) -> {
@@ -363,7 +365,7 @@ class NodeHostTest {
           context.after(
               Duration.ofMillis(10),
               () -> {
-                throw new RequestFailed(ErrorCode.TIMEOUT, "late");
+                throw isRefusal ? new RequestFailed(ErrorCode.TIMEOUT, "late") : new IllegalStateException("late");
               });
         };
     init();
@@ -389,9 +391,9 @@ class NodeHostTest {
   }
 
   @Test
-  void an_unreadable_reply_is_logged_as_a_rejection() {
+  void a_reply_of_another_type_is_logged_as_a_rejection() {
     callOnRequest(RetryPolicy.once(Duration.ofMillis(100)), new ArrayList<>());
-    receive("seq-kv", "{\"type\":\"error\",\"in_reply_to\":" + msgIdOfCall() + ",\"code\":[]}");
+    receive("seq-kv", "{\"type\":\"write_ok\",\"in_reply_to\":" + msgIdOfCall() + "}");
 
     Rejection rejection = Rejection.parse(world.logged.getFirst()).orElseThrow();
     assertThat(rejection.subject()).isEqualTo(Rejection.replyTo(msgIdOfCall()));

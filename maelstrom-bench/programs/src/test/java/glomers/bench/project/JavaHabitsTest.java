@@ -86,12 +86,18 @@ final class JavaHabitsTest {
         "new ScheduledThreadPoolExecutor(1);",
         "synchronized (this) { wait(100); }",
         "CompletableFuture.runAsync(() -> LockSupport.parkNanos(1));",
-        "try { new Timer(); } catch (Throwable ignored) {}"
+        "var two = new Semaphore(1); CompletableFuture.runAsync(two::release); two.acquire(2);",
+"try { new Timer(); } catch (Throwable ignored) {}"
       })
   void a_handler_that_needs_a_thread_is_left_to_the_next_runtime(String handler) {
     assertThatThrownBy(() -> run("", handler))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContainingAll("Habit.java:4", "use context.after");
+}
+
+@Test
+void a_wait_that_times_out_is_logged_with_its_line() throws IOException {
+assertThat(run("", "new CountDownLatch(1).await(1, TimeUnit.MILLISECONDS);").log().toString()).contains("Habit.java:4", "callback of context.call");
   }
 
   @ParameterizedTest
@@ -100,7 +106,8 @@ final class JavaHabitsTest {
         "CompletableFuture.runAsync(() -> context.after(Duration.ZERO, () -> {}));",
         "CompletableFuture.supplyAsync(() -> 1).thenRun(() -> context.after(Duration.ZERO, () -> {}));",
         "new CompletableFuture<>().orTimeout(1, TimeUnit.SECONDS).exceptionally(_ -> context.after(Duration.ZERO, () -> {}));",
-        "context.members().parallelStream().forEach(_ -> context.after(Duration.ZERO, () -> {})); "
+        "context.members().parallelStream().sorted().forEach(_ -> context.after(Duration.ZERO, () -> {}));",
+"context.members().parallelStream().map(_ -> context.after(Duration.ZERO, () -> {})).toList();"
       })
   void using_the_context_on_another_thread_is_logged(String handler) throws IOException {
     assertThat(run("", handler).log().toString())
@@ -132,7 +139,11 @@ final class JavaHabitsTest {
             require(!new Semaphore(0).tryAcquire(2, 10, TimeUnit.MILLISECONDS));
             CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(40, TimeUnit.MILLISECONDS)).join();
             require(System.nanoTime() - before == 100_000_000);
-            require(IntStream.range(0, 100).parallel().sum() == 4_950);
+            var numbers = IntStream.range(0, 100);
+            numbers.parallel();
+            require(numbers.sum() == 4_950 && LongStream.iterate(0, n -> n + 1).parallel().anyMatch(n -> n > 9));
+            context.members().parallelStream().sequential().forEach(_ -> context.after(Duration.ZERO, () -> {}));
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> List.of().getFirst());
             require(context.members().parallelStream().map(String::length).toList().equals(List.of(2, 2)));
             context.peers().parallelStream().forEach(_ -> context.after(Duration.ZERO, () -> {}));
             """)

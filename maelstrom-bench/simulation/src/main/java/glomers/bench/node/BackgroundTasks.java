@@ -26,17 +26,27 @@ final class BackgroundTasks {
     tasks.runDue(nowNanos);
   }
 
-  /** Runs a task at once. */
-  void run(Runnable task) {
-    depth++;
-    try {
-      task.run();
-    } finally {
-      depth--;
-    }
-  }
+  private void run(Runnable task) {
+enter();
+try {
+task.run();
+} catch (RuntimeException e) {
+e.printStackTrace(); // to the node's log, as an uncaught exception of a pool's thread would be
+} finally {
+leave();
+}
+}
 
-  /** Returns whether a process would run the current code on another thread than the node's. */
+/** Marks the code that runs until {@link #leave} as the work of another thread. */
+void enter() {
+depth++;
+}
+
+void leave() {
+depth--;
+}
+
+/** Returns whether a process would run the current code on another thread than the node's. */
   boolean isRunning() {
     return depth > 0;
   }

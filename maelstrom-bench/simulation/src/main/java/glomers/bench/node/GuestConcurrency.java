@@ -23,7 +23,7 @@ public final class GuestConcurrency {
   private static final long MAX_DELAY_NANOS = TimeUnit.DAYS.toNanos(365);
 
   /** A task takes time to start, so that an endless chain of tasks does not stop virtual time. */
-  private static final long MIN_DELAY_NANOS = 10_000;
+  static final long MIN_DELAY_NANOS = 10_000;
 
   private GuestConcurrency() {}
 
@@ -68,32 +68,41 @@ public final class GuestConcurrency {
   }
 
   /**
-   * Makes a parallel stream sequential. The caller's thread takes part in a parallel stream, so
+   * Makes a parallel stream sequential, just before its terminal operation. The caller's thread takes part in a parallel stream, so
    * only the elements after the first count as the work of other threads.
    */
   public static BaseStream<?, ?> sequential(BaseStream<?, ?> stream) {
     if (!stream.isParallel()) {
       return stream;
     }
-    var isFirst = new AtomicBoolean(true);
-    Executor workers =
-        task -> {
-          if (isFirst.getAndSet(false)) {
-            task.run();
-          } else {
-            GuestSystem.environment().background.run(task);
-          }
-        };
-    return switch (stream.sequential()) {
-      case Stream<?> objects ->
-          objects.mapMulti((each, next) -> workers.execute(() -> next.accept(each)));
-      case IntStream ints ->
-          ints.mapMulti((each, next) -> workers.execute(() -> next.accept(each)));
-      case LongStream longs ->
-          longs.mapMulti((each, next) -> workers.execute(() -> next.accept(each)));
-      case DoubleStream doubles ->
-          doubles.mapMulti((each, next) -> workers.execute(() -> next.accept(each)));
-      case BaseStream<?, ?> other -> other;
-    };
-  }
+    var workers = new Workers();
+// flatMap closes the inner stream however the terminal operation ends.
+return switch (stream.sequential().onClose(workers::stop)) {
+case Stream<?> objects -> Stream.of(objects.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMap(inner -> inner);
+case IntStream ints -> Stream.of(ints.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMapToInt(inner -> inner);
+case LongStream longs -> Stream.of(longs.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMapToLong(inner -> inner);
+case DoubleStream doubles -> Stream.of(doubles.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMapToDouble(inner -> inner);
+case BaseStream<?, ?> other -> other;
+};
+}
+
+/** The other threads of one parallel stream. */
+private static final class Workers {
+private final BackgroundTasks background = GuestSystem.environment().background;
+private boolean haveStarted;
+
+void startAfter(Runnable element) {
+element.run();
+if (!haveStarted) {
+haveStarted = true;
+background.enter();
+}
+}
+
+void stop() {
+if (haveStarted) {
+background.leave();
+}
+}
+}
 }

@@ -1,5 +1,6 @@
 package glomers.bench.node;
 
+import java.util.concurrent.TimeoutException;
 import glomers.bench.node.Guest.Breakdown;
 import java.lang.management.RuntimeMXBean;
 import java.time.Clock;
@@ -29,7 +30,7 @@ public final class GuestSystem {
       "A node has one thread, so no message or timer is handled until the handler returns."
           + " Instead of waiting, continue in the callback of context.call or context.after";
 
-  private static final String INSTEAD_OF_THREADS =
+  static final String INSTEAD_OF_THREADS =
       "use context.after for delayed or periodic work, and context.call for concurrent requests";
 
   /** No client waits longer for a reply, so a longer sleep in one step counts as a hang. */
@@ -149,6 +150,10 @@ public final class GuestSystem {
   /** Waits until an object is ready or a timeout has passed. */
   public static void await(Object awaited, long timeout, TimeUnit unit) {
     waitUntil(() -> isReady(awaited), unit.toNanos(timeout));
+if (timeout > 0 && !isReady(awaited) && (awaited instanceof Future || awaited instanceof CountDownLatch)) {
+// The node may do without the result, but it has most likely waited for a message.
+environment().log("failed on a wait: " + new TimeoutException(INSTEAD_OF_WAITING) + "\n    at " + caller());
+}
   }
 
   private static boolean isReady(Object awaited) {

@@ -112,10 +112,8 @@ final class InterceptedCalls {
           new Rule(ForkJoinTask.class, "fork|invokeAll", CallRewrites::refuseThread),
           new Rule(SubmissionPublisher.class, "<init>", CallRewrites::refuseThread),
           new Rule(Gatherers.class, "mapConcurrent", CallRewrites::refuseThread),
-          new Rule(Collection.class, "parallelStream", CallRewrites::makeSequential),
-          new Rule(BaseStream.class, "parallel", CallRewrites::makeSequential),
-          new Rule(StreamSupport.class, ".*[sS]tream", CallRewrites::makeSequential),
-          new Rule(CompletionStage.class, ".*Timeout|delayedExecutor", CallRewrites::replaceDelay),
+          new Rule(BaseStream.class, "forEach.*|toArray|toList|reduce|collect|min|max|count|sum.*|average|.*Match|find.*", CallRewrites::makeSequential),
+new Rule(CompletionStage.class, ".*Timeout|delayedExecutor", CallRewrites::replaceDelay),
           new Rule(CompletionStage.class, "defaultExecutor", CallRewrites::refuseThread),
           new Rule(
               CompletionStage.class,

@@ -123,7 +123,11 @@ final class JavaEnvironment {
     return Math.max(0, wakeUpNanos - monotonicNanos.getAsLong());
   }
 
-  /** Appends a byte of console output to the node's log. */
+  void log(String text) {
+text.lines().forEach(log);
+}
+
+/** Appends a byte of console output to the node's log. */
   void print(byte next) {
     if (next == '\n') {
       endLine();

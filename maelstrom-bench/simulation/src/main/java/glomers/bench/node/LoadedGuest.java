@@ -103,4 +103,9 @@ final class LoadedGuest extends JavaGuest {
   public void logHiddenException() {
     environment.failedStages.logFirstUnanswered(this::log);
   }
+
+/** Returns whether, in a process, another thread would be running beside the handler. */
+boolean hasDueBackgroundTask() {
+return environment.background.nextTimeNanos() <= nanoTime() + GuestConcurrency.MIN_DELAY_NANOS;
+}
 }

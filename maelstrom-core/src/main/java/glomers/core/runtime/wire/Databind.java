@@ -109,8 +109,8 @@ public final class Databind {
     return binder.readValue(bytes, offset, length, type);
   }
 
-  /** Parses a client's request, which must have a value for every required component. */
-  <T extends Body> T bindClientRequest(byte[] bytes, int offset, int length, Class<T> type) {
+  /** Parses a body that must have a value for every required component. */
+  <T extends Body> T bindStrictly(byte[] bytes, int offset, int length, Class<T> type) {
     T request = requestBinder.readValue(bytes, offset, length, type);
     if (type.isRecord()) {
       for (RecordComponent component : type.getRecordComponents()) {

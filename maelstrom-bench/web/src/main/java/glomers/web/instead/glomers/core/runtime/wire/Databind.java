@@ -16,7 +16,7 @@ public final class Databind {
     throw new IllegalStateException("no codec of " + body.getClass());
   }
 
-  <T extends Body> T bindClientRequest(byte[] bytes, int offset, int length, Class<T> type) {
+  <T extends Body> T bindStrictly(byte[] bytes, int offset, int length, Class<T> type) {
     return bind(bytes, offset, length, type);
   }
 
