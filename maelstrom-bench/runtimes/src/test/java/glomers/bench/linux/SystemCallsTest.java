@@ -1,5 +1,6 @@
 package glomers.bench.linux;
 
+import org.junit.jupiter.api.parallel.Isolated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.linux.Syscall.Filter;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(
     value = OS.LINUX,
     architectures = {"amd64", "aarch64"})
+@Isolated("a process that another test starts briefly inherits the bench's copy of a descriptor")
 final class SystemCallsTest {
 
   private static List<String> real;
