@@ -13,7 +13,7 @@
 //                                             the result is Answered(reply) or Failed(error)
 //
 // One thread runs the node, so a handler must not wait for a reply: continue in
-// a callback instead. System.out goes to the node's log.
+// a callback instead. Once the node runs, System.out goes to its log.
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.ErrorCode;

@@ -1,5 +1,7 @@
 package glomers.bench.runner;
 
+import glomers.bench.seed.Repetition;
+import glomers.bench.run.SeedTest;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.recording.RunRecord;
@@ -60,15 +62,23 @@ public record Finished(
   Finished underAllRules() {
     Demands strict = trial.test().options().demands().withRules(RuleSet.ALL);
     RunRecord record = run.orElseThrow().record().demanding(strict);
-    var checked = new SeedRun(record, RunChecker.check(record));
+    SeedTest test = trial.test().demanding(strict);
+// Under these rules, a failed run does not repeat its final reads, so its replays would differ.
+SeedRun checked = Optional.of(test).filter(_ -> test.isSimulated() && hasRepeatedFinalReads(record))
+ .map(_ -> SeedRun.of(test, Repetition.NEVER)).filter(again -> again.verdict().validity().isFailure())
+ .orElseGet(() -> new SeedRun(record, RunChecker.check(record)));
     return new Finished(
-        trial.with(trial.test().demanding(strict)),
+        trial.with(test),
         attempt.with(SeedOutcome.of(checked)),
         Optional.of(checked),
         seconds);
   }
 
-  public boolean isWithinLimits() {
+  private static boolean hasRepeatedFinalReads(RunRecord record) {
+return record.history().stream().dropWhile(one -> !one.isRecovery()).anyMatch(one -> !one.isRecovery());
+}
+
+public boolean isWithinLimits() {
     return trial.series().limits().areKept(outcome().metrics());
   }
 

@@ -221,7 +221,7 @@ final class LoadedProgramTest {
             "MessageCodec.TYPE",
             "MessageCodec.MSG_ID",
             "MessageCodec.IN_REPLY_TO",
-            "BodyFormat.Jackson.DATABIND",
+            
             "Nodes.TAKER");
   }
 }

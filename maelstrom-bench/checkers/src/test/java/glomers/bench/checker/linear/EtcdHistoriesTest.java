@@ -1,5 +1,6 @@
 package glomers.bench.checker.linear;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import glomers.bench.history.Operation;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  * Checks the etcd histories from {@code test_data/jepsen} in anishathalye/porcupine. Pass their
  * location as {@code -Detcd.histories=FOLDER}.
  */
+@Tag("thorough")
 @EnabledIfSystemProperty(named = "etcd.histories", matches = ".+")
 final class EtcdHistoriesTest {
 
