@@ -98,10 +98,13 @@ final class ReleasedApiTest {
                     ? Stream.of(entry)
                     : Stream.of(entry.replaceFirst("\\w+$", "package-info"), entry))
             .distinct()
-            .map(entry -> entry.replace('.', '/') + ".java\n").collect(Collectors.joining());
+            .map(entry -> entry.replace('.', '/') + ".java\n")
+            .collect(Collectors.joining());
 
-assertThat(Path.of("../../.mvn/api-sources.txt")).as("the sources that docs/api.md lists").hasContent(filter);
-}
+    assertThat(Path.of("../../.mvn/api-sources.txt"))
+        .as("the sources that docs/api.md lists")
+        .hasContent(filter);
+  }
 
   @Test
   void a_workload_that_implements_newClient_still_compiles_and_finds_a_bug() throws Exception {

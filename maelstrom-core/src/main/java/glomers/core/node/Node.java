@@ -16,7 +16,8 @@ import java.util.Optional;
  * <p>If a handler throws {@link RequestFailed}, the runtime replies with that error. If a client
  * request causes any other exception, the runtime replies with {@link
  * glomers.core.message.ErrorCode#CRASH} and the node keeps running. Until the client has received a
- * reply, both rules also apply to timers and service calls started for that request. If another handler has replied in the meantime, their exceptions are only logged.
+ * reply, both rules also apply to timers and service calls started for that request. If another
+ * handler has replied in the meantime, their exceptions are only logged.
  *
  * <p>Any other exception, whether from a peer message, a timer or a peer's reply, indicates a bug
  * in the node. The runtime then stops the node, because its state may be corrupt.

@@ -103,9 +103,11 @@ final class HandlerRunner {
     } catch (UncheckedIOException e) {
       throw e; // an I/O failure is not the node's bug
     } catch (RuntimeException e) {
-      // A timeout that fires after another handler has replied is no bug, and neither is a late refusal.
-if (request == null || request.isAnswered() && request.isAnsweredByOwnWork && !(e instanceof RequestFailed)) {
-logException(work.get(), e);
+      // A timeout that fires after another handler has replied is no bug, and neither is a late
+      // refusal.
+      if (request == null
+          || request.isAnswered() && request.isAnsweredByOwnWork && !(e instanceof RequestFailed)) {
+        logException(work.get(), e);
         throw new NodeFailure(work.get(), e);
       }
       if (!(e instanceof RequestFailed)) {
@@ -133,7 +135,7 @@ logException(work.get(), e);
     if (!request.isAnswered()) {
       transmitReply(request, body); // first, so that a reply that cannot be encoded is still owed
       request.owedReplies--;
-request.isAnsweredByOwnWork = request == open;
+      request.isAnsweredByOwnWork = request == open;
       unansweredCount -= request.msgId.isPresent() ? 1 : 0;
     }
   }

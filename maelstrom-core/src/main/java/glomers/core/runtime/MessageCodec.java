@@ -101,7 +101,8 @@ public final class MessageCodec {
 
   /** Runs the second pass on a line with a valid envelope. */
   Inbound open(Envelope envelope, byte[] bytes, int offset, int length) {
-    var raw = new Inbound.RawBody(this, envelope.verb, bytes, envelope.bodyOffset, envelope.bodyLength);
+    var raw =
+        new Inbound.RawBody(this, envelope.verb, bytes, envelope.bodyOffset, envelope.bodyLength);
     if (envelope.inReplyTo.isPresent()) {
       boolean isError = envelope.verb.equals("error");
       return new Inbound.Response(envelope.src, envelope.inReplyTo.getAsLong(), isError, raw);
@@ -133,10 +134,10 @@ public final class MessageCodec {
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
     // A reply of another type must not be read as a record of nulls.
-if (type.isRecord() && !MessageTypes.namesOf(type).contains(body.verb())) {
-return bodies.bindStrictly(body.bytes(), body.offset(), body.length(), type);
-}
-return bodies.bind(body.bytes(), body.offset(), body.length(), type);
+    if (type.isRecord() && !MessageTypes.namesOf(type).contains(body.verb())) {
+      return bodies.bindStrictly(body.bytes(), body.offset(), body.length(), type);
+    }
+    return bodies.bind(body.bytes(), body.offset(), body.length(), type);
   }
 
   /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
@@ -197,7 +198,7 @@ return bodies.bind(body.bytes(), body.offset(), body.length(), type);
   void requireReadable(Body body) {
     Class<? extends Body> type = body.getClass();
     // The caller chooses the type of a reply, and need not read it as the class that was sent.
-if (BodyCodecs.of(type).isPresent() || body instanceof Reply && !type.isRecord()) {
+    if (BodyCodecs.of(type).isPresent() || body instanceof Reply && !type.isRecord()) {
       return;
     }
     try {

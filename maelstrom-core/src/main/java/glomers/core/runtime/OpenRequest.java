@@ -12,8 +12,11 @@ public final class OpenRequest {
   final OptionalLong msgId;
   int owedReplies;
 
-/** Whether the reply came from work that the request had started, rather than from another handler. */
-boolean isAnsweredByOwnWork;
+  /**
+   * Whether the reply came from work that the request had started, rather than from another
+   * handler.
+   */
+  boolean isAnsweredByOwnWork;
 
   OpenRequest(Message<?> request) {
     this.src = request.src();

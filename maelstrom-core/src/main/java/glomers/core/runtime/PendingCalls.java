@@ -133,7 +133,8 @@ final class PendingCalls {
       } catch (JacksonException e) {
         // Treat an unreadable response as lost, so that the call is retried.
         String subject = Rejection.replyTo(Long.toString(response.inReplyTo()));
-        String reason = "cannot read it as " + replyType.getSimpleName() + ": " + e.getOriginalMessage();
+        String reason =
+            "cannot read it as " + replyType.getSimpleName() + ": " + e.getOriginalMessage();
         context.logUnreadable(dest, new Rejection(subject, dest, reason).toLogLine());
         return;
       }

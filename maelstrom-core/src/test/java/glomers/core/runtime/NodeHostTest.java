@@ -1,7 +1,5 @@
 package glomers.core.runtime;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +29,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 class NodeHostTest {
@@ -355,8 +356,9 @@ class NodeHostTest {
     }
   }
 
-  @ParameterizedTest @ValueSource(booleans = {true, false})
-void a_request_that_another_handler_has_answered_gets_no_second_reply(boolean isRefusal) {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_request_that_another_handler_has_answered_gets_no_second_reply(boolean isRefusal) {
     List<Message<Request>> waiting = new ArrayList<>();
     behaviour =
         (context, request) -> {
@@ -365,7 +367,9 @@ void a_request_that_another_handler_has_answered_gets_no_second_reply(boolean is
           context.after(
               Duration.ofMillis(10),
               () -> {
-                throw isRefusal ? new RequestFailed(ErrorCode.TIMEOUT, "late") : new IllegalStateException("late");
+                throw isRefusal
+                    ? new RequestFailed(ErrorCode.TIMEOUT, "late")
+                    : new IllegalStateException("late");
               });
         };
     init();
@@ -398,6 +402,16 @@ void a_request_that_another_handler_has_answered_gets_no_second_reply(boolean is
     Rejection rejection = Rejection.parse(world.logged.getFirst()).orElseThrow();
     assertThat(rejection.subject()).isEqualTo(Rejection.replyTo(msgIdOfCall()));
     assertThat(rejection.sender()).isEqualTo("seq-kv");
+  }
+
+  @Test
+  void a_reply_that_is_too_large_becomes_an_indefinite_error() {
+    JsonNode large = StringNode.valueOf("x".repeat(MessageEncoder.MAX_MESSAGE_BYTES + (1 << 16)));
+    behaviour = (context, request) -> context.reply(request, new ReadOk(large));
+    init();
+    receive("c1", "{\"type\":\"read\",\"msg_id\":1,\"key\":1}");
+
+    assertThat(world.sent).hasSize(2).last().asString().contains("\"code\":13", "cannot reply");
   }
 
   private void callOnRequest(RetryPolicy policy, List<CallResult<ReadOk>> results) {
@@ -482,7 +496,9 @@ void a_request_that_another_handler_has_answered_gets_no_second_reply(boolean is
     @Override
     public void transmit(Message<?> message) {
       var out = new ByteArrayOutputStream();
-      codec.encode(message, out);
+      var encoder = new MessageEncoder(codec, out);
+      encoder.write(message);
+      encoder.flush();
       sent.add(out.toString(StandardCharsets.UTF_8));
     }
 

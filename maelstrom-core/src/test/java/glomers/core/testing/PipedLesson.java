@@ -7,6 +7,7 @@ import glomers.core.runtime.StdioRuntime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +40,11 @@ public final class PipedLesson {
     }
     var in = new ByteArrayInputStream(input.toString().getBytes(StandardCharsets.UTF_8));
     var out = new ByteArrayOutputStream();
-    new StdioRuntime(program, List.of(arguments), in, out, System.err).run();
+    var log = new ByteArrayOutputStream();
+    new StdioRuntime(program, List.of(arguments), in, out, new PrintStream(log)).run();
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines().map(line -> object(line).get("body")))
+        .as("the replies of a node that logged: %s", log)
         .isNotEmpty()
         .containsExactlyElementsOf(expected);
   }

@@ -176,7 +176,8 @@ final class GoCommandsTest {
           go func() { <-interrupts; os.Exit(1) }()
         }
         """);
-    SeedTest replay = Programs.replay(Programs.plan(RELEASED_PLAN), project, NodeOptions.DEFAULTS);
+    SeedTest replay =
+        Programs.replay(Programs.plan(RELEASED_PLAN, _ -> {}), project, NodeOptions.DEFAULTS);
     assertThat(replay.program()).isInstanceOf(WasmProgram.class);
     assertThat(SeedRun.recorded(replay).verdict().reasons())
         .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));

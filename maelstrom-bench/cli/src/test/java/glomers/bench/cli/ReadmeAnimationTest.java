@@ -17,6 +17,7 @@ import javax.imageio.ImageWriter;
 import javax.imageio.metadata.IIOMetadata;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ final class ReadmeAnimationTest {
   private final PlayingCommand command = new PlayingCommand();
 
   @Test
+  @Tag("thorough")
   @EnabledIfSystemProperty(named = "film", matches = ".+")
   void a_failing_run_passes_when_it_is_replayed_on_the_fixed_program()
       throws IOException, InterruptedException {

@@ -263,7 +263,9 @@ public final class Runtimes implements Policy.Fallback {
     }
     boolean needsOption =
         target == Target.TRACING
-            && (NamedFile.isGoSource(built.file()) || builds.values().stream().anyMatch(one -> one.simulation() instanceof BuiltProgram.InProcess)
+            && (NamedFile.isGoSource(built.file())
+                || builds.values().stream()
+                    .anyMatch(one -> one.simulation() instanceof BuiltProgram.InProcess)
                 || built.simulation() instanceof BuiltProgram.Scripted);
     var plain = new NodeLauncher(built, arguments, needsOption ? node.tracing() : node);
     launcher = keepsFiles ? plain.keepingFiles() : plain;

@@ -87,17 +87,18 @@ final class JavaHabitsTest {
         "synchronized (this) { wait(100); }",
         "CompletableFuture.runAsync(() -> LockSupport.parkNanos(1));",
         "var two = new Semaphore(1); CompletableFuture.runAsync(two::release); two.acquire(2);",
-"try { new Timer(); } catch (Throwable ignored) {}"
+        "try { new Timer(); } catch (Throwable ignored) {}"
       })
   void a_handler_that_needs_a_thread_is_left_to_the_next_runtime(String handler) {
     assertThatThrownBy(() -> run("", handler))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContainingAll("Habit.java:4", "use context.after");
-}
+  }
 
-@Test
-void a_wait_that_times_out_is_logged_with_its_line() throws IOException {
-assertThat(run("", "new CountDownLatch(1).await(1, TimeUnit.MILLISECONDS);").log().toString()).contains("Habit.java:4", "callback of context.call");
+  @Test
+  void a_wait_that_times_out_is_logged_with_its_line() throws IOException {
+    assertThat(run("", "new CountDownLatch(1).await(1, TimeUnit.MILLISECONDS);").log().toString())
+        .contains("Habit.java:4", "callback of context.call");
   }
 
   @ParameterizedTest
@@ -107,7 +108,7 @@ assertThat(run("", "new CountDownLatch(1).await(1, TimeUnit.MILLISECONDS);").log
         "CompletableFuture.supplyAsync(() -> 1).thenRun(() -> context.after(Duration.ZERO, () -> {}));",
         "new CompletableFuture<>().orTimeout(1, TimeUnit.SECONDS).exceptionally(_ -> context.after(Duration.ZERO, () -> {}));",
         "context.members().parallelStream().sorted().forEach(_ -> context.after(Duration.ZERO, () -> {}));",
-"context.members().parallelStream().map(_ -> context.after(Duration.ZERO, () -> {})).toList();"
+        "context.members().parallelStream().map(_ -> context.after(Duration.ZERO, () -> {})).toList();"
       })
   void using_the_context_on_another_thread_is_logged(String handler) throws IOException {
     assertThat(run("", handler).log().toString())

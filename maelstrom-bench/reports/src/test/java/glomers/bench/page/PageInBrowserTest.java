@@ -506,8 +506,8 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.large(directory, 3_000, 25)); // warm up the browser
-open(Pages.large(directory, 300, 5));
-double smallMillis = browser.processorMillis();
+    open(Pages.large(directory, 300, 5));
+    double smallMillis = browser.processorMillis();
     for (FinishedRun run :
         List.of(Pages.large(directory, 3_000, 25), Pages.large(directory, 30_000, 5))) {
       open(run);
@@ -516,8 +516,9 @@ double smallMillis = browser.processorMillis();
           run.history().size(),
           run.messages().size(),
           Files.size(directory.resolve(PageWriter.NAME)),
-          browser.processorMillis(), smallMillis);
-assertThat(browser.complaints()).isEmpty();
+          browser.processorMillis(),
+          smallMillis);
+      assertThat(browser.complaints()).isEmpty();
       assertThat(browser.processorMillis()).isLessThan(10 * smallMillis);
     }
   }

@@ -44,7 +44,9 @@ final class Facts {
     RecordedRun run = failed.recorded();
     return ofAbort(run)
         .or(() -> Optional.of(run).filter(_ -> failed.isAboutAvailability()).flatMap(Storm::find))
-        .or(() -> ProtocolErrors.rejection(run).filter(_ -> failed.isAboutAvailability() || failed.isAboutFinalState()))
+        .or(() ->
+            ProtocolErrors.rejection(run)
+                .filter(_ -> failed.isAboutAvailability() || failed.isAboutFinalState()))
         .or(facts::stuckCas)
         .or(() -> Onset.of(failed))
         .or(facts::refusedCommits)

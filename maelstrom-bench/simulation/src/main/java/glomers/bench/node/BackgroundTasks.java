@@ -27,26 +27,27 @@ final class BackgroundTasks {
   }
 
   private void run(Runnable task) {
-enter();
-try {
-task.run();
-} catch (RuntimeException e) {
-e.printStackTrace(); // to the node's log, as an uncaught exception of a pool's thread would be
-} finally {
-leave();
-}
-}
+    enter();
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      e.printStackTrace(); // to the node's log, as an uncaught exception of a pool's thread
+      // would be
+    } finally {
+      leave();
+    }
+  }
 
-/** Marks the code that runs until {@link #leave} as the work of another thread. */
-void enter() {
-depth++;
-}
+  /** Marks the code that runs until {@link #leave} as the work of another thread. */
+  void enter() {
+    depth++;
+  }
 
-void leave() {
-depth--;
-}
+  void leave() {
+    depth--;
+  }
 
-/** Returns whether a process would run the current code on another thread than the node's. */
+  /** Returns whether a process would run the current code on another thread than the node's. */
   boolean isRunning() {
     return depth > 0;
   }

@@ -179,10 +179,11 @@ final class CallRewrites {
   static void makeSequential(CodeBuilder code, InvokeInstruction call) {
     ClassDesc stream = describe(BaseStream.class);
     int[] slots = storeArguments(code, call);
-code.invokestatic(CONCURRENCY, "sequential", MethodTypeDesc.of(stream, stream)).checkcast(call.owner());
-loadArguments(code, call, slots);
-code.with(call);
-}
+    code.invokestatic(CONCURRENCY, "sequential", MethodTypeDesc.of(stream, stream))
+        .checkcast(call.owner());
+    loadArguments(code, call, slots);
+    code.with(call);
+  }
 
   /** Watches a new stage for exceptions, and gives an asynchronous stage the simulated executor. */
   static void watchStage(CodeBuilder code, InvokeInstruction call) {

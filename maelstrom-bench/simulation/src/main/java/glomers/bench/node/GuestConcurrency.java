@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.BaseStream;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -68,41 +67,50 @@ public final class GuestConcurrency {
   }
 
   /**
-   * Makes a parallel stream sequential, just before its terminal operation. The caller's thread takes part in a parallel stream, so
-   * only the elements after the first count as the work of other threads.
+   * Makes a parallel stream sequential, just before its terminal operation. The caller's thread
+   * takes part in a parallel stream, so only the elements after the first count as the work of
+   * other threads.
    */
   public static BaseStream<?, ?> sequential(BaseStream<?, ?> stream) {
     if (!stream.isParallel()) {
       return stream;
     }
     var workers = new Workers();
-// flatMap closes the inner stream however the terminal operation ends.
-return switch (stream.sequential().onClose(workers::stop)) {
-case Stream<?> objects -> Stream.of(objects.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMap(inner -> inner);
-case IntStream ints -> Stream.of(ints.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMapToInt(inner -> inner);
-case LongStream longs -> Stream.of(longs.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMapToLong(inner -> inner);
-case DoubleStream doubles -> Stream.of(doubles.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each)))).flatMapToDouble(inner -> inner);
-case BaseStream<?, ?> other -> other;
-};
-}
+    // flatMap closes the inner stream however the terminal operation ends.
+    return switch (stream.sequential().onClose(workers::stop)) {
+      case Stream<?> objects ->
+          Stream.of(objects.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each))))
+              .flatMap(inner -> inner);
+      case IntStream ints ->
+          Stream.of(ints.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each))))
+              .flatMapToInt(inner -> inner);
+      case LongStream longs ->
+          Stream.of(longs.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each))))
+              .flatMapToLong(inner -> inner);
+      case DoubleStream doubles ->
+          Stream.of(doubles.mapMulti((each, next) -> workers.startAfter(() -> next.accept(each))))
+              .flatMapToDouble(inner -> inner);
+      case BaseStream<?, ?> other -> other;
+    };
+  }
 
-/** The other threads of one parallel stream. */
-private static final class Workers {
-private final BackgroundTasks background = GuestSystem.environment().background;
-private boolean haveStarted;
+  /** The other threads of one parallel stream. */
+  private static final class Workers {
+    private final BackgroundTasks background = GuestSystem.environment().background;
+    private boolean haveStarted;
 
-void startAfter(Runnable element) {
-element.run();
-if (!haveStarted) {
-haveStarted = true;
-background.enter();
-}
-}
+    void startAfter(Runnable element) {
+      element.run();
+      if (!haveStarted) {
+        haveStarted = true;
+        background.enter();
+      }
+    }
 
-void stop() {
-if (haveStarted) {
-background.leave();
-}
-}
-}
+    void stop() {
+      if (haveStarted) {
+        background.leave();
+      }
+    }
+  }
 }

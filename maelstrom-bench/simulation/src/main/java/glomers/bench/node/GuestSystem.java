@@ -1,6 +1,5 @@
 package glomers.bench.node;
 
-import java.util.concurrent.TimeoutException;
 import glomers.bench.node.Guest.Breakdown;
 import java.lang.management.RuntimeMXBean;
 import java.time.Clock;
@@ -14,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -150,10 +150,17 @@ public final class GuestSystem {
   /** Waits until an object is ready or a timeout has passed. */
   public static void await(Object awaited, long timeout, TimeUnit unit) {
     waitUntil(() -> isReady(awaited), unit.toNanos(timeout));
-if (timeout > 0 && !isReady(awaited) && (awaited instanceof Future || awaited instanceof CountDownLatch)) {
-// The node may do without the result, but it has most likely waited for a message.
-environment().log("failed on a wait: " + new TimeoutException(INSTEAD_OF_WAITING) + "\n    at " + caller());
-}
+    if (timeout > 0
+        && !isReady(awaited)
+        && (awaited instanceof Future || awaited instanceof CountDownLatch)) {
+      // The node may do without the result, but it has most likely waited for a message.
+      environment()
+          .log(
+              "failed on a wait: "
+                  + new TimeoutException(INSTEAD_OF_WAITING)
+                  + "\n    at "
+                  + caller());
+    }
   }
 
   private static boolean isReady(Object awaited) {

@@ -14,7 +14,6 @@ import java.math.BigInteger;
 import java.time.InstantSource;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
@@ -46,7 +45,6 @@ import java.util.random.RandomGeneratorFactory;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Gatherers;
-import java.util.stream.StreamSupport;
 
 /**
  * The JDK methods that a simulated Java node cannot call directly, because they read the real clock
@@ -112,8 +110,11 @@ final class InterceptedCalls {
           new Rule(ForkJoinTask.class, "fork|invokeAll", CallRewrites::refuseThread),
           new Rule(SubmissionPublisher.class, "<init>", CallRewrites::refuseThread),
           new Rule(Gatherers.class, "mapConcurrent", CallRewrites::refuseThread),
-          new Rule(BaseStream.class, "forEach.*|toArray|toList|reduce|collect|min|max|count|sum.*|average|.*Match|find.*", CallRewrites::makeSequential),
-new Rule(CompletionStage.class, ".*Timeout|delayedExecutor", CallRewrites::replaceDelay),
+          new Rule(
+              BaseStream.class,
+              "forEach.*|toArray|toList|reduce|collect|min|max|count|sum.*|average|.*Match|find.*",
+              CallRewrites::makeSequential),
+          new Rule(CompletionStage.class, ".*Timeout|delayedExecutor", CallRewrites::replaceDelay),
           new Rule(CompletionStage.class, "defaultExecutor", CallRewrites::refuseThread),
           new Rule(
               CompletionStage.class,

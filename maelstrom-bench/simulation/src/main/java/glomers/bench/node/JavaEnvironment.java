@@ -124,10 +124,10 @@ final class JavaEnvironment {
   }
 
   void log(String text) {
-text.lines().forEach(log);
-}
+    text.lines().forEach(log);
+  }
 
-/** Appends a byte of console output to the node's log. */
+  /** Appends a byte of console output to the node's log. */
   void print(byte next) {
     if (next == '\n') {
       endLine();

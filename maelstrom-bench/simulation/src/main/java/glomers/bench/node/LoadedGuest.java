@@ -104,8 +104,8 @@ final class LoadedGuest extends JavaGuest {
     environment.failedStages.logFirstUnanswered(this::log);
   }
 
-/** Returns whether, in a process, another thread would be running beside the handler. */
-boolean hasDueBackgroundTask() {
-return environment.background.nextTimeNanos() <= nanoTime() + GuestConcurrency.MIN_DELAY_NANOS;
-}
+  /** Returns whether, in a process, another thread would be running beside the handler. */
+  boolean hasDueBackgroundTask() {
+    return environment.background.nextTimeNanos() <= nanoTime() + GuestConcurrency.MIN_DELAY_NANOS;
+  }
 }

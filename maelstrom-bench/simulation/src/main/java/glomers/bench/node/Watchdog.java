@@ -68,19 +68,22 @@ public final class Watchdog {
    * @throws Breakdown if the guest was stopped, even if the guest threw another exception
    */
   static void run(Guest guest, Runnable step) {
-try {
-supervise(
-        guest.thread(),
-        guest instanceof JavaGuest,
-        () -> {
-          step.run();
-          return null; });
-} catch (Breakdown end) {
-if (guest instanceof LoadedGuest java && java.hasDueBackgroundTask()) {
-throw Guest.Unsupported.withRemedy("A node " + end.getMessage() + ", but may have been waiting for another thread", GuestSystem.INSTEAD_OF_THREADS);
-}
-throw end;
-}
+    try {
+      supervise(
+          guest.thread(),
+          guest instanceof JavaGuest,
+          () -> {
+            step.run();
+            return null;
+          });
+    } catch (Breakdown end) {
+      if (guest instanceof LoadedGuest java && java.hasDueBackgroundTask()) {
+        throw Guest.Unsupported.withRemedy(
+            "A node " + end.getMessage() + ", but may have been waiting for another thread",
+            GuestSystem.INSTEAD_OF_THREADS);
+      }
+      throw end;
+    }
   }
 
   /** Runs a Java program's {@code main} or static initializer while the program is being loaded. */

@@ -1,10 +1,10 @@
 package glomers.bench.runner;
 
-import glomers.bench.seed.Repetition;
-import glomers.bench.run.SeedTest;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.SeedTest;
+import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.verdict.RunChecker;
@@ -63,22 +63,24 @@ public record Finished(
     Demands strict = trial.test().options().demands().withRules(RuleSet.ALL);
     RunRecord record = run.orElseThrow().record().demanding(strict);
     SeedTest test = trial.test().demanding(strict);
-// Under these rules, a failed run does not repeat its final reads, so its replays would differ.
-SeedRun checked = Optional.of(test).filter(_ -> test.isSimulated() && hasRepeatedFinalReads(record))
- .map(_ -> SeedRun.of(test, Repetition.NEVER)).filter(again -> again.verdict().validity().isFailure())
- .orElseGet(() -> new SeedRun(record, RunChecker.check(record)));
+    // Under these rules, a failed run does not repeat its final reads, so its replays would differ.
+    SeedRun checked =
+        Optional.of(test)
+            .filter(_ -> test.isSimulated() && hasRepeatedFinalReads(record))
+            .map(_ -> SeedRun.of(test, Repetition.NEVER))
+            .filter(again -> again.verdict().validity().isFailure())
+            .orElseGet(() -> new SeedRun(record, RunChecker.check(record)));
     return new Finished(
-        trial.with(test),
-        attempt.with(SeedOutcome.of(checked)),
-        Optional.of(checked),
-        seconds);
+        trial.with(test), attempt.with(SeedOutcome.of(checked)), Optional.of(checked), seconds);
   }
 
   private static boolean hasRepeatedFinalReads(RunRecord record) {
-return record.history().stream().dropWhile(one -> !one.isRecovery()).anyMatch(one -> !one.isRecovery());
-}
+    return record.history().stream()
+        .dropWhile(one -> !one.isRecovery())
+        .anyMatch(one -> !one.isRecovery());
+  }
 
-public boolean isWithinLimits() {
+  public boolean isWithinLimits() {
     return trial.series().limits().areKept(outcome().metrics());
   }
 

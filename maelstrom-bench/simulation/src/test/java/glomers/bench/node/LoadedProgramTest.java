@@ -221,7 +221,6 @@ final class LoadedProgramTest {
             "MessageCodec.TYPE",
             "MessageCodec.MSG_ID",
             "MessageCodec.IN_REPLY_TO",
-            
             "Nodes.TAKER");
   }
 }

@@ -1,6 +1,5 @@
 package glomers.bench.run;
 
-import glomers.bench.history.Operation;
 import static glomers.bench.fixture.BuggyNodes.screen;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrunk;
@@ -92,26 +92,35 @@ final class WorkBudgetTest {
   }
 
   @Test
-void the_large_values_of_recovery_operations_may_be_sent_to_every_node() {
-Consumer<SmallNode> direct = node -> {
-Set<JsonNode> values = new LinkedHashSet<>();
-node.on("gossip", gossip -> values.add(gossip.get("value")));
-node.on("read", read -> read.reply("messages", values));
-node.on("broadcast", request -> {
-values.add(request.get("message"));
-node.others.forEach(other -> node.send(other, "gossip", "value", request.get("message")));
-request.reply();
-});
-};
-// The main phase of this seed has no write, which would have added to the budget.
-String options = "--concurrency 1 --time-limit 1 --rate 3 --idle 0.93 --recovery-deadline 10 --value-bytes 500000";
-RunRecord run = test("broadcast", 7, options, direct).withSeed(2810).run(RunObserver.NONE);
+  void the_large_values_of_recovery_operations_may_be_sent_to_every_node() {
+    Consumer<SmallNode> direct =
+        node -> {
+          Set<JsonNode> values = new LinkedHashSet<>();
+          node.on("gossip", gossip -> values.add(gossip.get("value")));
+          node.on("read", read -> read.reply("messages", values));
+          node.on(
+              "broadcast",
+              request -> {
+                values.add(request.get("message"));
+                node.others.forEach(
+                    other -> node.send(other, "gossip", "value", request.get("message")));
+                request.reply();
+              });
+        };
+    // The main phase of this seed has no write, which would have added to the budget.
+    String options =
+        "--concurrency 1 --time-limit 1 --rate 3 --idle 0.93 --recovery-deadline 10 --value-bytes 500000";
+    RunRecord run = test("broadcast", 7, options, direct).withSeed(2810).run(RunObserver.NONE);
 
-assertThat(run.history()).filteredOn(one -> one.function().equals("broadcast")).isNotEmpty().allMatch(Operation::isRecovery);
-assertThat(run.isRunaway()).isFalse();
-}
+    assertThat(run.history())
+        .filteredOn(one -> one.function().equals("broadcast"))
+        .isNotEmpty()
+        .allMatch(Operation::isRecovery);
+    assertThat(run.isRunaway()).isFalse();
+  }
 
-@Test void linear_growth_that_begins_late_is_only_a_storm() {
+  @Test
+  void linear_growth_that_begins_late_is_only_a_storm() {
     Consumer<SmallNode> recordsItsRoute =
         node -> {
           node.on("echo", echo -> echo.reply("echo", echo.get("echo")));

@@ -54,15 +54,21 @@ final class StricterFailureTest {
   }
 
   @Test
-void a_run_that_would_end_earlier_under_all_rules_is_still_repeatable() {
-SeedTest storingNothing = test("txn-rw-register", 1, "--consistency-models read-uncommitted --rules maelstrom --recovery-deadline 10", node -> node.on("txn", request -> request.reply("txn", request.get("txn"))));
+  void a_run_that_would_end_earlier_under_all_rules_is_still_repeatable() {
+    SeedTest storingNothing =
+        test(
+            "txn-rw-register",
+            1,
+            "--consistency-models read-uncommitted --rules maelstrom --recovery-deadline 10",
+            node -> node.on("txn", request -> request.reply("txn", request.get("txn"))));
 
-SeedRun run = check(storingNothing).stricterFailure().orElseThrow().run().orElseThrow();
+    SeedRun run = check(storingNothing).stricterFailure().orElseThrow().run().orElseThrow();
 
-assertThat(screen(run)).contains("internal").doesNotContain("not deterministic");
-}
+    assertThat(screen(run)).contains("internal").doesNotContain("not deterministic");
+  }
 
-@Test void a_correct_program_has_no_such_run() {
+  @Test
+  void a_correct_program_has_no_such_run() {
     assertThat(
             check(test("broadcast", 2, "--rules maelstrom", BuggyNodes::neverResends))
                 .stricterFailure())

@@ -77,7 +77,10 @@ public final class BodyFormat {
     }
   }
 
-  /** Reads a body that no node wrote from this record, such as a client's request. It must not lack a required component. */
+  /**
+   * Reads a body that no node wrote from this record, such as a client's request. It must not lack
+   * a required component.
+   */
   public <T extends Body> T bindStrictly(byte[] bytes, int offset, int length, Class<T> type) {
     T bound = bindWithCodec(bytes, offset, length, type);
     return bound != null ? bound : databind(type).bindStrictly(bytes, offset, length, type);

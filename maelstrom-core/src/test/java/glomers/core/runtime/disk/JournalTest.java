@@ -223,6 +223,15 @@ class JournalTest {
   }
 
   @Test
+  void a_journal_with_an_undeclared_type_of_record_is_refused_and_kept() throws IOException {
+    reopen(journal -> journal.append(new Total(7, "")));
+    String stored = Files.readString(file);
+
+    assertThatThrownBy(() -> sumAfter(1)).isInstanceOf(UncheckedIOException.class);
+    assertThat(file).hasContent(stored);
+  }
+
+  @Test
   void compaction_bounds_the_file_and_loses_nothing() throws IOException {
     String padding = "x".repeat(10_000);
     List<Long> snapshots = new ArrayList<>();

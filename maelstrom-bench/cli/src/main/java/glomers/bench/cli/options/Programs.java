@@ -14,17 +14,18 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Loads the files that {@code --bin} and {@code --plan} name. */
 public final class Programs {
 
   private Programs() {}
 
-  public static Plan plan(Path file) {
+  public static Plan plan(Path file, Consumer<String> warnings) {
     try {
       return PlanFile.read(
           String.join("\n", UserText.lines(file)),
-          warning -> System.err.println(PlainText.line("Warning: " + file + ", " + warning + ".")));
+          warning -> warnings.accept(PlainText.line("Warning: " + file + ", " + warning + ".")));
     } catch (PlanFormatException e) {
       throw new UsageException(file + ", " + e.getMessage() + ".");
     } catch (NoSuchFileException e) {

@@ -52,7 +52,10 @@ public final class ShrinkCommand extends Subcommand {
   public Integer call() throws IOException {
     requirePositive("--shrink-seconds", shrinkSeconds);
     SeedTest test =
-        Programs.replay(Programs.plan(folder.resolve(RunFolder.PLAN)), bin, node.options());
+        Programs.replay(
+            Programs.plan(folder.resolve(RunFolder.PLAN), session.errors()::println),
+            bin,
+            node.options());
     int usual = test.isSimulated() ? Policy.DEFAULT_SHRINK_SECONDS : PROCESS_SECONDS;
     Policy policy =
         Policy.CHECK.shrinkingFor(OptionalInt.of(shrinkSeconds == null ? usual : shrinkSeconds));

@@ -89,7 +89,8 @@ public final class PlayCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    Optional<Plan> opened = Optional.ofNullable(plan).map(Programs::plan);
+    Optional<Plan> opened =
+        Optional.ofNullable(plan).map(file -> Programs.plan(file, session.errors()::println));
     opened.ifPresent(one -> {
       arguments = new ArrayList<>(one.arguments());
       workload = bin.size() == 1 ? List.of(one.options().workload()) : workload;
