@@ -134,7 +134,7 @@ public final class MessageCodec {
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
     // A reply of another type must not be read as a record of nulls.
-    if (type.isRecord() && !MessageTypes.namesOf(type).contains(body.verb())) {
+    if (!type.isInterface() && !MessageTypes.namesOf(type).contains(body.verb())) {
       return bodies.bindStrictly(body.bytes(), body.offset(), body.length(), type);
     }
     return bodies.bind(body.bytes(), body.offset(), body.length(), type);
@@ -198,7 +198,7 @@ public final class MessageCodec {
   void requireReadable(Body body) {
     Class<? extends Body> type = body.getClass();
     // The caller chooses the type of a reply, and need not read it as the class that was sent.
-    if (BodyCodecs.of(type).isPresent() || body instanceof Reply && !type.isRecord()) {
+    if (BodyCodecs.of(type).isPresent() || body instanceof Reply && !(body instanceof Record)) {
       return;
     }
     try {
