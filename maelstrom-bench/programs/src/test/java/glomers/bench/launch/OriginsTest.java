@@ -103,7 +103,26 @@ final class OriginsTest {
   }
 
   @Test
-  void a_program_that_parses_ahead_has_lines_but_no_inputs() throws IOException {
+  void a_python_thread_that_joins_another_is_located() throws IOException {
+    String script =
+        """
+        import json, threading
+        init = json.loads(input())
+        body = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
+        print(json.dumps({"src": init["dest"], "dest": init["src"], "body": body}), flush=True)
+        thread = threading.Thread(target=threading.Event().wait)
+        thread.start()
+        thread.join()  # join
+        """;
+    Path source = Files.writeString(folder.resolve("node.py"), script);
+
+    RunRecord run = replay(test(source));
+
+    assertThat(String.join("\n", SeedRun.check(run, _ -> {}).verdict().reasons()))
+        .contains("other threads to finish at " + lineWith("join", source));
+  }
+
+@Test void a_program_that_parses_ahead_has_lines_but_no_inputs() throws IOException {
     String script =
         """
         #!/usr/bin/env node

@@ -9,7 +9,7 @@ from types import FrameType
 from lockstep import origins, stacks
 
 # What a thread waits for, by the function of the module threading that takes the lock.
-REASONS = {"acquire": "MUTEX", "wait": "CONDITION", "_wait_for_tstate_lock": "OTHER_THREADS"}
+REASONS = {"acquire": "MUTEX", "wait": "CONDITION"}
 
 
 def skip_queries(receive: Callable[[], bytes], end_reply: Callable[[], None]) -> bytes:
@@ -37,7 +37,11 @@ def _reason(frames: list[FrameType]) -> str:
     """Returns what a thread waits for without a timeout, or an empty string."""
     for depth, inner in enumerate(frames[:-1]):
         caller = frames[depth + 1]
+        if (inner.f_globals.get("__name__"), inner.f_code.co_name) == ("threading", "join"):
+            return "OTHER_THREADS" if inner.f_locals["timeout"] is None else ""
         is_lock = inner.f_code.co_filename.startswith(stacks.PRELUDE) and inner.f_code.co_name == "acquire"
         if is_lock and inner.f_locals.get("timeout") == -1:
-            return "MUTEX" if stacks.is_own(caller) else REASONS.get(caller.f_code.co_name, "")
+            reason = "MUTEX" if stacks.is_own(caller) else REASONS.get(caller.f_code.co_name)
+            if reason:
+                return reason
     return ""

@@ -187,12 +187,20 @@ _HOOKS: dict[tuple[str, str], Callable[[FrameType], Any]] = {
 _OBSERVED_NAMES = {"run", *(name for _, name in _HOOKS)}
 
 
+def _is_super_call(frame: FrameType) -> bool:
+    """Returns whether the caller overrides this method in the same module, and has therefore run the hook already."""
+    caller = frame.f_back
+    if not caller or caller.f_globals is not frame.f_globals or caller.f_code.co_name != frame.f_code.co_name:
+        return False
+    return caller.f_locals.get("self") is frame.f_locals.get("self")
+
+
 def _trace(frame: FrameType, _event: str, _argument: object) -> Any:
     code = frame.f_code
     if code.co_filename in stacks.library_files and code.co_name not in _OBSERVED_NAMES:
         return None  # nearly all calls end here, so this test comes first
     if hook := _HOOKS.get((frame.f_globals.get("__name__", ""), frame.f_code.co_name)):
-        return hook(frame)
+        return None if _is_super_call(frame) else hook(frame)
     if not (caller := frame.f_back):
         return None
     if frame.f_code.co_name == "run" and caller.f_code.co_name in ("_bootstrap_inner", "_worker") and not stacks.is_own(caller):
