@@ -119,7 +119,7 @@ final class ScriptSimulationTest {
           %s
           for await (const line of lines) {
             const { src, dest, body } = JSON.parse(line);
-            const id = body.type === 'init' ? undefined : crypto.randomUUID();
+            const id = body.type === 'init' ? undefined : require('crypto').randomUUID();
             console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id, id } }));
           }
         })();
@@ -130,7 +130,9 @@ final class ScriptSimulationTest {
     TestResult.ofSeeds(1, NamedPrograms.simulated(script(node.formatted("")), tracing), SHORT)
         .assertValid();
     Path late = script(node.formatted("await require('fs/promises').readFile(__filename);"));
-    assertThat(TestResult.of(NamedPrograms.simulated(late, tracing), SHORT).text())
+    // The bug is a race between the thread pool and init, which about two seeds in five lose.
+    // Which seeds do so depends on the interpreter's build.
+    assertThat(TestResult.ofSeeds(30, NamedPrograms.simulated(late, tracing), SHORT).text())
         .contains("did not reply to init");
   }
 
