@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        go: [1.22.12, 1.26.3] # the oldest and the newest release that GoOverlay supports
+        go: [1.22.12, 1.27.3] # the oldest and the newest release that GoOverlay supports
     runs-on: macos-15
     timeout-minutes: 30
     steps:

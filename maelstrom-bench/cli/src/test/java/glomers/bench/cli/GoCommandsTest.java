@@ -1,7 +1,7 @@
 package glomers.bench.cli;
 
 import static glomers.bench.program.TestPrograms.lineWith;
-import static glomers.bench.program.TestPrograms.output;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.cli.options.Programs;
@@ -121,19 +121,8 @@ final class GoCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"go1.21.13", "go1.99.0", "devel go1.26-abcdef"})
-  void an_untested_go_gets_one_line_and_processes_on_a_mac(String version) throws Exception {
-    Path tools = Files.createDirectory(folder.resolve("tools"));
-    String real = output(new ProcessBuilder("sh", "-c", "command -v go")).strip();
-    Path go =
-        Files.writeString(
-            tools.resolve("go"),
-            "#!/bin/sh\n[ \"$2\" = GOVERSION ] && echo '%s' || exec '%s' \"$@\"\n"
-                .formatted(version, real));
-    assertThat(go.toFile().setExecutable(true)).isTrue();
-    Map<String, String> environment = new HashMap<>(ON_A_MAC);
-    environment.put("PATH", tools + ":" + System.getenv("PATH"));
-    String check = "1 %s --no-store --no-quick --time-limit 1".formatted(EXPERIMENTS);
-    assertThat(BenchCli.inOwnJvm(folder, environment, check).out())
+  void a_go_that_the_overlay_does_not_fit_gets_one_line_and_processes_on_a_mac(String version) throws Exception {
+    assertThat(checkOnAMac(version, "runtime/proc.go"))
         .containsOnlyOnce("Cannot simulate")
         .contains("and this is " + version + ", so the nodes run as processes", "as processes in")
         .contains(GoOverlay.NEWEST_RELEASE)
@@ -141,7 +130,35 @@ final class GoCommandsTest {
   }
 
   @Test
-  void a_check_on_a_mac_shrinks_a_failure_and_changes_no_file_of_the_repository() throws Exception {
+  void an_unknown_release_runs_in_lockstep_and_names_the_feature_that_it_lacks() throws Exception {
+    assertThat(checkOnAMac("go1.99.0", "sync/rwmutex.go"))
+        .containsOnlyOnce("has not been tested with go1.99.0")
+        .contains("the bench cannot preempt at mutexes.", "simulated in", "\nVALID")
+        .doesNotContain("Cannot simulate");
+  }
+
+  /** Runs a check with a Go that reports another version, and omits a file from its listings. */
+  private String checkOnAMac(String version, String omittedFile) throws Exception {
+    Path tools = Files.createDirectory(folder.resolve("tools"));
+    String script =
+        """
+        #!/bin/sh
+        real() { GOTOOLCHAIN=local '%s' "$@"; }
+        case "$*" in
+          *GOVERSION*) real "$@" | sed '1s/.*/%s/' ;;
+          *-find*) real "$@" | grep -vx '%s' ;;
+          *) exec '%1$s' "$@" ;;
+        esac
+        """;
+    Path go = Files.writeString(tools.resolve("go"), script.formatted(TestPrograms.assumeInstalled("go"), version, omittedFile));
+    assertThat(go.toFile().setExecutable(true)).isTrue();
+    Map<String, String> environment = new HashMap<>(ON_A_MAC);
+    environment.put("PATH", tools + ":" + System.getenv("PATH"));
+    String check = "1 %s --no-store --no-quick --time-limit 1".formatted(EXPERIMENTS);
+    return BenchCli.inOwnJvm(folder, environment, check).out();
+  }
+
+@Test void a_check_on_a_mac_shrinks_a_failure_and_changes_no_file_of_the_repository() throws Exception {
     Path repository = Files.createDirectories(folder.resolve("my solutions/broadcast")).getParent();
     Files.copy(TestPrograms.find("flood.go"), repository.resolve("broadcast/main.go"));
     Files.writeString(repository.resolve("go.mod"), "module solutions\n\ngo 1.19\n");

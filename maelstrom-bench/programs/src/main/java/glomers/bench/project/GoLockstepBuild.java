@@ -1,5 +1,6 @@
 package glomers.bench.project;
 
+import java.util.ArrayList;
 import glomers.bench.json.Json;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.GoLockstep;
@@ -33,18 +34,36 @@ final class GoLockstepBuild {
   private static final String CGO_PACKAGES =
       "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
-  private final GoProgram program;
+  private static final String LOST_ABILITIES = "lost-abilities.txt";
+
+private final GoProgram program;
   private final Path name;
   private final Builder builder;
   private final GoToolchain toolchain;
 
-  /** Prepares the build of a program that messages and reproduce lines call by the given name. */
-  GoLockstepBuild(GoProgram program, Path name, Builder builder) {
+  /** An executable, and what the bench cannot do with it; see {@link GoOverlay.Applied}. */
+  private record Compiled(Launch supervisor, List<String> lostAbilities) {}
+
+  private GoLockstepBuild(GoProgram program, Path name, Builder builder, GoToolchain toolchain) {
     this.name = name;
     this.program = program;
     this.builder = builder;
+    this.toolchain = toolchain;
+  }
+
+  /**
+   * Prepares the build of a program that messages and reproduce lines call by the given name. A new
+   * release of Go is replaced only after the overlay has failed on it.
+   */
+  static GoLockstepBuild of(GoProgram program, Path name, Builder builder) {
+    GoToolchain installed = GoToolchain.installed(program.go(builder));
+    var build = new GoLockstepBuild(program, name, builder, installed);
+    return installed.isNewerThanSupported() ? build : build.withSupportedToolchain();
+  }
+
+  private GoLockstepBuild withSupportedToolchain() {
     try {
-      this.toolchain = program.toolchain(builder);
+      return new GoLockstepBuild(program, name, builder, toolchain.orSupported(program.go(builder)));
     } catch (Guest.Unsupported e) {
       throw Guest.Unsupported.withRemedy(refusal(e.reason()).reason(), e.remedy().orElseThrow());
     }
@@ -59,12 +78,16 @@ final class GoLockstepBuild {
   BuiltProgram build() {
     try {
       requireNoCgo();
+      Compiled compiled = compile(false);
       return BuiltProgram.simulatedOnly(
           name,
           new GoLockstep(
-              new GoBuild(compile(false), this::compileWithRaceDetector, toolchain.notice())));
+              new GoBuild(compiled.supervisor, this::compileWithRaceDetector, notice(compiled))));
     } catch (IOException | ProjectException e) {
       requireCompiles();
+      if (toolchain.isNewerThanSupported()) {
+        return withSupportedToolchain().build();
+      }
       Guest.Unsupported refusal =
           refusal(
               "it does not build with the bench's changes to Go (%s)"
@@ -77,23 +100,33 @@ final class GoLockstepBuild {
     }
   }
 
+  private Optional<String> notice(Compiled compiled) {
+    List<String> sentences = new ArrayList<>(toolchain.notice().stream().toList());
+    if (toolchain.isNewerThanSupported()) {
+      sentences.add(
+          "The bench has not been tested with %s. If a node fails inside Go's runtime, run it as processes."
+              .formatted(toolchain.version()));
+    }
+    if (!compiled.lostAbilities.isEmpty()) {
+      sentences.add(
+          "With %s, the bench cannot %s."
+              .formatted(toolchain.version(), String.join(", or ", compiled.lostAbilities)));
+    }
+    return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+  }
+
   private Launch compileWithRaceDetector() {
     try {
-      return compile(true);
+      return compile(true).supervisor;
     } catch (IOException | ProjectException e) {
-      List<String> lines = e.getMessage().lines().filter(line -> !line.startsWith("#")).toList();
-      throw new Guest.Unsupported(
-          "go build -race failed: " + lines.get(Math.min(1, lines.size() - 1)));
+      throw GoProgram.raceBuildFailure(e);
     }
   }
 
-  private Launch compile(boolean detectsRaces) throws IOException {
-    var overlay = new GoOverlay(toolchain.minor());
-    Path folder =
-        builder.directoryFor(toolchain.root() + toolchain.version() + overlay.definition());
+  private Compiled compile(boolean detectsRaces) throws IOException {
     Path executable =
         Path.of(builder.output(program.path()) + (detectsRaces ? "-race" : "-lockstep"));
-    Path root = overlayableRoot(folder);
+    Path root = overlayableRoot();
     Map<String, String> variables = variables(root);
     String tags = tags();
     if (detectsRaces && !toolchain.system().equals("darwin")) {
@@ -101,18 +134,25 @@ final class GoLockstepBuild {
       variables.put("CGO_ENABLED", "1");
       tags += ",netgo,osusergo";
     }
-    List<String> options =
-        List.of(
-            "-race=" + detectsRaces,
-            "-tags",
-            tags,
-            "-overlay",
-            writeOverlay(overlay, root, folder).toString());
+    List<String> options = new ArrayList<>(List.of("-race=" + detectsRaces, "-tags", tags));
+    var overlay = new GoOverlay(listLibrary(root, options, variables));
+    Path folder = builder.directoryFor(root + toolchain.version() + overlay.definition());
+    options.addAll(List.of("-overlay", writeOverlay(overlay, root, folder).toString()));
     program.runGo(builder, goBuild(root, executable, options), variables);
     // A later build must not replace the executable while its nodes run.
     Path copy = Files.copy(executable, TemporaryFolder.create().resolve(executable.getFileName()));
-    return new Launch(
-        name, List.of(supervisor(root).toString(), copy.toString()), Optional.empty(), Map.of());
+    List<String> command = List.of(supervisor(root).toString(), copy.toString());
+    return new Compiled(
+        new Launch(name, command, Optional.empty(), Map.of()),
+        Files.readAllLines(folder.resolve(LOST_ABILITIES)));
+  }
+
+  /** Asks Go which files of its standard library a build compiles. */
+  private String listLibrary(Path root, List<String> options, Map<String, String> variables) {
+    List<String> command = new ArrayList<>(List.of(go(root), "list"));
+    command.addAll(options);
+    command.addAll(GoOverlay.listArguments());
+    return builder.run(program.sources().getFirst().getParent(), command, variables, GoProgram.INSTALLATION);
   }
 
   private Guest.Unsupported refusal(String reason) {
@@ -144,10 +184,11 @@ final class GoLockstepBuild {
    * Returns the Go installation under a name that accepts an overlay. Go rejects overlays in the
    * module cache, which is where {@code GOTOOLCHAIN} downloads a toolchain to.
    */
-  private Path overlayableRoot(Path folder) throws IOException {
+  private Path overlayableRoot() throws IOException {
     if (!toolchain.root().startsWith(toolchain.moduleCache())) {
       return toolchain.root();
     }
+    Path folder = builder.directoryFor(toolchain.root() + toolchain.version());
     Path link = Files.createDirectories(folder).resolve("goroot");
     try {
       return Files.createSymbolicLink(link, toolchain.root());
@@ -158,13 +199,14 @@ final class GoLockstepBuild {
 
   /** Returns the overlay's index, which is written last so that it is never incomplete. */
   private Path writeOverlay(GoOverlay overlay, Path root, Path folder) throws IOException {
-    Path index = folder.resolve(root.equals(toolchain.root()) ? "overlay.json" : "linked.json");
+    Path index = folder.resolve("overlay.json");
     if (Files.exists(index)) {
       return index;
     }
     Map<String, String> replacements = new TreeMap<>();
-    overlay
-        .apply(root)
+    GoOverlay.Applied applied = overlay.apply(root);
+    write(folder.resolve(LOST_ABILITIES), String.join("\n", applied.lostAbilities()));
+    applied.files()
         .forEach((file, text) ->
             replacements.put(
                 root.resolve("src").resolve(file).toString(),
@@ -190,11 +232,14 @@ final class GoLockstepBuild {
     return executable;
   }
 
-  private List<String> goBuild(Path root, Path output, List<String> arguments) {
-    String go = root.equals(toolchain.root()) ? "go" : root.resolve("bin/go").toString();
+  private String go(Path root) {
+    return root.equals(toolchain.root()) ? "go" : root.resolve("bin/go").toString();
+  }
+
+private List<String> goBuild(Path root, Path output, List<String> arguments) {
     // The overlay tells the program's own files from libraries by their absolute paths.
     List<String> start =
-        List.of(go, "build", "-buildvcs=false", "-trimpath=false", "-o", output.toString());
+        List.of(go(root), "build", "-buildvcs=false", "-trimpath=false", "-o", output.toString());
     return Stream.concat(start.stream(), arguments.stream()).toList();
   }
 

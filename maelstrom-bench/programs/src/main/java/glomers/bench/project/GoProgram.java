@@ -1,5 +1,7 @@
 package glomers.bench.project;
 
+import java.util.function.Supplier;
+import glomers.bench.node.Guest;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.launch.BuiltProgram;
@@ -147,10 +149,29 @@ record GoProgram(
     }
     return target == Target.WEBASSEMBLY
         ? WasmSource.GO.build(name)
-        : new GoLockstepBuild(this, name, builder).build();
+        : GoLockstepBuild.of(this, name, builder).build();
   }
 
-  Path compile(Builder builder) {
+  @Override
+  public Optional<Supplier<BuiltProgram>> withRaceDetector(Builder builder) {
+    return Optional.of(() -> {
+      Path executable = Path.of(builder.output(path) + "-race-process");
+      try {
+        runGo(builder, List.of("go", "build", "-race", "-buildvcs=false", "-o", executable.toString()), Map.of());
+      } catch (ProjectException e) {
+        throw raceBuildFailure(e);
+      }
+      return BuiltProgram.executable(executable);
+    });
+  }
+
+  /** Reduces the output of a failed build with the race detector to its first error. */
+  static Guest.Unsupported raceBuildFailure(Exception failure) {
+    List<String> lines = failure.getMessage().lines().filter(line -> !line.startsWith("#")).toList();
+    return new Guest.Unsupported("go build -race failed: " + lines.get(Math.min(1, lines.size() - 1)));
+  }
+
+Path compile(Builder builder) {
     return compile(builder, builder.output(path), Map.of());
   }
 
@@ -181,12 +202,12 @@ record GoProgram(
     return builder.run(root, words, environment, INSTALLATION);
   }
 
-  /** Returns the supported toolchain that builds this program. */
-  GoToolchain toolchain(Builder builder) {
-    return GoToolchain.select((environment, arguments) -> {
+  /** Returns the command {@code go}, as it runs in this program's directory. */
+  GoToolchain.Go go(Builder builder) {
+    return (environment, arguments) -> {
       List<String> command = new ArrayList<>(List.of("go"));
       command.addAll(List.of(arguments));
       return builder.run(sources.getFirst().getParent(), command, environment, INSTALLATION);
-    });
+    };
   }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A release of Go that the {@link GoOverlay} supports.
+ * A release of Go. It is <em>supported</em> if the {@link GoOverlay} has been tested with it.
  *
  * @param version the release's name, such as {@code go1.23.5}
  * @param system the value of {@code GOOS}
@@ -52,20 +52,24 @@ record GoToolchain(
     String run(Map<String, String> environment, String... arguments);
   }
 
+  /** Returns the toolchain that {@code go build} uses. */
+  static GoToolchain installed(Go go) {
+    return query(go, Map.of(), Optional.empty());
+  }
+
   /**
-   * Returns the toolchain that {@code go build} uses, if it is supported. Otherwise selects the
+   * Returns this toolchain if it is supported. Otherwise selects the
    * newest supported release, which Go downloads once.
    *
    * @throws Guest.Unsupported with the change that helps, if {@code go.mod}, the user's own {@code
    *     GOTOOLCHAIN} or the network prevents that
    */
-  static GoToolchain select(Go go) {
-    GoToolchain installed = query(go, Map.of(), Optional.empty());
-    if (installed.isSupported()) {
-      return installed;
+  GoToolchain orSupported(Go go) {
+    if (isSupported()) {
+      return this;
     }
-    if (installed.minor() < FIRST_SWITCHING_MINOR) {
-      throw installed.refusal(
+    if (minor() < FIRST_SWITCHING_MINOR) {
+      throw refusal(
           "install %s from %s".formatted(GoOverlay.NEWEST_RELEASE, GoProgram.INSTALLATION));
     }
     String ofModule = requiredByModule(go);
@@ -83,13 +87,13 @@ record GoToolchain(
       changes.add("set GOTOOLCHAIN=%s in place of \"%s\"".formatted(wanted, setting));
     }
     if (!changes.isEmpty()) {
-      throw installed.refusal(String.join(", and ", changes));
+      throw refusal(String.join(", and ", changes));
     }
     String notice =
         "The bench cannot simulate %s, so it builds with GOTOOLCHAIN=%s."
-            .formatted(installed.version, wanted);
+            .formatted(version, wanted);
     Guest.Unsupported unavailable =
-        installed.refusal(
+        refusal(
             "download a supported release when you are online, with \"GOTOOLCHAIN=%s go version\""
                 .formatted(wanted));
     try {
@@ -131,7 +135,7 @@ record GoToolchain(
   /** Describes the change to a file that requires too new a release. */
   private static Optional<String> lowering(String required, String file) {
     return Optional.of(
-            "change \"go %s\" to \"go 1.%d.0\" in %s"
+            "change \"go %s\" to \"go 1.%d.0\" in %s if the program uses nothing newer"
                 .formatted(required, GoOverlay.NEWEST_MINOR, file))
         .filter(_ -> number(required, 1) > GoOverlay.NEWEST_MINOR);
   }
@@ -156,7 +160,11 @@ record GoToolchain(
     return number(version, 1);
   }
 
-  private boolean isSupported() {
+  boolean isNewerThanSupported() {
+    return minor() > GoOverlay.NEWEST_MINOR;
+  }
+
+private boolean isSupported() {
     return minor() >= GoOverlay.OLDEST_MINOR && minor() <= GoOverlay.NEWEST_MINOR;
   }
 

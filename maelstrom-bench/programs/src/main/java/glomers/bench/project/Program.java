@@ -1,5 +1,6 @@
 package glomers.bench.project;
 
+import java.util.function.Supplier;
 import glomers.bench.launch.BuiltProgram;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +24,15 @@ public sealed interface Program
    */
   BuiltProgram build(Builder builder, Target target);
 
-  /** Returns the builds that can be simulated, best first. {@link Runtimes} chooses among them. */
+  /**
+   * Returns how to build an ordinary executable that logs its data races, if the toolchain can. A
+   * failed build throws {@link glomers.bench.node.Guest.Unsupported}.
+   */
+  default Optional<Supplier<BuiltProgram>> withRaceDetector(Builder builder) {
+    return Optional.empty();
+  }
+
+/** Returns the builds that can be simulated, best first. {@link Runtimes} chooses among them. */
   default List<Target> simulations() {
     return List.of(Target.SIMULATION);
   }

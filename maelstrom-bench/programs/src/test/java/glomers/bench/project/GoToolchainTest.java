@@ -23,7 +23,7 @@ final class GoToolchainTest {
 
   private static GoToolchain select(
       String installed, String setting, String required, String ofWorkspace, boolean isOnline) {
-    return GoToolchain.select((environment, arguments) -> {
+    GoToolchain.Go go = (environment, arguments) -> {
       if (!environment.isEmpty() && !isOnline) {
         throw new ProjectException("go: download failed");
       }
@@ -36,7 +36,8 @@ final class GoToolchainTest {
         case "edit" -> "{\"Go\": \"" + ofWorkspace + "\"}";
         default -> required;
       };
-    });
+    };
+    return GoToolchain.installed(go).orSupported(go);
   }
 
   @Test

@@ -41,15 +41,6 @@ func bootstrapRand() uint64 {
 	return lockstepNextRandom(&lockstepSystemRandomState)
 }
 
-// alginit selects the portable hash function, because the faster ones differ between processors.
-//
-//lockstep:replace
-func alginit() {
-	for i := range hashkey {
-		hashkey[i] = uintptr(bootstrapRand()) | 1
-	}
-}
-
 // lockstepReadRandom serves crypto/rand and the random devices.
 //
 //go:linkname lockstepReadRandom
