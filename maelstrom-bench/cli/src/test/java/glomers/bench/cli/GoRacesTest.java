@@ -51,7 +51,29 @@ final class GoRacesTest {
   }
 
   @Test
-  void a_race_with_init_gets_only_one_line() {
+  void the_detector_also_runs_on_processes() throws IOException {
+    assertRaceWithoutLockstep("--processes");
+  }
+
+  @Test
+  void the_detector_also_runs_under_tracing() throws IOException {
+    assumeTrue(Tracing.isAvailable(), "programs cannot be traced here");
+    assertRaceWithoutLockstep("--trace");
+  }
+
+  /** Nothing orders the two accesses of this race, so the detector finds it in every schedule. */
+  private static void assertRaceWithoutLockstep(String option) throws IOException {
+    BenchCli bench = BenchCli.run("2 %s %s --no-store --time-limit 1 --rate 20 -- setup".formatted(NODE, option));
+
+    assertThat(bench.out())
+        .as(bench.toString())
+        .containsSubsequence(
+            "\nVALID",
+            "between a write at %s and a read at %s".formatted(lineWith("INIT", NODE), lineWith("BACKGROUND", NODE)),
+            "// INIT");
+  }
+
+@Test void a_race_with_init_gets_only_one_line() {
     assertThat(BenchCli.run(CHECK + "setup").out())
         .containsOnlyOnce("setup race")
         .doesNotContain("  data race", "-->");

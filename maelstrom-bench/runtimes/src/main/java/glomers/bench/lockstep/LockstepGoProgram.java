@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -173,7 +173,7 @@ public final class LockstepGoProgram implements ProgramSource {
    * Collects the reports in files, because the detector bypasses the simulated STDERR. Preemptions
    * make handlers overlap.
    */
-  private List<DataRace> detectRaces(Consumer<ProgramSource> runs) {
+  private List<DataRace> detectRaces(Function<ProgramSource, List<DataRace>> run) {
     Launch built = build.withRaceDetector().get();
     try {
       Path own = Files.createDirectory(folder.resolve("" + started.incrementAndGet()));
@@ -188,7 +188,7 @@ public final class LockstepGoProgram implements ProgramSource {
               keepsFiles,
               PreemptionPolicy.ALWAYS);
       try {
-        runs.accept(program);
+        run.apply(program);
       } finally {
         program.supervisors.values().forEach(NodeServer::close);
       }

@@ -48,7 +48,7 @@ func handle(request message) {
 	kind := request.Body["type"].(string)
 	body := map[string]any{"type": kind + "_ok", "in_reply_to": request.Body["msg_id"]}
 	if kind == "init" {
-		name = request.Dest
+		name = request.Dest // INIT
 	} else {
 		body["id"] = nextID()
 	}
@@ -59,7 +59,7 @@ func main() {
 	if mode == "setup" || mode == "late-read" {
 		go func() {
 			time.Sleep(20 * time.Millisecond)
-			println(name)
+			println(name) // BACKGROUND
 		}()
 	}
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {

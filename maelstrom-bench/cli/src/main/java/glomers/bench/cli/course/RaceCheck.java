@@ -1,5 +1,10 @@
 package glomers.bench.cli.course;
 
+import glomers.bench.node.SourceFiles;
+import glomers.bench.launch.BuiltProgram;
+import java.util.Optional;
+import java.util.function.Supplier;
+import glomers.bench.launch.NodeLauncher;
 import static glomers.bench.text.PlainText.format;
 import static java.util.function.Predicate.not;
 
@@ -38,28 +43,44 @@ final class RaceCheck {
   /**
    * Returns the lines to print, which are none for a program without races or without a detector.
    *
+   * @param launcher the launcher of the runs that have passed
+   * @param executable builds the program with the detector, for a runtime that has no detector
    * @param quotesSource whether to quote both lines of the first race
    */
-  static List<String> perform(SeedTest test, Terminal terminal, boolean quotesSource) {
-    if (!(test.program().raceDetector().orElse(null) instanceof RaceDetector detector)) {
+  static List<String> perform(SeedTest test, NodeLauncher launcher, Optional<Supplier<BuiltProgram>> executable, Terminal terminal, boolean quotesSource) {
+    Optional<RaceDetector> detector =
+        test.program().raceDetector()
+            .or(() -> executable
+                .filter(_ -> launcher.program().process().isPresent())
+                .map(build -> ofExecutable(build, launcher, test.isSimulated())));
+    if (detector.isEmpty()) {
       return List.of();
     }
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants);
         var progress =
             new StageProgress(
                 terminal, "race detector", "building, which is slow only the first time")) {
-      List<DataRace> races =
-          detector.detect(program -> {
+      long builtMillis = System.currentTimeMillis();
+      List<DataRace> races = detector.get().detect(program -> {
             progress.update("running");
-            test.withProgram(program).run(new Limit());
+            return test.withProgram(program).run(new Limit()).logs().races();
           });
-      return describe(races, race -> quotesSource ? quote(race, test.program()) : List.of());
+      return describe(races, race -> quotesSource ? quote(race, builtMillis) : List.of());
     } catch (Guest.Unsupported e) {
       return List.of(PlainText.line("  race detector skipped: " + e.reason()));
     }
   }
 
-  private static List<String> describe(
+  /** Keeps a traced program under tracing, because processes could change the user's files. */
+  private static RaceDetector ofExecutable(Supplier<BuiltProgram> build, NodeLauncher original, boolean isTraced) {
+    return run -> {
+      var launcher = new NodeLauncher(build.get(), original.arguments(), original.options());
+      ProgramSource program = isTraced ? launcher.simulate() : launcher.processes();
+      return program.isolated(run);
+    };
+  }
+
+private static List<String> describe(
       List<DataRace> races, Function<DataRace, List<String>> source) {
     List<DataRace> serious = races.stream().filter(not(DataRace::isWithSetup)).toList();
     List<DataRace> ofSetup = races.stream().filter(DataRace::isWithSetup).toList();
@@ -89,10 +110,10 @@ final class RaceCheck {
     return count > 0 ? format(" (and %,d more)", count) : "";
   }
 
-  private static List<String> quote(DataRace race, ProgramSource program) {
+  private static List<String> quote(DataRace race, long builtMillis) {
     List<Origin.Frame> frames = race.accesses().stream().map(DataRace.Access::frame).toList();
     Origins text =
-        Origins.quoting(Map.of(), Stream.of(Origin.UNKNOWN.at(frames)), program::sourceLines);
+        Origins.quoting(Map.of(), Stream.of(Origin.UNKNOWN.at(frames)), file -> SourceFiles.read(file, builtMillis));
     List<Snippet> snippets =
         frames.getFirst().withoutFunction().equals(frames.getLast().withoutFunction())
             ? List.of(

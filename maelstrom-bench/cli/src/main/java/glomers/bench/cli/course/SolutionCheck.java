@@ -156,7 +156,7 @@ final class SolutionCheck {
     if (result.validity() != Validity.VALID) {
       return result.validity().exitStatus();
     }
-    checkRaces(challenge, solution, run, true);
+    checkRaces(challenge, choice, solution, run, true);
     if (command.deep) {
       return search(challenge, solution);
     }
@@ -166,14 +166,15 @@ final class SolutionCheck {
 
   /** Follows a pass, so that the detector's slow first build never delays a verdict. */
   private void checkRaces(
-      Challenge challenge, Solution solution, ChallengeRun run, boolean quotesSource) {
-    if (run.isSimulated() && !command.noQuick) {
+      Challenge challenge, Choice choice, Solution solution, ChallengeRun run, boolean quotesSource) {
+    if ( !command.noQuick) {
       SeedTest last = run.lastTest();
       TestOptions options =
           TestFlags.resolve(challenge.raceRun(solution.given), true)
               .withSeed(last.options().seed());
       RaceCheck.perform(
-              new SeedTest(options, last.program(), last.arguments()), terminal, quotesSource)
+              new SeedTest(options, last.program(), last.arguments()),
+ solution.runtimes.launcher(), choice.program().withRaceDetector(builder), terminal, quotesSource)
           .forEach(terminal::println);
     }
   }
@@ -382,7 +383,7 @@ final class SolutionCheck {
       verdict += run.isOverLimit() ? "" : ", but not by our rules";
     }
     if (result.validity() == Validity.VALID) {
-      checkRaces(challenge, solution, run, false);
+      checkRaces(challenge, choice, solution, run, false);
     }
     Limits limits = result.failures().isEmpty() ? challenge.limits() : Limits.NONE;
     return new SuiteTable.Row(
