@@ -37,15 +37,14 @@ for line in sys.stdin:
     message = json.loads(line)
     body, reply = message["body"], {}
     with lock:
-        match body["type"]:
-            case "init":
-                me = body["node_id"]
-                peers = [node for node in body["node_ids"] if node != me]
-            case "broadcast":
-                values.add(body["message"])
-            case "gossip":
-                values.update(body["values"])
-            case "read":
-                reply["messages"] = list(values)
+        if body["type"] == "init":
+            me = body["node_id"]
+            peers = [node for node in body["node_ids"] if node != me]
+        elif body["type"] == "broadcast":
+            values.add(body["message"])
+        elif body["type"] == "gossip":
+            values.update(body["values"])
+        elif body["type"] == "read":
+            reply["messages"] = list(values)
     if "msg_id" in body:
         send(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **reply)
