@@ -52,6 +52,7 @@ public final class LockstepProgram implements ProgramSource {
           "javascript/origins.js",
           "javascript/own.js",
           "javascript/pool.js",
+          "javascript/preload.js",
           "javascript/stacks.js",
           "javascript/streams.js",
           "javascript/version.js");

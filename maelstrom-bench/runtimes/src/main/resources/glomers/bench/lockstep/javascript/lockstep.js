@@ -10,7 +10,10 @@ const UNTESTED_VERSION = 78;
 const LAUNCHERS = /\/(npm-cli\.js|npx-cli\.js|(yarn|pnpm)[^/]*\/(bin\/)?(yarn|pnpm)[^/]*js|corepack\/dist\/\w+\.js|tsx\/dist\/cli\.[cm]?js)$/;
 
 if (!isMainThread) {
-  if (workerData?.steps) require('./life');
+  if (workerData?.steps) {
+    require('./preload');
+    require('./life');
+  }
 } else if (fs.existsSync(process.argv[1]) && LAUNCHERS.test(fs.realpathSync(process.argv[1]))) {
   // A package manager only starts the node, and is left alone.
 } else if (!require('./version').isTested(process.binding('fs'))) {
