@@ -1,7 +1,6 @@
 package glomers.bench.cli;
 
 import static glomers.bench.program.TestPrograms.lineWith;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.cli.options.Programs;
@@ -121,7 +120,8 @@ final class GoCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"go1.21.13", "go1.99.0", "devel go1.26-abcdef"})
-  void a_go_that_the_overlay_does_not_fit_gets_one_line_and_processes_on_a_mac(String version) throws Exception {
+  void a_go_that_the_overlay_does_not_fit_gets_one_line_and_processes_on_a_mac(String version)
+      throws Exception {
     assertThat(checkOnAMac(version, "runtime/proc.go"))
         .containsOnlyOnce("Cannot simulate")
         .contains("and this is " + version + ", so the nodes run as processes", "as processes in")
@@ -150,7 +150,10 @@ final class GoCommandsTest {
           *) exec '%1$s' "$@" ;;
         esac
         """;
-    Path go = Files.writeString(tools.resolve("go"), script.formatted(TestPrograms.assumeInstalled("go"), version, omittedFile));
+    Path go =
+        Files.writeString(
+            tools.resolve("go"),
+            script.formatted(TestPrograms.assumeInstalled("go"), version, omittedFile));
     assertThat(go.toFile().setExecutable(true)).isTrue();
     Map<String, String> environment = new HashMap<>(ON_A_MAC);
     environment.put("PATH", tools + ":" + System.getenv("PATH"));
@@ -158,7 +161,8 @@ final class GoCommandsTest {
     return BenchCli.inOwnJvm(folder, environment, check).out();
   }
 
-@Test void a_check_on_a_mac_shrinks_a_failure_and_changes_no_file_of_the_repository() throws Exception {
+  @Test
+  void a_check_on_a_mac_shrinks_a_failure_and_changes_no_file_of_the_repository() throws Exception {
     Path repository = Files.createDirectories(folder.resolve("my solutions/broadcast")).getParent();
     Files.copy(TestPrograms.find("flood.go"), repository.resolve("broadcast/main.go"));
     Files.writeString(repository.resolve("go.mod"), "module solutions\n\ngo 1.19\n");

@@ -63,17 +63,21 @@ final class GoRacesTest {
 
   /** Nothing orders the two accesses of this race, so the detector finds it in every schedule. */
   private static void assertRaceWithoutLockstep(String option) throws IOException {
-    BenchCli bench = BenchCli.run("2 %s %s --no-store --time-limit 1 --rate 20 -- setup".formatted(NODE, option));
+    BenchCli bench =
+        BenchCli.run(
+            "2 %s %s --no-store --time-limit 1 --rate 20 -- setup".formatted(NODE, option));
 
     assertThat(bench.out())
         .as(bench.toString())
         .containsSubsequence(
             "\nVALID",
-            "between a write at %s and a read at %s".formatted(lineWith("INIT", NODE), lineWith("BACKGROUND", NODE)),
+            "between a write at %s and a read at %s"
+                .formatted(lineWith("INIT", NODE), lineWith("BACKGROUND", NODE)),
             "// INIT");
   }
 
-@Test void a_race_with_init_gets_only_one_line() {
+  @Test
+  void a_race_with_init_gets_only_one_line() {
     assertThat(BenchCli.run(CHECK + "setup").out())
         .containsOnlyOnce("setup race")
         .doesNotContain("  data race", "-->");

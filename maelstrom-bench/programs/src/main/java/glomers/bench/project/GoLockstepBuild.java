@@ -1,6 +1,5 @@
 package glomers.bench.project;
 
-import java.util.ArrayList;
 import glomers.bench.json.Json;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.GoLockstep;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class GoLockstepBuild {
 
   private static final String LOST_ABILITIES = "lost-abilities.txt";
 
-private final GoProgram program;
+  private final GoProgram program;
   private final Path name;
   private final Builder builder;
   private final GoToolchain toolchain;
@@ -63,7 +63,8 @@ private final GoProgram program;
 
   private GoLockstepBuild withSupportedToolchain() {
     try {
-      return new GoLockstepBuild(program, name, builder, toolchain.orSupported(program.go(builder)));
+      return new GoLockstepBuild(
+          program, name, builder, toolchain.orSupported(program.go(builder)));
     } catch (Guest.Unsupported e) {
       throw Guest.Unsupported.withRemedy(refusal(e.reason()).reason(), e.remedy().orElseThrow());
     }
@@ -152,7 +153,8 @@ private final GoProgram program;
     List<String> command = new ArrayList<>(List.of(go(root), "list"));
     command.addAll(options);
     command.addAll(GoOverlay.listArguments());
-    return builder.run(program.sources().getFirst().getParent(), command, variables, GoProgram.INSTALLATION);
+    return builder.run(
+        program.sources().getFirst().getParent(), command, variables, GoProgram.INSTALLATION);
   }
 
   private Guest.Unsupported refusal(String reason) {
@@ -206,7 +208,8 @@ private final GoProgram program;
     Map<String, String> replacements = new TreeMap<>();
     GoOverlay.Applied applied = overlay.apply(root);
     write(folder.resolve(LOST_ABILITIES), String.join("\n", applied.lostAbilities()));
-    applied.files()
+    applied
+        .files()
         .forEach((file, text) ->
             replacements.put(
                 root.resolve("src").resolve(file).toString(),
@@ -236,7 +239,7 @@ private final GoProgram program;
     return root.equals(toolchain.root()) ? "go" : root.resolve("bin/go").toString();
   }
 
-private List<String> goBuild(Path root, Path output, List<String> arguments) {
+  private List<String> goBuild(Path root, Path output, List<String> arguments) {
     // The overlay tells the program's own files from libraries by their absolute paths.
     List<String> start =
         List.of(go(root), "build", "-buildvcs=false", "-trimpath=false", "-o", output.toString());

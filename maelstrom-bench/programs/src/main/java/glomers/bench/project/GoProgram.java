@@ -1,16 +1,16 @@
 package glomers.bench.project;
 
-import java.util.function.Supplier;
-import glomers.bench.node.Guest;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.launch.BuiltProgram;
+import glomers.bench.node.Guest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -157,7 +157,10 @@ record GoProgram(
     return Optional.of(() -> {
       Path executable = Path.of(builder.output(path) + "-race-process");
       try {
-        runGo(builder, List.of("go", "build", "-race", "-buildvcs=false", "-o", executable.toString()), Map.of());
+        runGo(
+            builder,
+            List.of("go", "build", "-race", "-buildvcs=false", "-o", executable.toString()),
+            Map.of());
       } catch (ProjectException e) {
         throw raceBuildFailure(e);
       }
@@ -167,11 +170,13 @@ record GoProgram(
 
   /** Reduces the output of a failed build with the race detector to its first error. */
   static Guest.Unsupported raceBuildFailure(Exception failure) {
-    List<String> lines = failure.getMessage().lines().filter(line -> !line.startsWith("#")).toList();
-    return new Guest.Unsupported("go build -race failed: " + lines.get(Math.min(1, lines.size() - 1)));
+    List<String> lines =
+        failure.getMessage().lines().filter(line -> !line.startsWith("#")).toList();
+    return new Guest.Unsupported(
+        "go build -race failed: " + lines.get(Math.min(1, lines.size() - 1)));
   }
 
-Path compile(Builder builder) {
+  Path compile(Builder builder) {
     return compile(builder, builder.output(path), Map.of());
   }
 

@@ -58,8 +58,8 @@ record GoToolchain(
   }
 
   /**
-   * Returns this toolchain if it is supported. Otherwise selects the
-   * newest supported release, which Go downloads once.
+   * Returns this toolchain if it is supported. Otherwise selects the newest supported release,
+   * which Go downloads once.
    *
    * @throws Guest.Unsupported with the change that helps, if {@code go.mod}, the user's own {@code
    *     GOTOOLCHAIN} or the network prevents that
@@ -164,7 +164,7 @@ record GoToolchain(
     return minor() > GoOverlay.NEWEST_MINOR;
   }
 
-private boolean isSupported() {
+  private boolean isSupported() {
     return minor() >= GoOverlay.OLDEST_MINOR && minor() <= GoOverlay.NEWEST_MINOR;
   }
 

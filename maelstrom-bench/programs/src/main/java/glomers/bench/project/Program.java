@@ -1,10 +1,10 @@
 package glomers.bench.project;
 
-import java.util.function.Supplier;
 import glomers.bench.launch.BuiltProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A node program in a learner's repository. */
 public sealed interface Program
@@ -32,7 +32,7 @@ public sealed interface Program
     return Optional.empty();
   }
 
-/** Returns the builds that can be simulated, best first. {@link Runtimes} chooses among them. */
+  /** Returns the builds that can be simulated, best first. {@link Runtimes} chooses among them. */
   default List<Target> simulations() {
     return List.of(Target.SIMULATION);
   }

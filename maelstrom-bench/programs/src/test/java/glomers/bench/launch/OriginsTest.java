@@ -122,7 +122,8 @@ final class OriginsTest {
         .contains("other threads to finish at " + lineWith("join", source));
   }
 
-@Test void a_program_that_parses_ahead_has_lines_but_no_inputs() throws IOException {
+  @Test
+  void a_program_that_parses_ahead_has_lines_but_no_inputs() throws IOException {
     String script =
         """
         #!/usr/bin/env node

@@ -23,20 +23,22 @@ final class GoToolchainTest {
 
   private static GoToolchain select(
       String installed, String setting, String required, String ofWorkspace, boolean isOnline) {
-    GoToolchain.Go go = (environment, arguments) -> {
-      if (!environment.isEmpty() && !isOnline) {
-        throw new ProjectException("go: download failed");
-      }
-      return switch (arguments[1]) {
-        case "GOVERSION" ->
-            environment.getOrDefault("GOTOOLCHAIN", "go" + installed) + "\n/go\n/modules\ndarwin";
-        case "GOTOOLCHAIN" -> setting;
-        case "GOMOD" -> required.isEmpty() ? "/dev/null" : "/solutions/go.mod";
-        case "GOWORK" -> ofWorkspace.isEmpty() ? "" : "/solutions/go.work";
-        case "edit" -> "{\"Go\": \"" + ofWorkspace + "\"}";
-        default -> required;
-      };
-    };
+    GoToolchain.Go go =
+        (environment, arguments) -> {
+          if (!environment.isEmpty() && !isOnline) {
+            throw new ProjectException("go: download failed");
+          }
+          return switch (arguments[1]) {
+            case "GOVERSION" ->
+                environment.getOrDefault("GOTOOLCHAIN", "go" + installed)
+                    + "\n/go\n/modules\ndarwin";
+            case "GOTOOLCHAIN" -> setting;
+            case "GOMOD" -> required.isEmpty() ? "/dev/null" : "/solutions/go.mod";
+            case "GOWORK" -> ofWorkspace.isEmpty() ? "" : "/solutions/go.work";
+            case "edit" -> "{\"Go\": \"" + ofWorkspace + "\"}";
+            default -> required;
+          };
+        };
     return GoToolchain.installed(go).orSupported(go);
   }
 

@@ -1,7 +1,8 @@
 package glomers.bench.lockstep;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The edits with which the {@link GoOverlay} inserts its calls into Go's own files. No edit adds a
  * line, so the line numbers in stack traces stay right.
@@ -46,7 +47,9 @@ final class GoHooks {
   /** A public function that needs a hook only on the platforms and in the releases that have it. */
   record Unportable(String inPackage, String function, String statement) {}
 
-  /** Without one of these hooks, a node would hang, be irreproducible, or reach the host's files. */
+  /**
+   * Without one of these hooks, a node would hang, be irreproducible, or reach the host's files.
+   */
   static final List<Hook> REQUIRED =
       List.of(
           replace("runtime", "beforeIdle\\(now, pollUntil\\)", "lockstepBeforeIdle(pollUntil)"),
@@ -56,10 +59,15 @@ final class GoHooks {
               .or(atStartOf("runtime", "alginit", PORTABLE_HASH)), // until Go 1.26
           atStartOf("runtime", "runExitHooks", "lockstepFlush()"),
           atStartOf("runtime", "syscall_Exit", "lockstepRecordExit(); lockstepFlush()"),
-          atStartOf("runtime", "timeSleep", "lockstepRecordSleep(); if ns <= 0 { %s }".formatted(POLL)),
+          atStartOf(
+              "runtime", "timeSleep", "lockstepRecordSleep(); if ns <= 0 { %s }".formatted(POLL)),
           // These system calls have different signatures on different platforms.
-          replace("syscall", "^func Dup[23]\\((\\w+) int, (\\w+) int.*\\{$", "$0 lockstepCopyTarget($1, $2);"),
-          atStartOf("syscall", "Sync", "if lockstepKeepsFiles { lockstepRefuse(\"syncs all files\") }"),
+          replace(
+              "syscall",
+              "^func Dup[23]\\((\\w+) int, (\\w+) int.*\\{$",
+              "$0 lockstepCopyTarget($1, $2);"),
+          atStartOf(
+              "syscall", "Sync", "if lockstepKeepsFiles { lockstepRefuse(\"syncs all files\") }"),
           atStartOf("syscall", "Mkfifo", "lockstepRefuse(\"creates a special file\")"),
           atStartOf("syscall", "Mknod", "lockstepRefuse(\"creates a special file\")"),
           atStartOf("syscall", "Access", "path = lockstepPathToRead(path)"),
@@ -83,7 +91,8 @@ final class GoHooks {
               atStartOf("runtime", "chanrecv2", YIELD),
               atStartOf("runtime", "selectnbsend", POLL),
               atStartOf("runtime", "selectnbrecv", POLL),
-              atStartOf("runtime", "selectgo", "if block { %s } else { %s }".formatted(YIELD, POLL))),
+              atStartOf(
+                  "runtime", "selectgo", "if block { %s } else { %s }".formatted(YIELD, POLL))),
           new Feature(
               "preempt at mutexes",
               atStartOf("sync", "Mutex.Lock", YIELD),
@@ -106,7 +115,10 @@ final class GoHooks {
               "tell which message a goroutine handles",
               atStartOf("encoding/json/v2", "Unmarshal", "lockstepRecordParse(in)")
                   .or(atStartOf("encoding/json", "decodeState.init", "lockstepRecordParse(data)")),
-              after("runtime", "pp\\.goidcache\\+\\+", "lockstepRecordCause(\"start\", newg, callergp)"),
+              after(
+                  "runtime",
+                  "pp\\.goidcache\\+\\+",
+                  "lockstepRecordCause(\"start\", newg, callergp)"),
               atStartOf("runtime", "ready", "lockstepRecordReady(gp)"),
               atStartOf("runtime", "recv", "lockstepRecordReceive(c, sg.g)"),
               after("runtime", "c\\.qcount--", "lockstepRecordDequeue(c)")),
@@ -117,7 +129,10 @@ final class GoHooks {
               replace("sync", "if \\w*randn\\(4\\) == 0", "if false")),
           new Feature(
               "recognize setup races",
-              replace("runtime", "racegostart\\(callerpc\\)", "racegostart(lockstepCreationSite(callergp, callerpc))")));
+              replace(
+                  "runtime",
+                  "racegostart\\(callerpc\\)",
+                  "racegostart(lockstepCreationSite(callergp, callerpc))")));
 
   private GoHooks() {}
 

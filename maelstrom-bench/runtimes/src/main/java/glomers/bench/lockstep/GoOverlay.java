@@ -1,7 +1,7 @@
 package glomers.bench.lockstep;
 
-import java.util.ArrayList;
 import static java.util.function.Predicate.not;
+
 import glomers.bench.lockstep.GoHooks.Edit;
 import glomers.bench.lockstep.GoHooks.Feature;
 import glomers.bench.lockstep.GoHooks.Hook;
@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,7 +88,8 @@ public final class GoOverlay {
   /**
    * Creates the overlay for a build.
    *
-   * @param listing the output of {@code go list} with the build's options and {@link #listArguments}
+   * @param listing the output of {@code go list} with the build's options and {@link
+   *     #listArguments}
    */
   public GoOverlay(String listing) {
     this.compiledFiles = listing.lines().filter(not(String::isBlank)).toList();
@@ -109,7 +111,8 @@ public final class GoOverlay {
 
   /** Returns a string that changes whenever the overlay does, for use as the key of a cache. */
   public String definition() {
-    return ADDED_FILES.stream().map(this::addedFile).collect(Collectors.joining()) + List.of(GoHooks.REQUIRED, GoHooks.UNPORTABLE, GoHooks.FEATURES, compiledFiles);
+    return ADDED_FILES.stream().map(this::addedFile).collect(Collectors.joining())
+        + List.of(GoHooks.REQUIRED, GoHooks.UNPORTABLE, GoHooks.FEATURES, compiledFiles);
   }
 
   /**
@@ -153,7 +156,8 @@ public final class GoOverlay {
     List<Hook> hooks = new ArrayList<>(GoHooks.REQUIRED);
     for (Unportable one : GoHooks.UNPORTABLE) {
       String declaration = "\nfunc " + one.function() + "(";
-      if (filesOf(one.inPackage()).stream().anyMatch(name -> files.get(name).contains(declaration))) {
+      if (filesOf(one.inPackage()).stream()
+          .anyMatch(name -> files.get(name).contains(declaration))) {
         hooks.add(GoHooks.atStartOf(one.inPackage(), one.function(), one.statement()));
       }
     }

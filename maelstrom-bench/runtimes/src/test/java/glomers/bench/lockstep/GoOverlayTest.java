@@ -1,10 +1,8 @@
 package glomers.bench.lockstep;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static glomers.bench.program.TestPrograms.output;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.json.Json;
 import glomers.bench.program.TestPrograms;
@@ -17,12 +15,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the changes to the Go runtime, with the Go on the {@code PATH}. */
 @Tag("thorough")
 final class GoOverlayTest {
-
-  
 
   @TempDir Path folder;
 
@@ -38,7 +36,8 @@ final class GoOverlayTest {
     Path link = Files.createSymbolicLink(folder.resolve("go"), root);
     var overlay = new GoOverlay(listing("linux", "amd64"));
     String file = "runtime/lockstep_stacks.go";
-    assertThat(overlay.apply(link).files().get(file)).isNotEqualTo(overlay.apply(root).files().get(file));
+    assertThat(overlay.apply(link).files().get(file))
+        .isNotEqualTo(overlay.apply(root).files().get(file));
   }
 
   @ParameterizedTest
@@ -49,19 +48,24 @@ final class GoOverlayTest {
 
   @Test
   void a_hook_in_a_file_that_is_not_compiled_loses_only_its_own_feature() throws Exception {
-    String listing = listing("linux", "amd64").replaceAll("encoding/json/(decode|v2/arshal)\\.go", "");
+    String listing =
+        listing("linux", "amd64").replaceAll("encoding/json/(decode|v2/arshal)\\.go", "");
 
     GoOverlay.Applied applied = new GoOverlay(listing).apply(goRoot());
 
     assertThat(applied.lostAbilities()).containsExactly("tell which message a goroutine handles");
-    assertThat(applied.files().get("runtime/chan.go")).contains("lockstepYield").doesNotContain("lockstepRecord");
+    assertThat(applied.files().get("runtime/chan.go"))
+        .contains("lockstepYield")
+        .doesNotContain("lockstepRecord");
   }
 
   @Test
   void a_missing_hook_of_the_scheduler_rules_out_lockstep() throws Exception {
     var overlay = new GoOverlay(listing("linux", "amd64").replace("runtime/proc.go", ""));
 
-    assertThatThrownBy(() -> overlay.apply(goRoot())).isInstanceOf(GoOverlay.Mismatch.class).hasMessageContaining("beforeIdle");
+    assertThatThrownBy(() -> overlay.apply(goRoot()))
+        .isInstanceOf(GoOverlay.Mismatch.class)
+        .hasMessageContaining("beforeIdle");
   }
 
   private static String listing(String system, String processor) throws IOException {
@@ -71,7 +75,7 @@ final class GoOverlayTest {
     return output(list);
   }
 
-private static Path goRoot() throws Exception {
+  private static Path goRoot() throws Exception {
     return Path.of(output(new ProcessBuilder("go", "env", "GOROOT")).strip());
   }
 
@@ -79,7 +83,8 @@ private static Path goRoot() throws Exception {
   void the_overlay_compiles_for_apple_silicon() throws Exception {
     Path root = goRoot();
     Map<String, String> replacements = new HashMap<>();
-    for (Map.Entry<String, String> file : new GoOverlay(listing("darwin", "arm64")).apply(root).files().entrySet()) {
+    for (Map.Entry<String, String> file :
+        new GoOverlay(listing("darwin", "arm64")).apply(root).files().entrySet()) {
       Path copy = Files.writeString(folder.resolve(replacements.size() + ".go"), file.getValue());
       replacements.put(root.resolve("src").resolve(file.getKey()).toString(), copy.toString());
     }

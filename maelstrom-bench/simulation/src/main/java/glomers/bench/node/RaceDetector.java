@@ -1,8 +1,7 @@
 package glomers.bench.node;
 
-import java.util.function.Function;
 import java.util.List;
-
+import java.util.function.Function;
 
 /** Finds data races with a build of a program that checks its memory accesses. */
 @FunctionalInterface

@@ -1,14 +1,11 @@
 package glomers.bench.cli.course;
 
-import glomers.bench.node.SourceFiles;
-import glomers.bench.launch.BuiltProgram;
-import java.util.Optional;
-import java.util.function.Supplier;
-import glomers.bench.launch.NodeLauncher;
 import static glomers.bench.text.PlainText.format;
 import static java.util.function.Predicate.not;
 
 import glomers.bench.explain.Snippet;
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.NodeLauncher;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.DataRace;
@@ -16,6 +13,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.Origin;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.RaceDetector;
+import glomers.bench.node.SourceFiles;
 import glomers.bench.recording.Origins;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
@@ -27,7 +25,9 @@ import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -47,12 +47,19 @@ final class RaceCheck {
    * @param executable builds the program with the detector, for a runtime that has no detector
    * @param quotesSource whether to quote both lines of the first race
    */
-  static List<String> perform(SeedTest test, NodeLauncher launcher, Optional<Supplier<BuiltProgram>> executable, Terminal terminal, boolean quotesSource) {
+  static List<String> perform(
+      SeedTest test,
+      NodeLauncher launcher,
+      Optional<Supplier<BuiltProgram>> executable,
+      Terminal terminal,
+      boolean quotesSource) {
     Optional<RaceDetector> detector =
-        test.program().raceDetector()
-            .or(() -> executable
-                .filter(_ -> launcher.program().process().isPresent())
-                .map(build -> ofExecutable(build, launcher, test.isSimulated())));
+        test.program()
+            .raceDetector()
+            .or(() ->
+                executable
+                    .filter(_ -> launcher.program().process().isPresent())
+                    .map(build -> ofExecutable(build, launcher, test.isSimulated())));
     if (detector.isEmpty()) {
       return List.of();
     }
@@ -61,10 +68,13 @@ final class RaceCheck {
             new StageProgress(
                 terminal, "race detector", "building, which is slow only the first time")) {
       long builtMillis = System.currentTimeMillis();
-      List<DataRace> races = detector.get().detect(program -> {
-            progress.update("running");
-            return test.withProgram(program).run(new Limit()).logs().races();
-          });
+      List<DataRace> races =
+          detector
+              .get()
+              .detect(program -> {
+                progress.update("running");
+                return test.withProgram(program).run(new Limit()).logs().races();
+              });
       return describe(races, race -> quotesSource ? quote(race, builtMillis) : List.of());
     } catch (Guest.Unsupported e) {
       return List.of(PlainText.line("  race detector skipped: " + e.reason()));
@@ -72,7 +82,8 @@ final class RaceCheck {
   }
 
   /** Keeps a traced program under tracing, because processes could change the user's files. */
-  private static RaceDetector ofExecutable(Supplier<BuiltProgram> build, NodeLauncher original, boolean isTraced) {
+  private static RaceDetector ofExecutable(
+      Supplier<BuiltProgram> build, NodeLauncher original, boolean isTraced) {
     return run -> {
       var launcher = new NodeLauncher(build.get(), original.arguments(), original.options());
       ProgramSource program = isTraced ? launcher.simulate() : launcher.processes();
@@ -80,7 +91,7 @@ final class RaceCheck {
     };
   }
 
-private static List<String> describe(
+  private static List<String> describe(
       List<DataRace> races, Function<DataRace, List<String>> source) {
     List<DataRace> serious = races.stream().filter(not(DataRace::isWithSetup)).toList();
     List<DataRace> ofSetup = races.stream().filter(DataRace::isWithSetup).toList();
@@ -113,7 +124,10 @@ private static List<String> describe(
   private static List<String> quote(DataRace race, long builtMillis) {
     List<Origin.Frame> frames = race.accesses().stream().map(DataRace.Access::frame).toList();
     Origins text =
-        Origins.quoting(Map.of(), Stream.of(Origin.UNKNOWN.at(frames)), file -> SourceFiles.read(file, builtMillis));
+        Origins.quoting(
+            Map.of(),
+            Stream.of(Origin.UNKNOWN.at(frames)),
+            file -> SourceFiles.read(file, builtMillis));
     List<Snippet> snippets =
         frames.getFirst().withoutFunction().equals(frames.getLast().withoutFunction())
             ? List.of(

@@ -166,15 +166,22 @@ final class SolutionCheck {
 
   /** Follows a pass, so that the detector's slow first build never delays a verdict. */
   private void checkRaces(
-      Challenge challenge, Choice choice, Solution solution, ChallengeRun run, boolean quotesSource) {
-    if ( !command.noQuick) {
+      Challenge challenge,
+      Choice choice,
+      Solution solution,
+      ChallengeRun run,
+      boolean quotesSource) {
+    if (!command.noQuick) {
       SeedTest last = run.lastTest();
       TestOptions options =
           TestFlags.resolve(challenge.raceRun(solution.given), true)
               .withSeed(last.options().seed());
       RaceCheck.perform(
               new SeedTest(options, last.program(), last.arguments()),
- solution.runtimes.launcher(), choice.program().withRaceDetector(builder), terminal, quotesSource)
+              solution.runtimes.launcher(),
+              choice.program().withRaceDetector(builder),
+              terminal,
+              quotesSource)
           .forEach(terminal::println);
     }
   }
