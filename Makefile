@@ -23,8 +23,7 @@ export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_
 
 # Search for JDK 25 or later to run Maven, because the first Java on the PATH may be older.
 JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
-MVN := JAVA_HOME=$(call quoted,$(JDK)) MAVEN_OPTS='--sun-misc-unsafe-memory-access=allow' \
-	mvn --batch-mode --no-transfer-progress --threads 2
+MVN := JAVA_HOME=$(call quoted,$(JDK)) mvn --batch-mode --no-transfer-progress --threads 2
 
 # Runs Maven and prints only its progress and errors. The first build downloads dependencies, which takes minutes.
 build-with = @$(MVN) $(1) | { status=1; while read -r line; do case "$$line" in \
@@ -254,7 +253,7 @@ need-jdk:
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
 
 # Directories are listed too, because deleting a file changes only its directory. The playground includes the lessons.
-SOURCES := pom.xml $(COURSE) $(filter-out practice/%,$(wildcard */pom.xml */*/pom.xml)) $(MODULES:%=%/README.md) kafka-log/raft.md \
+SOURCES := pom.xml .mvn/scripts/train.sh $(COURSE) $(filter-out practice/%,$(wildcard */pom.xml */*/pom.xml)) $(MODULES:%=%/README.md) kafka-log/raft.md \
 	$(shell find . \( -path ./maelstrom-bench/web -o -path ./practice -o -name target \) -prune -o -path './*/src/main*' -print)
 
 # Other Maven builds replace the bench's jar without renewing its ahead-of-time cache.
@@ -345,6 +344,7 @@ SITE := maelstrom-bench/web/target/site
 site: need-jdk
 	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
 	@echo "Building the website. This takes a few minutes."
+	@rm -rf $(SITE)
 	$(MVN) --quiet test-compile -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
 	@echo "See $(SITE)/index.html"
 
@@ -362,7 +362,7 @@ maelstrom:
 	tar --extract --bzip2 --file target/maelstrom.tar.bz2
 
 clean:
-	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target
+	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target .mvn/javac.jsa
 
 .DEFAULT:
 	@echo "There is no target '$@'. Run make without arguments to list the targets." >&2; exit 2

@@ -186,7 +186,7 @@
         </plugin>
         <!--
           An executable program is a fat jar that begins with a launcher script, and has an ahead-of-time cache beside it.
-          To become one, a module lists the Shade plugin and sets program.mainClass.
+          To become one, a module lists the Shade and AntRun plugins, in this order, and sets program.mainClass.
         -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -322,6 +322,22 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-toolchains-plugin</artifactId>
+          <version>3.3.0</version>
+          <executions>
+            <execution>
+              <id>find-jdk-25</id>
+              <goals>
+                <goal>select-jdk-toolchain</goal>
+              </goals>
+              <configuration>
+                <version>[25,)</version>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -368,7 +384,7 @@
                   </srcresources>
                 </uptodate>
                 <delete includeEmptyDirs="true">
-                  <fileset dir="${project.build.directory}" includes="*classes/ generated-*/ maven-status/ *-markers/ site/">
+                  <fileset dir="${project.build.directory}" includes="*classes/ generated-*/ maven-status/ *-markers/">
                     <exclude name="**" if="isCurrent"/>
                   </fileset>
                 </delete>
@@ -414,18 +430,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <id>find-jdk-25</id>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
           <!-- Each compilation starts a JVM. These options suit a short run, and let it reuse javac's loaded classes. -->
           <plugin>

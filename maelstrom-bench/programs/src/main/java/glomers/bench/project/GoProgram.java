@@ -159,8 +159,18 @@ record GoProgram(
       try {
         runGo(
             builder,
-            List.of("go", "build", "-race", "-buildvcs=false", "-o", executable.toString()),
-            Map.of());
+            List.of(
+                "go",
+                "build",
+                "-race",
+                "-buildvcs=false",
+                "-trimpath=false",
+                "-o",
+                executable.toString()),
+            // The detector needs cgo everywhere but on macOS.
+            System.getProperty("os.name").startsWith("Mac")
+                ? Map.of()
+                : Map.of("CGO_ENABLED", "1"));
       } catch (ProjectException e) {
         throw raceBuildFailure(e);
       }

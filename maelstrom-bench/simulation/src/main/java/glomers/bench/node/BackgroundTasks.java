@@ -31,8 +31,8 @@ final class BackgroundTasks {
     try {
       task.run();
     } catch (RuntimeException e) {
-      e.printStackTrace(); // to the node's log, as an uncaught exception of a pool's thread
-      // would be
+      // As in a thread pool, the exception only goes to the node's log.
+      e.printStackTrace();
     } finally {
       leave();
     }
