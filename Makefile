@@ -344,7 +344,6 @@ SITE := maelstrom-bench/web/target/site
 site: need-jdk
 	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
 	@echo "Building the website. This takes a few minutes."
-	@rm -rf $(SITE)
 	$(MVN) --quiet test-compile -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
 	@echo "See $(SITE)/index.html"
 

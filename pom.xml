@@ -255,7 +255,7 @@
                 <goal>run</goal>
               </goals>
               <configuration>
-                <target if="program.mainClass">
+                <target>
                   <property name="jar" location="${project.build.directory}/${project.artifactId}.jar"/>
                   <property name="launcher" location="${maven.multiModuleProjectDirectory}/maelstrom-core/src/main/packaging"/>
                   <move file="${jar}" tofile="${jar}.body"/>
@@ -360,36 +360,25 @@
         </configuration>
       </plugin>
       <!--
-        Maven keeps the copies of deleted resources, and ignores changed compiler options. This step therefore discards a
-        module's output if a POM has changed, or if a file has been added to or removed from a source directory.
+        Maven keeps the copies of deleted resources, and ignores changed compiler options. No standard plugin notices both, so
+        this script discards the output after a file has been deleted or a POM has changed.
       -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <id>remove-stale-output</id>
             <phase>initialize</phase>
             <goals>
-              <goal>run</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <target>
-                <property name="stamp" location="${project.build.directory}/${project.artifactId}.checked"/>
-                <uptodate property="isCurrent" targetfile="${stamp}">
-                  <srcresources>
-                    <file file="${maven.multiModuleProjectDirectory}/pom.xml"/>
-                    <file file="pom.xml"/>
-                    <dirset dir="." includes="src/**"/>
-                  </srcresources>
-                </uptodate>
-                <delete includeEmptyDirs="true">
-                  <fileset dir="${project.build.directory}" includes="*classes/ generated-*/ maven-status/ *-markers/">
-                    <exclude name="**" if="isCurrent"/>
-                  </fileset>
-                </delete>
-                <touch file="${stamp}" verbose="false"/>
-              </target>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/.mvn/scripts/remove-stale-output.sh</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -41,6 +41,11 @@ public final class NamedPrograms {
    */
   public static TestResult runProcesses(Path file, String options) {
     TestResult result = TestResult.of(processes(file), options);
+    if (result.last().record().wasMachineBusy()
+        && result.text().contains("did not reply to init")) {
+      // A single node has no peers whose slow start would prove the overload.
+      result = TestResult.of(processes(file), options);
+    }
     while (!result.isValid() && result.text().contains("this machine is overloaded")) {
       result = TestResult.of(processes(file), options);
     }

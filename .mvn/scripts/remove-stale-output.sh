@@ -1,0 +1,24 @@
+#!/bin/sh
+# Deletes the modules' compiled classes and copied resources if a source file has disappeared or a POM has changed since
+# the last build. Maven would otherwise keep the old files, and put them into the jars. Run it in the workspace's root.
+set -eu
+export LC_ALL=C
+
+inputs=target/build-inputs.txt
+mkdir -p target
+for pom in pom.xml ./*/pom.xml maelstrom-*/*/pom.xml; do
+  [ "$pom" != ./practice/pom.xml ] || continue
+  cksum "$pom"
+  sources=${pom%pom.xml}src
+  # Editors and Python create and delete files of their own.
+  [ ! -d "$sources" ] || find "$sources" -type f ! -name '.*.sw?' ! -name '*~' ! -name '*.pyc'
+done | sort > "$inputs.new"
+
+if [ ! -f "$inputs" ] || [ -n "$(comm -23 "$inputs" "$inputs.new")" ]; then
+  for output in ./*/target maelstrom-*/*/target; do
+    [ -f "${output%target}pom.xml" ] || continue
+    rm -rf "$output/classes" "$output/test-classes" "$output"/generated-*sources "$output/maven-status" \
+      "$output/dependency-maven-plugin-markers" "$output/site"
+  done
+fi
+mv "$inputs.new" "$inputs"
