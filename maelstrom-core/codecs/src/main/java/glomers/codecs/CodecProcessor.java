@@ -53,9 +53,9 @@ public final class CodecProcessor extends AbstractProcessor {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       } catch (UnsupportedTypeException e) {
-        processingEnv
-            .getMessager()
-            .printNote("using Jackson Databind; codecs do not support " + e.getMessage(), type);
+        // The note has no source position, with which Maven would take it for a warning.
+        String note = type + " is using Jackson Databind; codecs do not support " + e.getMessage();
+        processingEnv.getMessager().printNote(note);
       }
     }
   }
