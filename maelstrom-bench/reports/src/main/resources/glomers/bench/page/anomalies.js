@@ -18,7 +18,7 @@ function showAnomalies(run, messages) {
   section.append(
     element(
       "p",
-      { class: "quiet" },
+      { id: "legend", class: "quiet" },
       "c0, c1, … are clients, n0, n1, … are nodes, and the nemesis injects faults. Time runs downward. Red arrows are messages that never arrived.",
     ),
   );

@@ -1,22 +1,16 @@
 "use strict";
 
-/* exported foldSmallFailure, markFocus, showFinding, unfold */
+/* exported foldSmallFailure, leadWithDiagram, markFocus, unfold */
 
 /* Directs the reader to a failure's decisive event, and folds the sections that a small failure does not need. */
 
 /** The trace of a run with at most this many operations leaves little for the other sections to add. */
 const MAX_SMALL_OPERATIONS = 30;
 
-/**
- * Shows the first anomaly below a verdict that names only its cause.
- * @param {string} description
- */
-function showFinding(description) {
-  const finding = document.getElementById("finding");
-  if (finding && !document.getElementById("sentence")?.textContent?.includes(description)) {
-    finding.append(element("strong", {}, "Anomaly: "), description);
-    finding.hidden = false;
-  }
+/** Moves the legend and the run's details below the first anomaly, so that its diagram is on the first screen. */
+function leadWithDiagram() {
+  document.querySelector("#anomalies > h2")?.classList.add("unseen");
+  document.querySelector(".anomaly")?.after(byId("legend"), byId("context"));
 }
 
 /**

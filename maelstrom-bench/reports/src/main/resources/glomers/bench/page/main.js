@@ -12,7 +12,7 @@
     byId("contents").append(element("a", { href: `#${section.id}` }, section.querySelector("h2").textContent));
   }
   if (run.results.verdict === "invalid" && run.results.anomalies.length > 0) {
-    showFinding(headline(run.results.anomalies[0]));
+    leadWithDiagram();
   }
   showCode(run.results.source ?? []);
   foldSmallFailure(run.results.verdict, run.operations.length);

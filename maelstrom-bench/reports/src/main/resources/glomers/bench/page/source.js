@@ -23,14 +23,14 @@ function withSource(lines, { listings, byMessage, byOperation }) {
 }
 
 /**
- * Shows the decisive lines of the program below the verdict.
+ * Shows the decisive lines of the program below the verdict. Further snippets join the run's details, to leave room for the diagram.
  * @param {string[]} snippets each has a heading in its first line
  */
 function showCode(snippets) {
-  for (const snippet of snippets) {
+  for (const [index, snippet] of snippets.entries()) {
     const [heading, ...lines] = snippet.split("\n");
     const code = lines.map((line) => element(line.startsWith("  >") ? "mark" : "span", {}, `${line.slice(3)}\n`));
     const caption = element("figcaption", {}, heading.replace("  --> ", ""));
-    document.getElementById("code")?.append(element("figure", {}, caption, element("pre", { tabindex: "0" }, ...code)));
+    byId(index === 0 ? "code" : "more-code").append(element("figure", { class: "snippet" }, caption, element("pre", { tabindex: "0" }, ...code)));
   }
 }

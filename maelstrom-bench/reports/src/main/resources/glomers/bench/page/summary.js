@@ -42,7 +42,7 @@ function showReasons(reasons) {
   }
 }
 
-/** Out of which run it was made smaller, and what that took away. */
+/** Out of which run it was made smaller, and what remains. */
 function showOrigin({ shrunkFrom, takenAway }) {
   // Only what is a path within the store, and no address of anything else, becomes a link.
   const isPath = /^[\w./-]+$/.test(shrunkFrom);
@@ -55,7 +55,7 @@ function showOrigin({ shrunkFrom, takenAway }) {
       isPath ? element("a", { href: `${shrunkFrom.replace(/\/+$/, "")}/index.html` }, whole) : whole,
       ". It shows the same anomaly.",
     ),
-    element("details", {}, element("summary", {}, "What was removed"), element("ul", {}, ...takenAway.map((sentence) => element("li", {}, sentence)))),
+    element("details", {}, element("summary", {}, "What remains after shrinking"), element("ul", {}, ...takenAway.map((sentence) => element("li", {}, sentence)))),
   );
 }
 

@@ -152,7 +152,7 @@ final class PageInBrowserTest {
 
   @ParameterizedTest
   @ValueSource(ints = {390, 1366})
-  void a_small_failure_has_its_code_on_the_first_screen_and_folds_the_rest(int width)
+  void a_small_failure_has_its_code_and_diagram_on_the_first_screen_and_folds_the_rest(int width)
       throws IOException, InterruptedException {
     browser.emulate(width, 700, false, false);
     FinishedRun run = Pages.withTextEverywhere(directory, "hello");
@@ -173,6 +173,14 @@ final class PageInBrowserTest {
     assertThat(
             evaluate("document.getElementById('code').getBoundingClientRect().bottom").asDouble())
         .isLessThan(700);
+    assertThat(evaluate("document.querySelector('#code pre').scrollWidth").asInt())
+        .as("the width of the quoted line")
+        .isLessThan(width);
+    assertThat(
+            evaluate("document.querySelector('.anomaly svg').getBoundingClientRect().top")
+                .asDouble())
+        .as("the top of the diagram")
+        .isLessThan(400);
     assertThat(evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(width);
     assertThat(evaluate("document.getElementById('messages').innerText").asString().strip())
         .isEqualTo("Timeline");
@@ -297,12 +305,13 @@ final class PageInBrowserTest {
   }
 
   @Test
-  void the_report_of_a_shrunk_run_lists_what_was_removed_and_links_to_the_original()
+  void the_report_of_a_shrunk_run_lists_what_remains_and_links_to_the_original()
       throws IOException, InterruptedException {
     onDesktop();
     open(Pages.withTextEverywhere(directory, "1 of 214 operations is needed."));
     assertThat(evaluate("document.getElementById('origin').textContent").asString())
-        .contains("reduced from the original run", "1 of 214 operations is needed.");
+        .contains(
+            "reduced from the original run", "What remains", "1 of 214 operations is needed.");
     assertThat(evaluate("document.querySelector('#origin a').getAttribute('href')").asString())
         .isEqualTo("../index.html");
   }
