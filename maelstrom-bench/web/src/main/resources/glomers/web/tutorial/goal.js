@@ -178,7 +178,9 @@ class Attempt {
   async runCases(cases) {
     this.#showProgress("Testing your program…");
     const reply = await this.#check.firstBench().ask("cases", cases);
-    return Check.fails(reply) ? reply : undefined;
+    // A case may allow a node to crash after a timeout. That crash is then not the reason why the case fails.
+    const isCrashAllowed = reply.advice?.kind === "rejection" && !reply.kinds?.includes("crash");
+    return Check.fails(reply) ? { ...reply, advice: isCrashAllowed ? undefined : reply.advice } : undefined;
   }
 
   /** @param {Reply} failure the result of `runCases` */

@@ -179,6 +179,14 @@ class Harness {
   }
 
   /**
+   * Returns whether a reply guarantees that its request had no effect, by Maelstrom's table of error codes.
+   * @param {MessageBody} [reply]
+   */
+  isDefiniteError(reply) {
+    return reply?.type === "error" && [1, 10, 11, 12, 14, 20, 21, 22, 30].includes(reply.code);
+  }
+
+  /**
    * Fails the check unless a condition holds.
    * @param {unknown} condition
    * @param {string} sentence says what happened instead
