@@ -1,6 +1,8 @@
 package glomers.web;
 
 import glomers.bench.json.Json;
+import glomers.bench.node.NodeOutput;
+import java.nio.charset.StandardCharsets;
 import org.teavm.jso.JSExport;
 
 /**
@@ -36,5 +38,11 @@ public final class EditorWorker {
   @JSExport
   public static String shrink(int seed) {
     return program.shrink(seed);
+  }
+
+  /** Returns why a line of STDOUT is not a message, or an empty string if it is one. */
+  @JSExport
+  public static String flawOfLine(String line) {
+    return NodeOutput.flaw(line.getBytes(StandardCharsets.UTF_8)).orElse("");
   }
 }

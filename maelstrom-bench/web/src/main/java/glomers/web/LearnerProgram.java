@@ -153,6 +153,10 @@ final class LearnerProgram {
 
   /** Returns the sentences that best explain why a run failed, or an empty string. */
   private static String cause(SeedRun run) {
+    Optional<Anomaly> malformed = FailureKinds.malformedReply(run.verdict());
+    if (malformed.isPresent()) {
+      return malformed.get().reason();
+    }
     return run.verdict().reasons().stream()
         .limit(run.verdict().causes().size() + 1L)
         .map(LearnerProgram::firstLine)

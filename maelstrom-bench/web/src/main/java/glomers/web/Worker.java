@@ -70,4 +70,9 @@ public final class Worker {
   public static String shrink(int seed) {
     return EditorWorker.shrink(seed);
   }
+
+  @JSExport
+  public static String flawOfLine(String line) {
+    return EditorWorker.flawOfLine(line);
+  }
 }

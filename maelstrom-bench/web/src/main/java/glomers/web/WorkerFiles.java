@@ -17,7 +17,7 @@ public final class WorkerFiles {
       function java() {
       %s
       onmessage = ({ data: [id, request] }) => postMessage([id, answer(request)]);
-      return { begin, play, check, shrink };
+      return { begin, play, check, shrink, flawOfLine };
       }
       """;
 

@@ -24,7 +24,7 @@ globalThis.emulate = async (name, text, request) => {
   let script;
   try {
     const program = await join(name, new Map([[name, text]]), withoutAnyTypes);
-    script = workerText(await withoutAnyTypes(program), `({ check: ${runProcess} })`);
+    script = workerText(await withoutAnyTypes(program), `({ check: ${runProcess}, flawOfLine: () => "" })`);
   } catch ({ message, line }) {
     return { refusal: message, line };
   }

@@ -1,11 +1,13 @@
 package glomers.bench.play;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.RunVerdict;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Names the kind of a failure, so that a page can select a hint without parsing sentences. */
@@ -15,8 +17,9 @@ public final class FailureKinds {
 
   /**
    * Returns the topics of a run's explanations, such as {@code stale-read}, and then the type of
-   * its decisive anomaly. The most specific name comes first. That is {@code store-race} if two
-   * nodes overwrote each other's writes to a key-value service.
+   * its decisive anomaly. The most specific name comes first. That is {@code malformed-reply} if
+   * there is a {@link #hiddenMalformedReply}, and {@code store-race} if two nodes overwrote each
+   * other's writes to a key-value service.
    */
   public static List<String> of(RunVerdict verdict) {
     List<Explanation> explanations = verdict.evidence().explanations();
@@ -27,10 +30,32 @@ public final class FailureKinds {
             .map(Explanation::topic)
             .filter(topic -> topic != Explanation.Topic.OTHER)
             .map(FailureKinds::name);
-    return Stream.of(storeRace, topics, verdict.decisiveAnomaly().map(Anomaly::type).stream())
+    Stream<String> malformed = hiddenMalformedReply(verdict).map(Anomaly::type).stream();
+    return Stream.of(
+            malformed, storeRace, topics, verdict.decisiveAnomaly().map(Anomaly::type).stream())
         .flatMap(kinds -> kinds)
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns the first malformed reply of a run that an anomaly has failed. A client discards such a
+   * reply, so other anomalies may call a value missing although the node sent it.
+   */
+  public static Optional<Anomaly> malformedReply(RunVerdict verdict) {
+    return verdict.anomalies().stream()
+        .filter(anomaly -> anomaly.type().equals("malformed-reply"))
+        .findFirst()
+        .filter(_ -> verdict.decisiveAnomaly().isPresent());
+  }
+
+  /** Returns the {@link #malformedReply}, unless the decisive anomaly is itself about one. */
+  static Optional<Anomaly> hiddenMalformedReply(RunVerdict verdict) {
+    boolean isDecisive =
+        verdict.decisiveAnomaly().stream()
+            .flatMap(anomaly -> anomaly.operations().stream().limit(1))
+            .anyMatch(operation -> operation.errorKind() == ErrorKind.MALFORMED_REPLY);
+    return malformedReply(verdict).filter(_ -> !isDecisive);
   }
 
   private static boolean isStoreRace(Explanation explanation) {

@@ -2,6 +2,7 @@ package glomers.bench.play;
 
 import static glomers.bench.flag.Flags.require;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.explain.MessageLog;
 import glomers.bench.explain.Trace;
@@ -384,7 +385,11 @@ public final class PlayApp {
       return new Verdict(kind, "", "", List.of(), List.of(), true);
     }
     Trace trace = run.trace();
-    String cause = verdict.cause().orElse("");
+    String cause =
+        FailureKinds.hiddenMalformedReply(verdict)
+            .map(Anomaly::description)
+            .or(verdict::cause)
+            .orElse("");
     if (verdict.decisiveAnomaly().isEmpty()) {
       return new Verdict(
           "crashed", trace.title(), cause, List.of(), FailureKinds.of(verdict), false);

@@ -238,10 +238,16 @@ public final class NodeOutput {
 
   /** Returns whether an unterminated line contains a complete message. Thread-safe. */
   static boolean holdsMessage(byte[] line) {
+    return line.length > 0 && line[line.length - 1] == '}' && flaw(line).isEmpty();
+  }
+
+  /** Returns why a line is not a message, in words that follow the node's name. Thread-safe. */
+  public static Optional<String> flaw(byte[] line) {
     try {
-      return line.length > 0 && line[line.length - 1] == '}' && Envelope.read(line) != null;
+      Envelope.read(line);
+      return Optional.empty();
     } catch (IllegalArgumentException e) {
-      return false;
+      return Optional.of(e.getMessage());
     }
   }
 }

@@ -190,6 +190,7 @@ public final class Site {
                 "modules.js",
                 "stdin.js",
                 "missing-handler.js",
+                "rejected-line.js",
                 "not-a-number.js",
                 "input-tracker.js",
                 "stale-store.js",

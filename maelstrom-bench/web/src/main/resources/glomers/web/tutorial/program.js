@@ -107,12 +107,12 @@ function complain(text = "", line = undefined) {
 
 /**
  * Returns the line to which advice refers: the innermost caller that mentions its word, or else the innermost line. An
- * unhandled rejection or a wrong field belongs to the caller of the helpers.
+ * unhandled rejection, a wrong field or a missing receiver belongs to the caller of the helpers.
  * @param {NonNullable<Reply["advice"]>} advice
  * @param {string} text
  */
 const lineOfAdvice = ({ lines, word, kind }, text) =>
-  lines.find((line) => word && text.split("\n")[line - 1]?.includes(word)) || ((word || kind === "rejection") && callerOutsideHelpers(lines.join(), text)) || lines[0];
+  lines.find((line) => word && text.split("\n")[line - 1]?.includes(word)) || ((word || kind) && callerOutsideHelpers(lines.join(), text)) || lines[0];
 
 /**
  * Returns whether a line is part of a loop that can run forever.

@@ -262,13 +262,14 @@ function compile(text) {
  */
 function workerText(text, bench = `(${java})()`) {
   const own = Object.entries(PRELUDE).map(([name, file]) => `${name}:${compile(file)}`);
-  const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin, portableGlobal, adviseOnMissingHandler, findNotANumber, InputTracker].map((part) => `${part.name}:${part}`);
+  const parts = [createInspector, createEvents, createBuffer, createUtil, createAssert, createStdin, portableGlobal, adviseOnMissingHandler, adviseOnRejectedLine, findNotANumber, InputTracker].map((part) => `${part.name}:${part}`);
   return `const $program=${compile(text)};
     const $java=${bench};
-    const $heard=(${nodejs})($program,${text.split("\n").length},{names:"${OWN},${SHARED}",${own}},{${parts}});
+    let $bench;
+    const $heard=(${nodejs})($program,${text.split("\n").length},{names:"${OWN},${SHARED}",${own}},{${parts},flawOfLine:line=>$bench.flawOfLine(line)});
     onmessage=async({data:[way,...words]})=>{
       let answer;
-      try{answer=way==="cases"?(${Harness}).check(${StaleStore},...words):(await $java)[way](...words)??"{}"}catch(error){answer=JSON.stringify({problem:"The test bench crashed: "+error})}
+      try{$bench=await $java;answer=way==="cases"?(${Harness}).check(${StaleStore},...words):$bench[way](...words)??"{}"}catch(error){answer=JSON.stringify({problem:"The test bench crashed: "+error})}
       postMessage($heard(answer));
     };`;
 }

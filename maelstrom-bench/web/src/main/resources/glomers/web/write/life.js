@@ -476,11 +476,9 @@ function nodejs(program, lineCount, prelude, parts) {
     }
     const line = text.slice(0, end);
     advice ??= parts.adviseOnMissingHandler(line, input);
-    const isEcho = line.startsWith('{"id":') && input.includes(line);
-    if (isEcho || !/^\s*\{.*"dest"/.test(line)) {
-      const problem = isEcho ? "This line writes the received message to STDOUT, which sends it again." : `This line writes “${line.length > 60 ? `${line.slice(0, 60)}…` : line}” to STDOUT, which is not a message.`;
-      const remedy = "For debugging, use console.error instead of console.log. To send a message, print JSON.stringify({ src, dest, body }) on one line.";
-      advice = { isFatal: true, lines: linesIn(new Error()), text: `${problem} ${remedy}` };
+    const rejected = parts.adviseOnRejectedLine(line, input, parts.flawOfLine);
+    if (rejected) {
+      advice = { ...rejected, isFatal: true, lines: linesIn(new Error()) };
     }
   };
 

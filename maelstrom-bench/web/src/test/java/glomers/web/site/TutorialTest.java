@@ -217,6 +217,23 @@ final class TutorialTest {
   }
 
   @Test
+  void a_missing_destination_is_named_at_the_call_and_not_blamed_on_logging() throws Exception {
+    tutorial.open("3b");
+    tutorial.write(site.run("current.solution").replace("send(peer,", "send(peer.id,"));
+    assertThat(tutorial.check())
+        .contains("it has no string 'dest'", "the receiver's name")
+        .doesNotContain("console.log");
+    assertThat(site.await(".wrong", "\\S")).contains("send(peer.id,");
+  }
+
+  @Test
+  void a_poll_with_string_offsets_is_called_malformed() throws Exception {
+    tutorial.open("5a");
+    tutorial.write(site.run("current.solution").replace("[offset, msg]", "[`${offset}`, msg]"));
+    assertThat(tutorial.check()).contains("is malformed", "[\"0\",", "must be a number");
+  }
+
+  @Test
   void a_total_that_is_not_a_number_is_explained() throws Exception {
     tutorial.open("4");
     tutorial.write(site.run("current.solution").replace("+= countOf(node)", "+= counts[node]"));
