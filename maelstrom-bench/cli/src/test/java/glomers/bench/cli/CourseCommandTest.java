@@ -169,7 +169,7 @@ final class CourseCommandTest {
   @Test
   void a_quick_run_that_fails_says_that_the_course_passes_also_in_a_table() throws IOException {
     writeCounter(0, 5);
-    String options = " --simulate --node-count 1 --time-limit 1 --rate 3 --no-shrink";
+    String options = " --simulate --node-count 1 --time-limit 1 --rate 3 --no-shrink --no-store";
 
     assertThat(List.of(run("4" + options).out(), run("all" + options).out()))
         .allSatisfy(out ->

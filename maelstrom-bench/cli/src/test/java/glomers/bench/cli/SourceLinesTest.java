@@ -168,4 +168,62 @@ final class SourceLinesTest {
         .containsPattern("--> races.go:\\d+: a thread of n0 was preempted")
         .contains("lock.Unlock()");
   }
+
+  @Test
+  void a_latency_over_the_limit_is_explained_by_where_the_slowest_value_waited()
+      throws IOException {
+    TestPrograms.assumeInstalled("python3");
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import json, sys, threading, time
+            values, lock = [], threading.Lock()
+            def send(src, dest, **body):
+                sys.stdout.write(json.dumps({"src": src, "dest": dest, "body": body}) + "\\n")
+                sys.stdout.flush()
+            def handle(src, dest, body, **_):
+                if body["type"] == "broadcast":
+                    send(dest, "n1" if dest == "n0" else "n0", type="copy", message=body["message"], msg_id=body["message"] + 1)
+                elif body["type"] == "copy":
+                    with lock:  # waits
+                        time.sleep(0.5)
+                if "message" in body:
+                    values.append(body["message"])
+                if "msg_id" in body:
+                    result = {"messages": values} if body["type"] == "read" else {}
+                    send(dest, src, type=body["type"] + "_ok", in_reply_to=body["msg_id"], **result)
+            for line in sys.stdin:
+                threading.Thread(target=handle, kwargs=json.loads(line)).start()
+            """);
+
+    assertThat(
+            BenchCli.run(
+                    "3d --no-quick --no-store --node-count 2 --time-limit 4 --rate 20",
+                    node.toString())
+                .out())
+        .contains(
+            "The slowest value was", "--> " + TestPrograms.lineWith("waits", node), "  reproduce ")
+        .doesNotContain("messages between servers");
+  }
+
+  @Test
+  void the_line_of_an_endless_loop_is_shown_before_the_run_is_shrunk() throws IOException {
+    TestPrograms.assumeInstalled("python3");
+    Path node =
+        Files.writeString(
+            folder.resolve("node.py"),
+            """
+            import json
+            init = json.loads(input())
+            body = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
+            print(json.dumps({"src": init["dest"], "dest": init["src"], "body": body}), flush=True)
+            input()
+            while True: len("")  # loop
+            """);
+
+    assertThat(BenchCli.run("1 --no-store --shrink-seconds 1", node.toString()).out())
+        .containsOnlyOnce("  shrinking: ")
+        .contains("  shrinking: n0 hung in " + TestPrograms.lineWith("loop", node));
+  }
 }

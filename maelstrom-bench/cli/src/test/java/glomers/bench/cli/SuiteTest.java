@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.broken.NeverGossips;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -145,5 +146,13 @@ final class SuiteTest {
     assertThat(bench.err()).contains(sentence).doesNotContain("\tat ");
     assertThat(bench.out()).doesNotContain("Simulating").doesNotContain("Testing");
     assertThat(bench.status()).isEqualTo(254);
+  }
+
+  @Test
+  void a_list_in_another_encoding_is_refused_with_that_reason(@TempDir Path directory)
+      throws IOException {
+    Path list =
+        Files.writeString(directory.resolve("list.txt"), "# café\n", StandardCharsets.ISO_8859_1);
+    assertThat(BenchCli.run("suite --simulate", list.toString()).err()).contains("not UTF-8");
   }
 }

@@ -19,12 +19,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The runtimes of one program, best first. Every command starts its nodes through this list, and
@@ -49,6 +49,7 @@ public final class Runtimes implements Policy.Fallback {
 
   private final Map<Target, BuiltProgram> builds = new EnumMap<>(Target.class);
   private Map<Path, LoadedProgram> loaded = new HashMap<>();
+  private final Map<ProgramSource, NodeLauncher> launchers = new IdentityHashMap<>();
   private boolean keepsFiles;
 
   /** The launcher of the latest build; null before the first build. */
@@ -173,6 +174,13 @@ public final class Runtimes implements Policy.Fallback {
     return launcher;
   }
 
+  /**
+   * Returns the launcher of a program that this list has started, possibly on an earlier runtime.
+   */
+  public NodeLauncher launcher(ProgramSource started) {
+    return launchers.get(started);
+  }
+
   /** Returns the program on the current runtime. Call it after a start. */
   public ProgramSource program() {
     return program;
@@ -181,6 +189,7 @@ public final class Runtimes implements Policy.Fallback {
   /** Builds and loads the program for the first runtime that accepts it. */
   public ProgramSource start() {
     program = load();
+    launchers.put(program, launcher);
     return program;
   }
 
@@ -199,30 +208,6 @@ public final class Runtimes implements Policy.Fallback {
         throw e;
       }
       return next(e, e.getMessage());
-    }
-  }
-
-  /** Performs a command, and starts it again with the next runtime if a run is refused. */
-  public <T> T perform(Function<ProgramSource, T> command) {
-    start();
-    return perform(List.of(this), () -> command.apply(program));
-  }
-
-  /**
-   * Performs a command that tests several started programs. If a run is refused, its program moves
-   * to the next runtime, and the command starts again.
-   */
-  public static <T> T perform(List<Runtimes> started, Supplier<T> command) {
-    while (true) {
-      try {
-        return command.get();
-      } catch (Guest.Unsupported refusal) {
-        started.stream()
-            .filter(one -> started.size() == 1 || refusal.concerns(one.program))
-            .findFirst()
-            .orElseThrow(() -> refusal)
-            .afterRefusal(refusal);
-      }
     }
   }
 

@@ -160,4 +160,25 @@ final class OriginsTest {
     Files.setLastModifiedTime(source, FileTime.fromMillis(System.currentTimeMillis() + 60_000));
     assertThat(replay(test).origins().text()).isEmpty();
   }
+
+  @Test
+  void an_idle_input_loop_is_not_reported_as_a_stuck_handler() throws IOException {
+    String script =
+        """
+        import asyncio, json, sys
+        async def handle(request):
+            if request["body"]["type"] != "init":
+                await asyncio.Event().wait()  # stuck
+            body = {"type": "init_ok", "in_reply_to": request["body"]["msg_id"]}
+            print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
+        async def main(tasks):
+            while line := await asyncio.to_thread(sys.stdin.readline):  # idle
+                tasks.append(asyncio.create_task(handle(json.loads(line))))
+        asyncio.run(main([]))
+        """;
+    Path source = Files.writeString(folder.resolve("node.py"), script);
+    assertThat(String.join("\n", SeedRun.check(replay(test(source)), _ -> {}).verdict().reasons()))
+        .contains(lineWith("stuck", source))
+        .doesNotContain(lineWith("idle", source));
+  }
 }

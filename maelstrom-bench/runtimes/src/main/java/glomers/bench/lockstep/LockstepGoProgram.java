@@ -94,7 +94,7 @@ public final class LockstepGoProgram implements ProgramSource {
           } catch (IOException e) {
             throw new Guest.Unsupported(
                 "Cannot start the nodes of %s: %s".formatted(launch.file(), e.getMessage()),
-                LockstepGuest.ALTERNATIVES);
+                Guest.Unsupported.ALTERNATIVES);
           }
         });
   }
@@ -150,7 +150,7 @@ public final class LockstepGoProgram implements ProgramSource {
     return Optional.of(
         "The program uses something that the bench does not control, such as file timestamps,"
             + " memory addresses or its own memory statistics. "
-            + LockstepGuest.ALTERNATIVES);
+            + Guest.Unsupported.ALTERNATIVES);
   }
 
   @Override

@@ -4,7 +4,6 @@ import glomers.bench.json.Json;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.Packet;
 import glomers.bench.node.BlockedThread;
-import glomers.bench.node.LoggedExceptions;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.Origin;
 import glomers.bench.node.OriginLog;
@@ -22,8 +21,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,16 +30,6 @@ import java.util.regex.Pattern;
  * its actions until it blocks.
  */
 final class LockstepGuest extends StreamGuest {
-
-  /** Advice to show if a program cannot be simulated in lockstep. */
-  static final String ALTERNATIVES =
-      "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
-
-  /**
-   * The start of the error with which a prelude refuses a feature, in lower case as asyncio repeats
-   * it.
-   */
-  private static final String REFUSAL = "simulated nodes have no ";
 
   private static final String KINDS = "oepiwcsxbtlra";
   private static final long MAX_TRIAL_NANOS = 1_000_000_000;
@@ -81,21 +68,6 @@ final class LockstepGuest extends StreamGuest {
 
   /** Whether the node can list blocked threads. */
   private boolean answersQueries;
-
-  /** The feature that the prelude refused last; empty if no refusal can explain an exit. */
-  private String refusedFeature = "";
-
-  /**
-   * The exception of that refusal, if the node has printed its stack trace. It explains an exit
-   * until the node has responded to a later message, which shows that the node works without the
-   * feature.
-   */
-  private Optional<String> loggedRefusal = Optional.empty();
-
-  /** Tells the stack trace of the last refusal from those of earlier ones. */
-  private long exceptionsBeforeRefusal;
-
-  private boolean hasInputSinceRefusal;
 
   LockstepGuest(
       NodeServer server, Path program, NodeFiles files, int process, Machine machine, World world) {
@@ -186,8 +158,7 @@ final class LockstepGuest extends StreamGuest {
   private String listen(boolean hasInput) throws IOException {
     boolean isActive = hasInput;
     boolean hasPolled = false;
-    boolean hasOutput = false;
-    hasInputSinceRefusal |= hasInput && loggedRefusal.isPresent();
+
     while (true) {
       char kind = (char) in.readByte();
       if (KINDS.indexOf(kind) < 0) {
@@ -195,26 +166,26 @@ final class LockstepGuest extends StreamGuest {
       }
       int length = in.readInt();
       isActive |= kind != 'i' && kind != 'w' && kind != 'a';
-      hasOutput |= kind == 'o';
+
       switch (kind) {
         case 'o' -> write(in.readNBytes(length));
         case 'a' -> tasks.accept(readText(length));
-        case 'e' -> log(in.readNBytes(length));
-        case 'p' -> {
-          refusedFeature = readText(length);
-          exceptionsBeforeRefusal = exceptionCount();
+        case 'e' -> {
+          byte[] data = in.readNBytes(length);
+          errors.write(data, 0, data.length);
         }
+        case 'p' ->
+            world
+                .output()
+                .refusedCall(
+                    "Cannot simulate %s with the prelude: %s needs %s"
+                        .formatted(program, world.output().name(), readText(length)));
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
         case 'w' -> {
           long dueNanos = in.readLong();
           wakeUpNanos = backoff.wakeUpNanos(world.nanoTime(), dueNanos, hasPolled && !isActive);
           wantsInput = in.readBoolean() || wakeUpNanos > dueNanos;
-          if (hasInputSinceRefusal && hasOutput) {
-            hasInputSinceRefusal = false;
-            refusedFeature = "";
-            loggedRefusal = Optional.empty();
-          }
           return "";
         }
         case 'c' -> answer(world.disk().onChange().number());
@@ -225,36 +196,13 @@ final class LockstepGuest extends StreamGuest {
             throw new Unsupported(
                 "Cannot simulate %s in lockstep: %s %s"
                     .formatted(program, world.output().name(), readText(length)),
-                ALTERNATIVES);
+                Unsupported.ALTERNATIVES);
         default -> {
           int status = in.readInt();
-          if (loggedRefusal.orElse(null) instanceof String exception) {
-            throw new Unsupported(
-                "Cannot simulate %s with the prelude: %s needs %s"
-                    .formatted(program, world.output().name(), refusedFeature),
-                "The node exited after " + exception + ". " + ALTERNATIVES);
-          }
           return "exited with status " + (status < 0 ? 128 - status : status); // as in shells
         }
       }
     }
-  }
-
-  private void log(byte[] data) {
-    errors.write(data, 0, data.length);
-    if (!refusedFeature.isEmpty()
-        && loggedRefusal.isEmpty()
-        && exceptionCount() > exceptionsBeforeRefusal) {
-      String message = REFUSAL + refusedFeature;
-      loggedRefusal =
-          world.output().lastExceptionChain().stream()
-              .filter(text -> text.toLowerCase(Locale.ROOT).contains(message))
-              .findFirst();
-    }
-  }
-
-  private long exceptionCount() {
-    return world.output().loggedExceptions().map(LoggedExceptions::count).orElse(0L);
   }
 
   private void write(byte[] data) {

@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.fixture.TestResult;
 import glomers.bench.node.Guest;
+import glomers.bench.options.Settings;
+import glomers.bench.options.TestOptions;
+import glomers.bench.plan.Plan;
+import glomers.bench.plan.PlanFile;
 import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
+import glomers.bench.run.SeedTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -198,7 +204,6 @@ final class LockstepProgramTest {
           node.js | require('nothing')  | Cannot find module 'nothing'
           node.js | const f( = 1        | node.js:2
           node.mjs | import x from '@any/thing' | Cannot find package '@any/thing'
-          node.js | try { require('net').connect(80) } catch (e) { console.error(e.message); require('nothing') } | Cannot find module 'nothing'
           """)
   void an_error_at_startup_is_reported_with_its_source_line(String name, String line, String place)
       throws IOException {
@@ -214,7 +219,8 @@ final class LockstepProgramTest {
           node.py | import socket; socket.create_connection(('127.0.0.1', 80)) | Simulated nodes have no sockets
           node.js | require('net').connect(80) | Simulated nodes have no sockets
           node.mjs | import './needs-net.cjs' | needs-net.cjs:1
-          node.js | console.error(new Error('handled')); require('net').connect(80) | Simulated nodes have no sockets
+          node.js | console.error(new Error('handled')); require('net').connect(80) | n0 logged Error: handled
+          node.js | try { require('net').connect(80) } catch (e) { require('nothing') } | Cannot find module 'nothing'
           """)
   void a_node_that_dies_of_a_refused_call_gets_no_verdict(String name, String line, String output)
       throws IOException {
@@ -261,8 +267,7 @@ final class LockstepProgramTest {
           time.sleep(0.001) | raise KeyError()
           pass              | retry_silently(); raise KeyError()
           """)
-  void a_node_that_survives_a_refused_call_is_blamed_for_its_own_exit(
-      String beforeReply, String bug) throws IOException {
+  void a_node_that_fails_long_after_a_refused_call_gets_no_verdict(String beforeReply, String bug) {
     String rest =
         """
         def retry_silently():
@@ -278,8 +283,10 @@ final class LockstepProgramTest {
         %s
         """
             .formatted(beforeReply, bug);
-    assertThat(outputOf("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", rest)))
-        .contains("exited with status 1");
+    assertThatThrownBy(
+            () -> simulate("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", rest)))
+        .isInstanceOf(Guest.Unsupported.class)
+        .hasMessageContaining("needs sockets");
   }
 
   @Tag("thorough")
@@ -401,5 +408,57 @@ final class LockstepProgramTest {
     Path library = Files.createDirectory(folder.resolve("lib"));
     Files.writeString(library.resolve("part.mjs"), "console.warn(\"a module's part\")");
     assertThat(outputOf(name, line)).contains(" exited with status 0", logged);
+  }
+
+  private static final String REPLIES =
+      """
+      for request in map(json.loads, sys.stdin):
+          body = request["body"]
+          body.update(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
+          if body["type"] == "init_ok":
+              del body["node_id"], body["node_ids"]
+          else:
+              %s
+          print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
+      """;
+
+  @Tag("thorough")
+  @Test
+  void a_refused_call_that_a_node_handles_matters_only_if_the_run_fails() throws IOException {
+    simulate("node.py", HANDLES_REFUSAL.formatted("pass", REPLIES.formatted("pass"))).assertValid();
+    String errors = REPLIES.formatted("body.update(type='error', code=13)");
+    Path failing =
+        Files.writeString(folder.resolve("other.py"), HANDLES_REFUSAL.formatted("pass", errors));
+    var test = new SeedTest(TestOptions.defaults("echo", 1), start(failing, false), List.of());
+    assertThatThrownBy(() -> TestResult.of(test)).isInstanceOf(Guest.Unsupported.class);
+    assertThat(TestResult.of(SeedTest.of(test.toPlan(), test.program())).text())
+        .as("a plan is replayed as it was recorded")
+        .contains("INVALID");
+  }
+
+  @Tag("thorough")
+  @Test
+  void nodes_start_in_different_microseconds_except_in_the_plans_of_earlier_releases()
+      throws IOException {
+    Path script =
+        Files.writeString(
+            folder.resolve("node.py"),
+            "import json, random, sys, time\nrandom.seed(time.time_ns())\n"
+                + REPLIES.formatted("body['id'] = str(random.getrandbits(128))"));
+    var test =
+        new SeedTest(
+            Settings.parse(
+                    "-w unique-ids --node-count 3 --time-limit 1 --rate 20 --clock-tick 1000")
+                .toOptions(),
+            start(script, false),
+            List.of());
+    Plan calm = test.toPlan().withDecisions(new TreeMap<>());
+    Plan released = PlanFile.read(PlanFile.write(calm).replace("\"version\": 3", "\"version\": 2"));
+
+    TestResult.of(test).assertValid();
+    TestResult.of(SeedTest.of(calm, test.program())).assertValid();
+    assertThat(TestResult.of(SeedTest.of(released, test.program())).text())
+        .contains("duplicate-id");
+    assertThat(PlanFile.read(PlanFile.write(released))).isEqualTo(released);
   }
 }

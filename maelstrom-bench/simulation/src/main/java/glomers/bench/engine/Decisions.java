@@ -54,7 +54,9 @@ public interface Decisions {
     /** How many instructions the thread executes after the preemption point before it pauses. */
     PREEMPTION_STEPS("afterInstructions"),
     /** The version of the scheduler that runs a node's threads and ends their sleeps. */
-    SCHEDULER_VERSION("schedulerVersion");
+    SCHEDULER_VERSION("schedulerVersion"),
+    /** The time between the first starts of two consecutive nodes, in nanoseconds. */
+    STAGGER("staggerMillis");
 
     /** This kind's key in a plan file. Plan files give times in milliseconds. */
     public final String key;

@@ -1,8 +1,7 @@
 package glomers.bench.explain;
 
-import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
-import glomers.bench.json.JsonSummary;
+import glomers.bench.node.LogLine;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
@@ -10,10 +9,8 @@ import glomers.bench.workload.WorkloadKind;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -47,8 +44,7 @@ public record Advice(String sentence, Section section) {
     LOGS("kafka-log", "5a-one-node-list"),
     LIN_KV("kafka-log", "5b-two-nodes-lin-kv"),
     ACKNOWLEDGEMENTS("kafka-log", "replicate-before-acknowledging-leader"),
-    WRITE_ORDER("txn-rw-register", "6b-two-nodes-last-writer"),
-    ISOLATION("txn-rw-register", "the-levels");
+    WRITE_ORDER("txn-rw-register", "6b-two-nodes-last-writer");
 
     private final String folder;
     private final String anchor;
@@ -66,23 +62,13 @@ public record Advice(String sentence, Section section) {
   }
 
   /**
-   * Returns the most specific advice: on a node's crash, on requests that overlapped, on an
-   * explanation, or else on the anomaly.
+   * Returns the most specific advice: on a node's crash, on an explanation, or else on duplicate
+   * IDs.
    */
   static Optional<Advice> of(FailedRun failed, List<Explanation> explanations) {
     RunRecord record = failed.recorded().record();
     WorkloadKind workload = WorkloadKind.of(record.options());
-    return record
-        .failure()
-        .flatMap(Advice::of)
-        .or(() ->
-            failed
-                .anomaly()
-                .filter(Advice::skipsPendingSend)
-                .flatMap(_ ->
-                    advice(
-                        "A poll must stop at an offset that is assigned but not yet stored.",
-                        Section.LIN_KV)))
+    return ofGoCrash(failed.recorded())
         .or(() ->
             explanations.stream()
                 .filter(Advice::isShown)
@@ -93,8 +79,8 @@ public record Advice(String sentence, Section section) {
         .or(() ->
             failed
                 .anomaly()
-                .filter(_ -> explanations.stream().allMatch(one -> one.blocked().isEmpty()))
-                .flatMap(one -> of(one, workload)));
+                .filter(one -> one.type().equals("duplicate-id"))
+                .flatMap(one -> ofDuplicateIds(Tracer.required(one))));
   }
 
   /**
@@ -119,26 +105,24 @@ public record Advice(String sentence, Section section) {
       case NO_REPLY ->
           explanation.blocked().isEmpty()
               && messages.stream().anyMatch(one -> one.isRequest() && one.reply().isEmpty());
+      case LOSS -> messages.stream().noneMatch(run::isSenderRetrying);
       default -> true;
     };
   }
 
-  private static boolean overlap(Operation one, Operation other) {
-    return one.invokedNanos() < other.completedNanos()
-        && other.invokedNanos() < one.completedNanos();
-  }
-
-  /** Recognizes two common crashes of Go nodes by the STDERR that the failure quotes. */
-  private static Optional<Advice> of(RunRecord.Failure failure) {
-    if (failure.ended().isEmpty()) {
-      return Optional.empty();
-    }
-    if (failure.sentence().contains("fatal error: concurrent map")) {
+  /** Recognizes two common crashes of Go nodes by what the runtime or the library has logged. */
+  private static Optional<Advice> ofGoCrash(RecordedRun run) {
+    List<String> log =
+        run.record().logs().lines().stream()
+            .filter(line -> run.hasExited(line.node()))
+            .map(LogLine::text)
+            .toList();
+    if (log.stream().anyMatch(line -> line.contains("fatal error: concurrent map"))) {
       return advice(
           "A map that goroutines share needs a mutex. Maelstrom's Go library runs each handler in its own goroutine.",
           Section.GO_LIBRARY);
     }
-    if (GO_MISSING_HANDLER.matcher(failure.sentence()).find()) {
+    if (log.stream().anyMatch(line -> GO_MISSING_HANDLER.matcher(line).find())) {
       return advice(
           "Maelstrom's Go library needs a handler for each type of request, and for a reply to Send. A reply to RPC goes to its callback.",
           Section.GO_LIBRARY);
@@ -225,105 +209,15 @@ public record Advice(String sentence, Section section) {
     };
   }
 
-  private static Optional<Advice> of(Anomaly anomaly, WorkloadKind workload) {
-    if (anomaly.operations().stream().noneMatch(Operation::isOk)) {
-      return Optional.empty();
-    }
-    return switch (workload) {
-      case UNIQUE_IDS ->
-          shown(anomaly, "generate").count() < 2
-              ? Optional.empty()
-              : advice(
-                  (shown(anomaly, "generate").map(Operation::node).distinct().count() > 1
-                          ? "An ID must differ between nodes."
-                          : "An ID must differ between one node's requests.")
-                      + (mayBeRounded(anomaly.operations().getFirst().output())
-                          ? " JavaScript rounds integers above 2^53, and so does Reply in Maelstrom's Go library."
-                          : ""),
-                  Section.IDS);
-      case KAFKA ->
-          !hasWrongOffset(anomaly) && !skipsOwnSend(anomaly)
-              ? Optional.empty()
-              : advice(
-                  "A poll returns [offset, message] pairs from the requested offset on, with the offsets that send returned.",
-                  Section.LOGS);
-      case TXN_RW_REGISTER, TXN_LIST_APPEND -> ofTransactions(anomaly);
-      default -> Optional.empty();
-    };
-  }
-
-  private static Optional<Advice> ofTransactions(Anomaly anomaly) {
-    return switch (anomaly.type()) {
-      case "divergence" ->
-          advice(
-              "Replicas converge only if they agree on the order of writes.", Section.WRITE_ORDER);
-      case "G0" ->
-          advice(
-              "The writes of two transactions must have the same order on every key.",
-              Section.ISOLATION);
-      case "G1a" ->
-          advice(
-              "The writes of an aborted transaction must never become visible.", Section.ISOLATION);
-      case "G1b" ->
-          advice(
-              "Only a transaction's last write to a key may become visible to others.",
-              Section.ISOLATION);
-      default -> Optional.empty();
-    };
-  }
-
-  /** Returns whether a poll skipped the offset of a send that was still in progress. */
-  private static boolean skipsPendingSend(Anomaly anomaly) {
-    return anomaly.type().endsWith("poll-skip")
-        && shown(anomaly, "poll")
-            .anyMatch(poll -> shown(anomaly, "send").anyMatch(send -> overlap(send, poll)));
-  }
-
-  /**
-   * Returns whether a poll returned an offset below the requested one, or a message at another
-   * offset than its send did.
-   */
-  private static boolean hasWrongOffset(Anomaly anomaly) {
-    for (Operation poll : shown(anomaly, "poll").toList()) {
-      for (Map.Entry<String, JsonNode> log : poll.output().path("msgs").properties()) {
-        for (JsonNode entry : log.getValue()) {
-          long offset = entry.path(0).asLong(0);
-          boolean isMoved =
-              shown(anomaly, "send")
-                  .filter(send -> JsonSummary.bare(send.input().path("key")).equals(log.getKey()))
-                  .anyMatch(send ->
-                      send.input().path("msg").equals(entry.path(1))
-                          && send.output().path("offset").asLong(0) != offset);
-          if (isMoved || offset < poll.input().path("offsets").path(log.getKey()).asLong(0)) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Returns whether a poll began after the requested offset, at which the same node had
-   * acknowledged a send.
-   */
-  private static boolean skipsOwnSend(Anomaly anomaly) {
-    return shown(anomaly, "send")
-        .anyMatch(send -> {
-          String key = JsonSummary.bare(send.input().path("key"));
-          long offset = send.output().path("offset").asLong(0);
-          return shown(anomaly, "poll")
-              .filter(poll ->
-                  poll.node().equals(send.node())
-                      && poll.input().path("offsets").path(key).asLong(-1) == offset)
-              .anyMatch(poll ->
-                  poll.output().path("msgs").path(key).path(0).path(0).asLong(offset) > offset);
-        });
-  }
-
-  private static Stream<Operation> shown(Anomaly anomaly, String function) {
-    return Tracer.required(anomaly).stream()
-        .filter(one -> one.isOk() && one.function().equals(function));
+  private static Optional<Advice> ofDuplicateIds(List<Operation> generated) {
+    return advice(
+        (generated.stream().map(Operation::node).distinct().count() > 1
+                ? "An ID must differ between nodes."
+                : "An ID must differ between one node's requests.")
+            + (mayBeRounded(generated.getFirst().output())
+                ? " JavaScript rounds integers above 2^53, and so does Reply in Maelstrom's Go library."
+                : ""),
+        Section.IDS);
   }
 
   /** Returns whether an ID is a large number that survives a conversion to a 64-bit float. */

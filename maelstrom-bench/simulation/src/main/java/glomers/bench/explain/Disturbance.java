@@ -27,7 +27,13 @@ record Disturbance(Optional<DecisionName> decision, String text, List<Event> eve
 
   /** The decisions that need no description, because they show in the record or refine another. */
   private static final Set<Kind> IMPLIED =
-      Set.of(Kind.LOSS, Kind.COPY, Kind.TORN, Kind.PREEMPTION_STEPS, Kind.SCHEDULER_VERSION);
+      Set.of(
+          Kind.LOSS,
+          Kind.COPY,
+          Kind.TORN,
+          Kind.PREEMPTION_STEPS,
+          Kind.SCHEDULER_VERSION,
+          Kind.STAGGER);
 
   /** Returns the disturbances of a run, whose record must include its plan. */
   static List<Disturbance> in(RecordedRun run) {
@@ -94,7 +100,7 @@ record Disturbance(Optional<DecisionName> decision, String text, List<Event> eve
           case THREAD_ORDER -> format("the threads of %s ran in a random order", subject);
           case PREEMPTION ->
               format("a thread of %s was preempted%s for %s", subject, location, time);
-          case LOSS, COPY, TORN, PREEMPTION_STEPS, SCHEDULER_VERSION ->
+          case LOSS, COPY, TORN, PREEMPTION_STEPS, SCHEDULER_VERSION, STAGGER ->
               throw new IllegalArgumentException(name + " has no description");
         };
     // The decisions about the setup name their clients differently, so their messages are unknown.

@@ -50,6 +50,7 @@ final class Facts {
         .or(facts::stuckCas)
         .or(() -> Onset.of(failed))
         .or(facts::refusedCommits)
+        .or(facts::malformedReply)
         .or(() -> ProtocolErrors.missingType(run))
         .or(facts::noMessages)
         .or(facts::overwrite)
@@ -137,6 +138,19 @@ final class Facts {
             "%s, which replied %s. All %,d commit_offsets requests got an error.",
             first.asSent(), first.reply().orElseThrow().text(), commits.size());
     return Optional.of(new Explanation(Topic.REFUSED_COMMIT, sentence, List.of(first.event())));
+  }
+
+  /** Reports a reply that its client discarded, so that the checkers could not see its values. */
+  private Optional<Explanation> malformedReply() {
+    return failed.anomalies().stream()
+        .filter(one -> one.type().equals("malformed-reply"))
+        .findFirst()
+        .filter(_ ->
+            !failed.isAboutAvailability() && !WrongReplies.prove(failed.anomalies().getFirst()))
+        .flatMap(one ->
+            run.requestOf(one.operations().getFirst())
+                .map(request ->
+                    new Explanation(Topic.OTHER, one.description(), List.of(request.event()))));
   }
 
   /** Reports a cluster in which an anomaly spans nodes that never communicated. */

@@ -121,7 +121,7 @@ final class MessageTable {
     private final String destRole;
     private final Set<String> senders = new TreeSet<>();
     private final Set<String> receivers = new TreeSet<>();
-    private final FieldSummary fields = new FieldSummary();
+
     private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
     private long count;
     private long recoveryCount;
@@ -137,9 +137,6 @@ final class MessageTable {
       recoveryCount += run.isRecovery(message) ? 1 : 0;
       senders.add(message.src());
       receivers.add(message.dest());
-      if (!message.isFromClient()) { // the fields of the bench's own requests are of no interest
-        fields.add(message.body());
-      }
       if (message.reply().isPresent()) {
         addReply(message, message.reply().get());
       } else if (!message.hasArrived()) {
@@ -164,13 +161,11 @@ final class MessageTable {
         outcome("error " + code, true, request).addErrorText(body.path("text"));
       } else {
         outcome(
-                reply.type().isEmpty()
-                    ? "replies without a type"
-                    : JsonSummary.cut(reply.type(), MAX_TYPE_CHARS),
-                false,
-                request)
-            .fields
-            .add(body);
+            reply.type().isEmpty()
+                ? "replies without a type"
+                : JsonSummary.cut(reply.type(), MAX_TYPE_CHARS),
+            false,
+            request);
       }
       if (!reply.hasArrived()) {
         undeliveredReplies++;
@@ -209,11 +204,9 @@ final class MessageTable {
     String outcomes() {
       List<Outcome> sorted =
           outcomes.values().stream().sorted(Comparator.comparing(one -> -one.count)).toList();
-      String details =
-          recoveryCount > 0
-              ? format("%,d of them to probe recovery", recoveryCount)
-              : fields.toString();
-      return format("%,d sent%s: ", count, details.isEmpty() ? "" : " (" + details + ")")
+      String probes =
+          recoveryCount > 0 ? format(" (%,d of them to probe recovery)", recoveryCount) : "";
+      return format("%,d sent%s: ", count, probes)
           + sorted.stream()
               .limit(MAX_OUTCOMES)
               .map(one -> one.describe(receivers))
@@ -228,7 +221,7 @@ final class MessageTable {
     private final String name;
     private final boolean isProblem;
     private final Set<String> receivers = new TreeSet<>();
-    private final FieldSummary fields = new FieldSummary();
+
     private long count;
     private String errorText = "";
     private boolean hasOtherErrorTexts;
@@ -248,7 +241,7 @@ final class MessageTable {
       String who = isProblem && !receivers.equals(allReceivers) ? few(receivers, "") : "";
       String detail =
           errorText.isEmpty()
-              ? fields.toString()
+              ? ""
               : (hasOtherErrorTexts ? "first: " : "") + JsonSummary.cut(errorText, MAX_ERROR_CHARS);
       return format("%,d %s", count, name)
           + (who.isEmpty() ? "" : " at " + who)

@@ -5,12 +5,13 @@ import static java.util.function.Predicate.not;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.explain.Trace.Relevance;
 import glomers.bench.history.Operation;
-import glomers.bench.node.Origin;
+import glomers.bench.network.Services;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.WrongReplies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,8 +27,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Follows a wrong reply backwards through the messages and key-value writes that it depends on, to
  * the operations that its data came from (Buneman et al., "Why and Where: A Characterization of
- * Data Provenance", 2001). It follows the recorded {@link Handlers}. Where those are unknown, it
- * selects what a node exchanged between a request and its reply.
+ * Data Provenance", 2001). It follows the recorded {@link Handlers}, and the value itself.
  *
  * <p>A value that nodes copy is followed by its {@link ValuePath}. A value that they compute, such
  * as a sum, appears in no earlier message, so every update that a node received is a source of it.
@@ -49,13 +49,11 @@ final class Provenance {
   /** A long path keeps this many messages at each end, where it began and where it went wrong. */
   private static final int MAX_AT_EACH_END = 12;
 
-  /** The time from a request to its reply. An imported history may lack the request itself. */
-  private record Span(Optional<Message> request, String node, long fromNanos, long toNanos) {}
-
   private final RecordedRun run;
   private final Subjects subjects;
   private final long endNanos;
   private final boolean isComputed;
+  private final boolean isDuplicate;
 
   /** The distance of each source from the wrong reply, in the order of discovery. */
   private final Map<Message, Integer> steps = new LinkedHashMap<>();
@@ -71,15 +69,22 @@ final class Provenance {
   /** The writes that a stale read did not return. */
   private final Set<Message> missedWrites = new HashSet<>();
 
-  /** The updates without a value that a node received after that value, which it then lacked. */
-  private final Set<Message> displacing = new LinkedHashSet<>();
+  /**
+   * The messages that show a value wrong: a drop, a second copy in a store, or an update without
+   * it.
+   */
+  private final Set<Message> wrong = new LinkedHashSet<>();
+
+  /** The resends after a drop, and the acquisitions of a lock. */
+  private final Set<Message> context = new LinkedHashSet<>();
 
   private final List<KvAccess> replacements = new ArrayList<>();
   private final Set<Message> carriers = new LinkedHashSet<>();
 
-  private Provenance(RecordedRun run, Subjects subjects, long endNanos) {
+  private Provenance(RecordedRun run, Anomaly anomaly, long endNanos) {
     this.run = run;
-    this.subjects = subjects;
+    this.subjects = Subjects.of(anomaly);
+    this.isDuplicate = anomaly.type().startsWith("duplicate");
     this.endNanos = endNanos;
     this.isComputed = subjects.items().isEmpty();
   }
@@ -88,10 +93,16 @@ final class Provenance {
   static Provenance of(RecordedRun run, Anomaly anomaly, long endNanos) {
     Subjects subjects = Subjects.of(anomaly);
     List<Operation> operations = starts(run, anomaly, subjects, endNanos);
-    var provenance = new Provenance(run, subjects, endNanos);
-    operations.stream().filter(subjects::isWrittenBy).forEach(provenance::startAtWrite);
-    operations.stream().filter(not(subjects::isWrittenBy)).forEach(provenance::startAtReply);
-    subjects.versions().forEach(version -> provenance.followValue(version, operations));
+    var provenance = new Provenance(run, anomaly, endNanos);
+    subjects
+        .versions()
+        .forEach(version ->
+            operations.stream()
+                .filter(version::isWrittenBy)
+                .findFirst()
+                .ifPresent(write -> provenance.followValue(version, write, operations)));
+    operations.forEach(provenance::startAtReply);
+    provenance.followLocks(operations);
     provenance.walk();
     return provenance;
   }
@@ -143,38 +154,77 @@ final class Provenance {
             one.explainReplacement(handled(one.request()), one.lastWrite().flatMap(this::handled)));
   }
 
-  private void followValue(Subjects version, List<Operation> operations) {
-    operations.stream()
-        .filter(version::isWrittenBy)
-        .findFirst()
-        .map(write -> new ValuePath(run, version, write, endNanos))
-        .ifPresent(path ->
-            operations.stream()
-                .filter(not(version::isWrittenBy))
-                .forEach(one -> {
-                  carriers.addAll(path.to(one.node()));
-                  if (version.isMissingFrom(one)) {
-                    path.firstUpdateWithout(one).ifPresent(displacing::add);
-                  }
-                }));
+  /**
+   * Returns the first message that shows a value wrong before any reply does. A later line may only
+   * have passed on what it received.
+   */
+  Optional<Message> firstWrong() {
+    return wrong.stream().min(Comparator.comparingLong(Message::sentNanos));
+  }
+
+  /** Follows a value from its write to the store, and to the nodes that should have returned it. */
+  private void followValue(Subjects version, Operation write, List<Operation> operations) {
+    followStores(version, write);
+    var path = new ValuePath(run, version, write, one -> one.sentNanos() <= endNanos);
+    for (Operation read : operations.stream().filter(not(version::isWrittenBy)).toList()) {
+      for (Message carrier : path.to(read.node())) {
+        carriers.add(carrier);
+        if (carrier.traced().fate().isMissed()) {
+          wrong.add(carrier);
+          path.resendsBy(carrier.src()).forEach(context::add);
+        }
+      }
+      if (version.isMissingFrom(read)) {
+        path.firstUpdateWithout(read).ifPresent(wrong::add);
+      }
+    }
   }
 
   /** Adds the requests that stored a value, and the write that replaced it. */
-  private void startAtWrite(Operation write) {
-    List<Message> requests = requests(span(write));
-    for (Message request : requests) {
-      reach(request.reply().orElse(request), 0);
+  private void followStores(Subjects version, Operation write) {
+    List<Message> requests =
+        run.requestOf(write)
+            .filter(run.handlers()::isRecorded)
+            .map(this::requests)
+            .orElseGet(() ->
+                run.sentUntil(write.node(), write.completedNanos()).stream()
+                    .filter(one -> one.isToService() && version.isStoredBy(one))
+                    .limit(1)
+                    .toList());
+    requests.forEach(request -> reach(request.reply().orElse(request), 0));
+    requests.stream()
+        .filter(one -> isDuplicate && version.isStoredTwiceBy(one))
+        .forEach(wrong::add);
+    // An earlier write with the same number is more likely a counter of offsets.
+    requests.stream()
+        .filter(version::isStoredBy)
+        .findFirst()
+        .flatMap(run::accessOf)
+        .ifPresent(stored -> addReplacement(stored, version));
+  }
+
+  /**
+   * Adds an equal cas that succeeded for two of the operations, as the acquisition of a lock does,
+   * if the write that reset its key in between did not come from the first operation.
+   */
+  private void followLocks(List<Operation> operations) {
+    List<Message> requests =
+        operations.stream().flatMap(one -> run.requestOf(one).stream()).toList();
+    Map<JsonNode, Message> holders = new HashMap<>();
+    for (KvAccess access : run.kvAccesses()) {
+      Message cas = access.request();
+      if (cas.type().equals("cas")
+          && handled(cas).filter(requests::contains).isPresent()
+          && KvAccess.written(cas).isPresent()
+          && subjects.hasKeyIn(cas)
+          && holders.put(cas.payload(), cas) instanceof Message earlier) {
+        Optional<Message> reset =
+            run.nextWrite(earlier)
+                .filter(one -> one != cas && !handled(one).equals(handled(earlier)));
+        reset.ifPresent(wrong::add);
+        reset.ifPresent(_ -> context.addAll(List.of(earlier, cas)));
+      }
     }
-    subjects
-        .versions()
-        .filter(version -> version.isWrittenBy(write))
-        .forEach(version ->
-            requests.stream()
-                .filter(version::isStoredBy)
-                .findFirst() // an earlier write with the same number is more likely a counter of
-                // offsets
-                .flatMap(run::accessOf)
-                .ifPresent(stored -> addReplacement(stored, version)));
   }
 
   private void addReplacement(KvAccess stored, Subjects version) {
@@ -188,20 +238,14 @@ final class Provenance {
         .findFirst()
         .ifPresent(one -> {
           replacements.add(one);
+          wrong.add(one.request());
           reach(one.request(), 0);
         });
   }
 
   private void startAtReply(Operation operation) {
-    inputs(span(operation), operation.isOk()).forEach(one -> reach(one, 0));
-  }
-
-  private Span span(Operation operation) {
-    return new Span(
-        run.requestOf(operation),
-        operation.node(),
-        operation.invokedNanos(),
-        operation.completedNanos());
+    inputs(run.requestOf(operation), operation.node(), operation.completedNanos(), operation.isOk())
+        .forEach(one -> reach(one, 0));
   }
 
   private void reach(Message message, int distance) {
@@ -235,11 +279,9 @@ final class Provenance {
         .limit(MAX_AT_EACH_END)
         .forEach(
             one -> selected.put(one, isDecisive(one) ? Relevance.RELATED : Relevance.REACTION));
-    carriers.stream()
-        .limit(MAX_AT_EACH_END)
-        .forEach(
-            one -> selected.put(one, one.hasArrived() ? Relevance.REACTION : Relevance.RELATED));
-    displacing.forEach(one -> selected.put(one, Relevance.RELATED));
+    carriers.stream().limit(MAX_AT_EACH_END).forEach(one -> selected.put(one, Relevance.REACTION));
+    Stream.concat(wrong.stream(), context.stream())
+        .forEach(one -> selected.put(one, Relevance.RELATED));
     return selected;
   }
 
@@ -283,10 +325,7 @@ final class Provenance {
     if (message.request().orElse(null) instanceof Message request) {
       return request.isToService()
           ? run.accessOf(request).map(this::sourcesOfResult).orElse(List.of())
-          : inputs(
-              new Span(
-                  Optional.of(request), message.src(), request.arrivedNanos(), message.sentNanos()),
-              hasData(message));
+          : inputs(Optional.of(request), message.src(), message.sentNanos(), hasData(message));
     }
     return sourcesOfUpdate(message);
   }
@@ -360,60 +399,33 @@ final class Provenance {
     return read.map(List::of).orElseGet(() -> updates(update.src(), update.sentNanos()));
   }
 
-  /**
-   * Returns the update whose handler sent a message. If that was not recorded, selects an update
-   * that was waiting for its reply, preferably one with the value that the message writes.
-   */
+  /** Returns the update whose handler sent a message. */
   private Optional<Message> handled(Message sent) {
-    Predicate<Message> isUpdate = one -> !one.isReply() && !one.isSetup() && hasData(one);
-    Origin origin = run.handlers().originOf(sent);
-    if (origin.input().isPresent() || origin.isAfterTimer()) {
-      return run.handlers().handled(sent).filter(isUpdate);
-    }
-    Optional<JsonNode> value = KvAccess.written(sent).filter(_ -> !isComputed);
-    return run.receivedUntil(sent.src(), sent.sentNanos()).stream()
-        .limit(MAX_LOOK_BACK)
-        .filter(
-            one -> one.reply().filter(reply -> reply.sentNanos() >= sent.sentNanos()).isPresent())
-        .filter(isUpdate)
-        .min(
-            Comparator.comparing(one ->
-                value.isEmpty() || one.payload().valueStream().noneMatch(value.get()::equals)));
+    return run.handlers()
+        .handled(sent)
+        .filter(one -> !one.isReply() && !one.isSetup() && hasData(one));
   }
 
   /**
    * Returns what a node received for a reply: the results of its own requests or, if it made none
    * and computes its reply from memory, the latest updates.
    */
-  private List<Message> inputs(Span span, boolean hasResult) {
-    List<Message> results = requests(span).stream().map(one -> one.reply().orElse(one)).toList();
-    List<Message> inputs =
-        new ArrayList<>(
-            results.isEmpty() && isComputed && hasResult
-                ? updates(span.node, span.toNanos)
-                : results);
-    if (span.request.filter(run.handlers()::isRecorded).isEmpty()) {
-      run.receivedBetween(span.node, span.fromNanos, span.toNanos).stream()
-          .filter(one -> !one.isReply())
-          .limit(MAX_REQUESTS)
-          .forEach(inputs::add);
-    }
-    return inputs;
+  private List<Message> inputs(
+      Optional<Message> request, String node, long replyNanos, boolean hasResult) {
+    List<Message> results =
+        request.map(this::requests).orElse(List.of()).stream()
+            .map(one -> one.reply().orElse(one))
+            .toList();
+    return results.isEmpty() && isComputed && hasResult ? updates(node, replyNanos) : results;
   }
 
   /**
-   * Returns the last requests of a handler or, if it was not recorded, of its whole node. The
-   * latest comes first, and those about the anomaly's data are preferred.
+   * Returns the last requests of a handler, latest first. If it made many, or only reads, those
+   * that are not about the anomaly's data are left out.
    */
-  private List<Message> requests(Span span) {
+  private List<Message> requests(Message handled) {
     List<Message> all =
-        span
-            .request
-            .filter(run.handlers()::isRecorded)
-            .map(request -> run.handlers().sentFor(request).reversed())
-            .orElseGet(() -> run.sentUntil(span.node, span.toNanos))
-            .stream()
-            .takeWhile(one -> one.sentNanos() >= span.fromNanos)
+        run.handlers().sentFor(handled).reversed().stream()
             .filter(one -> !one.traced().involvesClient() && !one.isReply())
             .filter(one -> one.isToService() || one.isRequest())
             .toList();
@@ -421,7 +433,8 @@ final class Provenance {
     Predicate<Message> hasValue =
         one -> subjects.hasValueIn(one) || one.reply().filter(subjects::hasValueIn).isPresent();
     return Stream.<Predicate<Message>>of(this::isAtLocation, hasValue, subjects::hasKeyIn)
-        .filter(_ -> all.size() > MAX_REQUESTS)
+        .filter(_ ->
+            all.size() > MAX_REQUESTS || all.stream().allMatch(one -> one.type().equals("read")))
         .map(filter -> all.stream().filter(filter).toList())
         .filter(not(List::isEmpty))
         .findFirst()
@@ -434,7 +447,7 @@ final class Provenance {
   }
 
   /**
-   * Returns the latest updates of clients, and each peer's latest change, even if it was dropped.
+   * Returns the latest updates of clients, and each server's latest change, even if it was dropped.
    */
   private List<Message> updates(String node, long nanos) {
     Stream<Message> ofClients =
@@ -442,7 +455,7 @@ final class Provenance {
             .filter(one -> one.isFromClient() && !one.isSetup() && hasData(one))
             .limit(MAX_CLIENT_UPDATES);
     Stream<Message> ofPeers =
-        run.record().options().nodes().stream()
+        Stream.concat(run.record().options().nodes().stream(), Services.NAMES.stream().sorted())
             .flatMap(peer -> latestChange(peer, node, nanos).stream());
     return Stream.concat(ofClients, ofPeers).toList();
   }

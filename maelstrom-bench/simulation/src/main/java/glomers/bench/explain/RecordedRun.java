@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Queries over what a run recorded. Messages are parsed once, when they are first needed. */
 final class RecordedRun {
@@ -332,6 +333,15 @@ final class RecordedRun {
     return Optional.ofNullable(accessesByRequest.get(request));
   }
 
+  /** Returns the write that followed another on its key in a service. */
+  Optional<Message> nextWrite(Message write) {
+    return kvAccesses().stream()
+        .filter(one -> one.lastWrite().equals(Optional.of(write)))
+        .map(KvAccess::request)
+        .filter(one -> KvAccess.written(one).isPresent())
+        .findFirst();
+  }
+
   /** Returns whether a client sent a request as part of a recovery operation. */
   boolean isRecovery(Message request) {
     return request.isFromClient()
@@ -385,6 +395,17 @@ final class RecordedRun {
         .filter(one -> one.dest().equals(message.dest()))
         .filter(one -> one.traced().id() > message.traced().id())
         .findFirst();
+  }
+
+  /**
+   * Returns whether the sender of a message has sent its payload more than once to any receiver.
+   */
+  boolean isSenderRetrying(Message message) {
+    JsonNode payload = message.payload();
+    Set<String> receivers = new HashSet<>();
+    return sentBy(message.src()).stream()
+        .filter(one -> one.type().equals(message.type()) && one.payload().equals(payload))
+        .anyMatch(one -> !receivers.add(one.dest()));
   }
 
   /** Returns whether a node was down or paused at any time within an interval. */

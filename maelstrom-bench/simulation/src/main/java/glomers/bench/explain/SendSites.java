@@ -7,6 +7,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.Origin;
 import glomers.bench.node.Origin.Frame;
 import glomers.bench.recording.Origins;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,7 +76,16 @@ public final class SendSites {
    * stack.
    */
   public Optional<Frame> of(Origin origin) {
-    List<Frame> callers = origin.stack().stream().filter(not(this::isSurelyHelper)).toList();
+    List<Frame> callers = new ArrayList<>();
+    boolean isInHelper = false;
+    for (Frame frame : origin.stack().reversed()) {
+      // A function without a name, such as a promise's executor, belongs to the helper that calls
+      // it.
+      isInHelper = isSurelyHelper(frame) || isInHelper && frame.function().isEmpty();
+      if (!isInHelper) {
+        callers.addFirst(frame);
+      }
+    }
 
     return Stream.of(
             callers.stream().filter(this::sendsOneType),

@@ -47,7 +47,9 @@ final class Snippets {
     Snippets snippets = new Snippets(run);
     snippets.add(snippets.origins.of(OriginLog.REJECTED_LINE), "wrote the rejected line");
     snippets.addCrash();
-    explanations.forEach(one -> one.blocked().ifPresent(snippets::add));
+    explanations.stream()
+        .flatMap(one -> one.blocked().stream())
+        .forEach(thread -> snippets.add(ofWaiter(thread, snippets.origins)));
     if (explanations.stream().anyMatch(one -> one.topic() == Explanation.Topic.RACE)) {
       snippets.addPreemptions();
     }
@@ -108,10 +110,11 @@ final class Snippets {
     }
   }
 
-  private void add(BlockedThread thread) {
-    add(
+  static Snippet ofWaiter(BlockedThread thread, Origins origins) {
+    return Snippet.of(
         thread.origin().stack().getFirst(),
-        format("a %s was waiting %s", thread.noun(), thread.reason().phrase()));
+        format("a %s was waiting %s", thread.noun(), thread.reason().phrase()),
+        origins);
   }
 
   /** Adds the line that sent a message or, for a client's request, the line that handled it. */
@@ -145,6 +148,9 @@ final class Snippets {
             : run.handlers()
                 .trigger(sent)
                 .filter(input -> !input.src().equals(sent.dest()) || !sent.isReply())
+                // The last of several replies that a handler has collected says nothing about its
+                // result.
+                .filter(input -> !input.isReply() || !sent.isReply())
                 .map(input -> format(", after receiving %s from %s", name(input), input.src()))
                 .orElse("");
     String callers =

@@ -67,6 +67,16 @@ record Subjects(List<Item> items) {
         .isPresent();
   }
 
+  /** Returns whether a request has stored a list that has one of the values twice. */
+  boolean isStoredTwiceBy(Message request) {
+    return KvAccess.written(request).filter(this::isTwiceIn).isPresent();
+  }
+
+  private boolean isTwiceIn(JsonNode json) {
+    return json.isArray() && json.valueStream().filter(this::isIn).count() > 1
+        || json.isObject() && json.valueStream().anyMatch(this::isTwiceIn);
+  }
+
   private Stream<JsonNode> values() {
     return items.stream().flatMap(item -> item.value().stream());
   }

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.txn.TxnTable;
 import glomers.bench.history.Operation;
+import glomers.bench.network.Services;
 import glomers.bench.node.DataRace;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
@@ -14,7 +15,6 @@ import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
-import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,13 +90,9 @@ public final class Summary {
             .map(models -> "  model         " + models.describe())
             .stream()
             .toList();
-    // The source of a confirmed cause says more than the counts of other anomalies.
+    // Every event and every quoted line says more than the counts of other anomalies.
     int traceLines =
-        trace.snippets().isEmpty()
-            ? trace.minLength()
-            : hasCause(verdict)
-                ? trace.preferredLength() + trace.snippets().size() * Snippet.MAX_LINES
-                : trace.minLength() + Snippet.MIN_LINES;
+        trace.length(Trace.Relevance.BACKGROUND) + trace.snippets().size() * Snippet.MIN_LINES;
     unlistedAnomalies(verdict)
         .filter(_ -> lines.size() + model.size() + traceLines + advice.size() < maxLines)
         .ifPresent(lines::add);
@@ -120,7 +116,12 @@ public final class Summary {
     lines.addAll(traceIndex, source);
     lines.addAll(
         traceIndex,
-        table(verdict).filter(table -> table.size() <= room).orElse(trace.text(length)).stream()
+        table(verdict)
+            .filter(table ->
+                table.size() <= room
+                    && trace.lines().stream().noneMatch(one -> Services.NAMES.contains(one.whom())))
+            .orElse(trace.text(length))
+            .stream()
             .map("    "::concat)
             .toList());
     verdict.evidence().lines(maxLines - advice.size() - lines.size()).stream()
@@ -154,26 +155,12 @@ public final class Summary {
   }
 
   /**
-   * Divides the free lines between a trace and the evidence. The path of a wrong value says more
-   * than the evidence, which explains missing replies better. The reason for an abort already
-   * quotes the node's log.
+   * Divides the free lines between a trace and the evidence. Only the trace's background yields.
    */
   private static int traceLength(Trace trace, RunVerdict verdict, int room) {
-    boolean isWrongValue =
-        verdict
-            .decisiveAnomaly()
-            .filter(one -> one.operations().stream().anyMatch(Operation::isOk))
-            .isPresent();
-    int reserved =
-        verdict.evidence().sections().stream().limit(1).anyMatch(first -> first.size() == 1)
-            ? 1
-            : 0; // an exception
-    int wanted =
-        isWrongValue
-            ? trace.preferredLength()
-            : verdict.validity() == Validity.CRASHED ? trace.length(Trace.Relevance.RELATED) : 0;
-    int share = Math.min(wanted, room - reserved);
-    return Math.max(Math.max(share, 2 * room / 3), room - verdict.evidence().lines().size());
+    return Math.max(
+        Math.min(trace.preferredLength(), room),
+        Math.max(2 * room / 3, room - verdict.evidence().lines().size()));
   }
 
   private static boolean hasCause(RunVerdict verdict) {

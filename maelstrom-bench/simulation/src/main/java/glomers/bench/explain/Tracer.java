@@ -275,15 +275,19 @@ public final class Tracer {
 
   /** Adds the messages that the anomaly's data came from, and returns them. */
   private List<Message> addSources(List<Operation> operations) {
-    Map<Message, Relevance> sources = Provenance.of(run, anomaly, endNanos).select();
-    commits(operations).forEach(one -> sources.put(one, Relevance.REACTION));
+    Provenance provenance = Provenance.of(run, anomaly, endNanos);
+    Map<Message, Relevance> sources = provenance.select();
     sources.forEach((message, relevance) -> {
       builder.add(message.traced(), relevance);
       message.request().ifPresent(request -> builder.add(request.traced(), relevance));
     });
+    provenance.firstWrong().ifPresent(decisive::add);
+    // An anomaly may name only the write, although the reads that lack its value are the wrong
+    // replies.
     List<Message> replies =
-        WrongReplies.evidence(anomaly).reversed().stream()
-            .limit(MAX_REQUIRED_OPERATIONS)
+        Stream.concat(
+                operations.stream().filter(this::lacksSubject),
+                required(anomaly).reversed().stream())
             .flatMap(one -> run.requestOf(one).flatMap(Message::reply).stream())
             .toList();
     // A final read usually only shows the state that earlier messages have left.
@@ -309,12 +313,24 @@ public final class Tracer {
     return request.isToService() && !request.type().equals("read");
   }
 
-  /** Adds every message between servers, and the clients' retries, which are not operations. */
+  /**
+   * Adds the messages between servers, except reads of unrelated keys, and the clients' retries,
+   * which are not operations.
+   */
   private void addAllMessages() {
-    serverMessages().forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
+    serverMessages()
+        .filter(one -> !readsOtherKey(one.request().orElse(one)))
+        .forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
     run.messages()
         .filter(run::isRetry)
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
+  }
+
+  private boolean readsOtherKey(Message request) {
+    return request.type().equals("read")
+        && run.handlers().handled(request).isPresent()
+        && !subjects.keys().isEmpty()
+        && !subjects.hasKeyIn(request);
   }
 
   /** Adds the messages with which nodes take new roles, as in an election. */
@@ -334,24 +350,6 @@ public final class Tracer {
         .filter(one ->
             one.sentNanos() >= operation.invokedNanos() && one.src().equals(operation.node()))
         .filter(one -> one.isBetweenNodes() && !one.isReply() && links.add(one.link()));
-  }
-
-  /**
-   * Selects the last offset commits for the anomaly's key during the anomaly. They are shown as
-   * messages, because they are not separate operations in the history.
-   */
-  private Stream<Message> commits(List<Operation> operations) {
-    if (operations.isEmpty() || Set.of("lost-write", "unseen").contains(anomaly.type())) {
-      return Stream.of(); // these last until the final polls, whose commits are irrelevant
-    }
-    List<Message> commits =
-        run.messages()
-            .filter(one -> one.isFromClient() && one.type().equals("commit_offsets"))
-            .filter(one -> one.sentNanos() >= operations.getFirst().invokedNanos())
-            .filter(one -> one.sentNanos() <= endNanos)
-            .filter(one -> subjects.keys().stream().anyMatch(one.body().path("offsets")::has))
-            .toList();
-    return last(commits, 2).stream();
   }
 
   // ---------------------------------------------------------------------------------------- faults

@@ -132,8 +132,7 @@ final class UnansweredRequest {
                 format(
                     "replied only %s later, with %s", Seconds.of(delayNanos(reply)), reply.text()))
             .orElse("sent no matching reply before the run ended");
-    String sentence =
-        format("%s received %s, and %s.", node, request.asReceived(), outcome) + laterRequests();
+    String sentence = format("%s received %s, and %s.", node, request.asReceived(), outcome);
 
     Optional<Message> unmatched = unmatchedReply();
     if (unmatched.isPresent()) {
@@ -164,24 +163,6 @@ final class UnansweredRequest {
         node,
         Obstacles.at(run, node, false).explain(topic, sentence, events),
         false);
-  }
-
-  private String laterRequests() {
-    List<Message> later =
-        run.receivedBy(node).stream()
-            .filter(one -> one.isFromClient() && one.type().equals(request.type()))
-            .filter(one -> one.arrivedNanos() > request.arrivedNanos())
-            .filter(one -> one.reply().isPresent() || run.isUnansweredClientRequest(one))
-            .toList();
-    List<Message> replies = later.stream().flatMap(one -> one.reply().stream()).toList();
-    boolean areOwnReplies = replies.stream().allMatch(reply -> reply.src().equals(node));
-    return later.size() < 2 || request.reply().isPresent() || !areOwnReplies
-        ? ""
-        : format(
-            " It replied to %s of the %,d later %s requests.",
-            replies.isEmpty() ? "none" : format("%,d", replies.size()),
-            later.size(),
-            request.type());
   }
 
   private Stream<Message> sentSoonAfter() {

@@ -2,7 +2,6 @@ package glomers.bench.explain;
 
 import glomers.bench.history.Operation;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -31,32 +31,44 @@ final class ValuePath {
   /** The messages that would have brought the value to a node, but did not arrive. */
   private final List<Message> dropped = new ArrayList<>();
 
+  /** The messages with the value on each link, in order. */
+  private final Map<String, List<Message>> byLink = new LinkedHashMap<>();
+
   /**
    * Follows a value through a run.
    *
    * @param version the value, with its key if it has one
-   * @param endNanos the time after which messages are ignored
+   * @param mayCarry selects the messages to consider
    */
-  ValuePath(RecordedRun run, Subjects version, Operation write, long endNanos) {
+  ValuePath(RecordedRun run, Subjects version, Operation write, Predicate<Message> mayCarry) {
     this.run = run;
     this.write = write;
     this.version = version;
-    for (Message message : sinceWrite().filter(one -> one.sentNanos() <= endNanos).toList()) {
-      if (holds(message.src(), message.sentNanos())
-          && !holds(message.dest(), message.arrivedNanos())
-          && version.hasValueIn(message)
-          && (version.keys().isEmpty() || version.hasKeyIn(message))) {
-        if (message.hasArrived()) {
-          arrivals.put(message.dest(), message);
-        } else {
-          dropped.add(message);
-        }
+    run.peerMessages()
+        .filter(one -> write.invokedNanos() <= one.sentNanos() && mayCarry.test(one))
+        .filter(
+            one -> version.hasValueIn(one) && (version.keys().isEmpty() || version.hasKeyIn(one)))
+        .forEach(this::add);
+  }
+
+  private void add(Message carrier) {
+    if (holds(carrier.src(), carrier.sentNanos())) {
+      byLink.computeIfAbsent(carrier.link(), _ -> new ArrayList<>()).add(carrier);
+      boolean isNew = !holds(carrier.dest(), carrier.arrivedNanos());
+      if (isNew && carrier.hasArrived()) {
+        arrivals.put(carrier.dest(), carrier);
+      } else if (isNew) {
+        dropped.add(carrier);
       }
     }
   }
 
-  private Stream<Message> sinceWrite() {
-    return run.peerMessages().filter(one -> one.sentNanos() >= write.invokedNanos());
+  /** Returns the first resend of the value on each link of a node. */
+  Stream<Message> resendsBy(String node) {
+    return byLink.values().stream()
+        .flatMap(all -> all.stream().filter(one -> !one.traced().isCopy()).skip(1).limit(1))
+        .filter(one -> one.src().equals(node))
+        .limit(MAX_DEAD_ENDS);
   }
 
   private boolean holds(String node, long nanos) {
@@ -72,14 +84,17 @@ final class ValuePath {
     if (node.equals(write.node())) {
       return arrivals.values().stream().limit(MAX_DEAD_ENDS).toList();
     }
-    if (arrivals.isEmpty() && dropped.isEmpty()) {
-      List<Message> sent = firstOnEachLink(node);
-      return sent.isEmpty() ? lastBeforeWrite() : sent;
-    }
-    List<Message> ends = arrivals.containsKey(node) ? List.of(arrivals.get(node)) : deadEnds(node);
-    return ends.stream()
-        .flatMap(end -> Stream.iterate(end, Objects::nonNull, one -> arrivals.get(one.src())))
-        .distinct()
+    return arrivals.containsKey(node)
+        ? deliveriesTo(node)
+        : deadEnds(node).stream()
+            .flatMap(end -> Stream.concat(Stream.of(end), deliveriesTo(end.src()).stream()))
+            .distinct()
+            .toList();
+  }
+
+  /** Returns the messages that brought the value to a node, latest first. */
+  List<Message> deliveriesTo(String node) {
+    return Stream.iterate(arrivals.get(node), Objects::nonNull, one -> arrivals.get(one.src()))
         .toList();
   }
 
@@ -118,26 +133,5 @@ final class ValuePath {
     Set<String> links = new HashSet<>();
     return (unrepaired.isEmpty() ? List.copyOf(arrivals.values()) : unrepaired)
         .stream().filter(one -> links.add(one.link())).limit(MAX_DEAD_ENDS).toList();
-  }
-
-  /** Guesses the carriers of a value that no message shows, because the nodes encode it. */
-  private List<Message> firstOnEachLink(String reader) {
-    Set<String> links = new HashSet<>();
-    return sinceWrite()
-        .filter(one -> one.src().equals(write.node()) && !one.isReply() && links.add(one.link()))
-        .sorted(Comparator.comparing(one -> !one.dest().equals(reader)))
-        .limit(MAX_DEAD_ENDS)
-        .toList();
-  }
-
-  /**
-   * Returns the last data that a writer had received from a peer, which may be why it passed
-   * nothing on.
-   */
-  private List<Message> lastBeforeWrite() {
-    return run.receivedUntil(write.node(), write.completedNanos()).stream()
-        .filter(one -> one.isBetweenNodes() && one.payload().size() > 1)
-        .limit(1)
-        .toList();
   }
 }

@@ -8,6 +8,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,11 +48,19 @@ public final class Flags {
    */
   public static Map<String, String> split(String text) {
     Map<String, String> values = new LinkedHashMap<>();
-    String[] words = text.isBlank() ? new String[0] : text.strip().split("[\\s=]+");
-    for (int i = 0; i < words.length; i += 2) {
-      require(words[i].startsWith("-"), "'%s' is not expected here", words[i]);
-      require(i + 1 < words.length, "%s has no value", words[i]);
-      values.put(words[i], words[i + 1]);
+    List<String> words = new ArrayList<>();
+    for (ShellWords.Token token : ShellWords.split(text, ShellWords.Syntax.SUITE)) {
+      require(token.kind() == ShellWords.Kind.WORD, "'%s' is not expected here", token.source());
+      // An equals sign may separate an option from its value, with or without spaces.
+      words.addAll(
+          token.value().isEmpty()
+              ? List.of("")
+              : Stream.of(token.value().split("=", 2)).filter(part -> !part.isEmpty()).toList());
+    }
+    for (int i = 0; i < words.size(); i += 2) {
+      require(words.get(i).startsWith("-"), "'%s' is not expected here", words.get(i));
+      require(i + 1 < words.size(), "%s has no value", words.get(i));
+      values.put(words.get(i), words.get(i + 1));
     }
     return values;
   }

@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
 public final class ShellWords {
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:,@%+-][\\w./:,@%+=#-]*");
 
+  private static final String HORIZONTAL_SPACES =
+      " \t\u00A0\u1680\u180E\u2000-\u200A\u202F\u205F\u3000";
+
   /** The notations in which people write command lines. */
   public enum Syntax {
     /**
@@ -38,7 +41,8 @@ public final class ShellWords {
 
     Syntax(String operator, String part) {
       this.operator = Pattern.compile(operator);
-      this.part = Pattern.compile(part, Pattern.DOTALL);
+      // The site's regular expressions have no class for horizontal whitespace.
+      this.part = Pattern.compile(part.replace("\\h", HORIZONTAL_SPACES), Pattern.DOTALL);
     }
   }
 

@@ -44,6 +44,7 @@ public final class Network {
 
   private final EventLoop loop;
   private final Set<String> nodes;
+  private final String firstNode;
   private final boolean isHandlingSimulated;
   private final Decisions decisions;
   private final Map<String, Map<String, Link>> links = new HashMap<>();
@@ -125,6 +126,7 @@ public final class Network {
       Decisions decisions) {
     this.loop = loop;
     this.nodes = Set.copyOf(nodes);
+    this.firstNode = nodes.isEmpty() ? "" : nodes.getFirst();
     this.latency = latency;
     this.linkFaults = linkFaults;
     this.isHandlingSimulated = isHandlingSimulated;
@@ -240,10 +242,13 @@ public final class Network {
 
   /**
    * Sends a message that a node's program wrote. Records a protocol error if it is sent to another
-   * server before all nodes are initialized, which Maelstrom does not allow.
+   * server that Maelstrom may not have started yet. Maelstrom starts its services before the first
+   * node, but the other nodes concurrently.
    */
   public void sendFromProgram(String src, String dest, byte[] json) {
-    if (!areAllThere && !Packet.isClient(dest)) {
+    boolean hasStarted =
+        Packet.isClient(dest) || src.equals(firstNode) && Services.NAMES.contains(dest);
+    if (!areAllThere && !hasStarted) {
       statistics.countError(ProtocolError.Kind.EARLY, src, dest);
     }
     send(src, dest, json);

@@ -76,14 +76,19 @@ public record BlockedThread(
    * likely indicate a deadlock.
    */
   public static List<String> describe(List<BlockedThread> threads) {
+    return describe(threads, "When the run ended");
+  }
+
+  /** Describes the threads that were blocked at the moment that a phrase names. */
+  public static List<String> describe(List<BlockedThread> threads, String when) {
     List<String> sentences = new ArrayList<>();
     threads.stream()
         .collect(Collectors.groupingBy(BlockedThread::reason, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
         .limit(MAX_REASONS)
-        .forEach(alike ->
-            sentences.add((sentences.isEmpty() ? "When the run ended, " : "") + sentence(alike)));
+        .forEach(
+            alike -> sentences.add((sentences.isEmpty() ? when + ", " : "") + sentence(alike)));
     return sentences;
   }
 
@@ -115,6 +120,16 @@ public record BlockedThread(
             : (places.size() == 1 ? " " : ": ")
                 + String.join(", ", places.subList(0, Math.min(places.size(), MAX_LOCATIONS)))
                 + (places.size() > MAX_LOCATIONS ? ", …" : ""));
+  }
+
+  /**
+   * Returns whether this thread waits for work at the same line as an earlier one. A thread that
+   * still has the same input has not returned there, but may be stuck.
+   */
+  public boolean hasReturnedTo(BlockedThread earlier) {
+    return reason.isNormalWhenIdle()
+        && origin.stack().equals(earlier.origin.stack())
+        && (origin.input().isEmpty() || !origin.input().equals(earlier.origin.input()));
   }
 
   /** Returns the name that the program's language has for this kind of thread. */

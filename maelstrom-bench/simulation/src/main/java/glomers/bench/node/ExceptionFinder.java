@@ -1,7 +1,6 @@
 package glomers.bench.node;
 
 import glomers.bench.json.JsonSummary;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,8 +9,8 @@ import java.util.regex.Pattern;
 /**
  * Counts the exceptions in a program's STDERR, and finds the first one and its source line. It
  * understands the stack traces of Java, JavaScript, Python, Ruby, Go and Rust. Source lines in
- * libraries and runtimes are not reported. The first exception often causes the later ones, and the
- * last one may have ended the program. Thread-safe.
+ * libraries and runtimes are not reported. The first exception often causes the later ones.
+ * Thread-safe.
  */
 final class ExceptionFinder {
 
@@ -122,7 +121,6 @@ final class ExceptionFinder {
   private Optional<String> first = Optional.empty();
   private Optional<Origin.Frame> firstFrame = Optional.empty();
   private long count;
-  private final List<String> lastChain = new ArrayList<>();
 
   /**
    * Whether the current traceback continues the previous one, as Python's chained exceptions do.
@@ -247,9 +245,8 @@ final class ExceptionFinder {
     }
     if (!isChained) {
       count++;
-      lastChain.clear();
     }
-    lastChain.add(describe(exception, at));
+
     what = "";
     place = "";
     isWhatNext = false;
@@ -281,11 +278,6 @@ final class ExceptionFinder {
 
   synchronized long count() {
     return count + (hasStack ? 1 : 0);
-  }
-
-  /** Returns the last exception, preceded by those to which Python has chained it. */
-  synchronized List<String> lastChain() {
-    return hasStack ? List.of(describe(what, place)) : List.copyOf(lastChain);
   }
 
   /** Returns the first exception with its location, if there was one. */

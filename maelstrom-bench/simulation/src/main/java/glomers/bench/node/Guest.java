@@ -119,11 +119,14 @@ public interface Guest {
     /** The advice for a user who has asked for a simulation with {@code --simulate}. */
     public static final String USE_PROCESSES = "To run it as processes, leave out --simulate.";
 
+    /** The advice for a program that its language's own simulator refuses. */
+    public static final String ALTERNATIVES =
+        "To run the nodes as processes, check a challenge with --processes, or test the executable without --simulate. On Linux, --trace may also work.";
+
     private static final long serialVersionUID = 1L;
 
     private final String reason;
     private String remedy = "";
-    private transient ProgramSource program;
 
     public Unsupported(String explanation) {
       super(explanation);
@@ -150,17 +153,6 @@ public interface Guest {
       var refusal = new Unsupported(reason, "To simulate it, " + remedy + ".");
       refusal.remedy = remedy;
       return refusal;
-    }
-
-    /** Records which of a command's programs was refused, and returns this refusal. */
-    public Unsupported of(ProgramSource refused) {
-      program = refused;
-      return this;
-    }
-
-    /** Returns whether this refusal was recorded for the given program. */
-    public boolean concerns(ProgramSource other) {
-      return program == other;
     }
 
     /** Returns the change after which the same runtime accepts the program, if one is known. */

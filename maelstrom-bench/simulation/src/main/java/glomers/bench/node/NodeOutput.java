@@ -32,6 +32,7 @@ public final class NodeOutput {
   private final FailureListener listener;
   private Invariants invariants = new Invariants();
   private long originNanos;
+  private Optional<String> refusedCall = Optional.empty();
   private Optional<OriginLog> origins = Optional.empty();
   private volatile long firstExceptionNanos = Long.MAX_VALUE;
 
@@ -126,9 +127,13 @@ public final class NodeOutput {
     return exceptions.first();
   }
 
-  /** Returns the last exception in the node's STDERR, preceded by those that led to it. */
-  public List<String> lastExceptionChain() {
-    return exceptions.lastChain();
+  /** Records that the simulator has failed a call which it does not support. The node runs on. */
+  public void refusedCall(String reason) {
+    refusedCall = refusedCall.or(() -> Optional.of(reason));
+  }
+
+  public Optional<String> firstRefusedCall() {
+    return refusedCall;
   }
 
   public Optional<LoggedExceptions> loggedExceptions() {

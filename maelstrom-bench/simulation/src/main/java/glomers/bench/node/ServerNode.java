@@ -88,6 +88,11 @@ public final class ServerNode implements Receiver {
 
   /** Starts the node or, after {@link #kill}, restarts it with empty memory. */
   public void start() {
+    startAfter(0);
+  }
+
+  /** Starts the node, whose program begins to run after a delay. Messages are queued until then. */
+  public void startAfter(long delayNanos) {
     try {
       incarnation = new Incarnation(++starts);
     } catch (IllegalArgumentException | Guest.Breakdown e) {
@@ -95,7 +100,7 @@ public final class ServerNode implements Receiver {
       return;
     }
     latest = incarnation.guest;
-    incarnation.run(latest::start);
+    incarnation.startAfter(delayNanos);
   }
 
   /**
@@ -279,6 +284,7 @@ public final class ServerNode implements Receiver {
 
     private final Queue<Runnable> unread = new ArrayDeque<>();
     private Context.Timer wakeUp = () -> {};
+    private long startNanos;
     private long wakeUps;
     private long wakeUpNanos = Long.MAX_VALUE;
 
@@ -296,6 +302,15 @@ public final class ServerNode implements Receiver {
                   loop, clock, clockOriginNanos, random, own, disk, output, this::whenSafe));
     }
 
+    void startAfter(long delayNanos) {
+      startNanos = loop.nowNanos() + delayNanos;
+      if (delayNanos == 0) {
+        run(guest::start);
+      } else {
+        at(startNanos, unread, () -> run(guest::start));
+      }
+    }
+
     /**
      * Handles a message once the node's reaction time has passed and all earlier messages have been
      * handled.
@@ -307,7 +322,7 @@ public final class ServerNode implements Receiver {
       long reactionNanos = packet.decide(Kind.REACTION, reactionTime.usualNanos(), draw);
       latestActionNanos = Math.max(latestActionNanos, loop.nowNanos() + reactionNanos);
       at(
-          latestActionNanos,
+          Math.max(latestActionNanos, startNanos),
           unread,
           () -> {
             lastReceiveNanos = loop.nowNanos();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import glomers.bench.client.Invocation;
 import glomers.bench.engine.Clock;
+import glomers.bench.engine.Decisions;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.history.Deaths;
 import glomers.bench.json.Json;
@@ -53,7 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class PlanFile {
 
-  private static final int VERSION = 2;
+  private static final int VERSION = 3;
 
   /**
    * Rejects unknown keys, and strings in place of numbers, to catch errors in plans that are edited
@@ -255,6 +256,7 @@ public final class PlanFile {
       String place = e.getLocation() == null ? "the plan" : "line " + e.getLocation().getLineNr();
       throw new PlanFormatException(place + ": " + Json.flaw(e));
     }
+    require(!json.isNull(), "it is empty");
     requireElements(json);
     try {
       Plan plan = plan(MAPPER.treeToValue(json, Content.class));
@@ -314,6 +316,9 @@ public final class PlanFile {
     SortedMap<DecisionName, Long> decisions = new TreeMap<>();
     if (content.version() == 1) {
       decisions.put(Plan.SCHEDULER, 1L);
+    }
+    if (content.version() <= 2 && content.clock().orElse(Clock.VIRTUAL) == Clock.VIRTUAL) {
+      decisions.put(new DecisionName(Kind.STAGGER, Decisions.ALL_NODES, 0, 0), 0L);
     }
     int line = 0;
     for (Decided decided : content.decisions()) {

@@ -19,16 +19,19 @@ import java.util.Optional;
  * @param conflicts the invariant reports among them that contradict each other
  * @param exceptions empty if none was logged, or if an earlier release stored the run
  * @param races the data races that a race detector reported among them
+ * @param refusedCall the reason for a call that failed only because the simulator does not support
+ *     it
  */
 public record NodeLogs(
     List<LogLine> lines,
     long count,
     List<Invariants.Conflict> conflicts,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions,
-    List<DataRace> races) {
+    List<DataRace> races,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> refusedCall) {
 
   public NodeLogs(List<LogLine> lines, long count) {
-    this(lines, count, List.of(), Optional.empty(), List.of());
+    this(lines, count, List.of(), Optional.empty(), List.of(), Optional.empty());
   }
 
   public static final NodeLogs NONE = new NodeLogs(List.of(), 0);
@@ -49,6 +52,7 @@ public record NodeLogs(
             .flatMap(output -> output.loggedExceptions().stream())
             .sorted(Comparator.comparingLong(LoggedExceptions::firstNanos))
             .reduce(LoggedExceptions::followedBy),
-        DataRace.distinct(outputs.stream().flatMap(output -> output.races().stream()).toList()));
+        DataRace.distinct(outputs.stream().flatMap(output -> output.races().stream()).toList()),
+        outputs.stream().flatMap(output -> output.firstRefusedCall().stream()).findFirst());
   }
 }

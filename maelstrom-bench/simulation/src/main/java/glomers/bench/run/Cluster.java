@@ -36,6 +36,9 @@ final class Cluster {
   private static final long SETUP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long MAX_INIT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+  /** Processes never start in the same microsecond, and programs seed their RNGs with that time. */
+  private static final long STAGGER_NANOS = 2_000;
+
   /** The number of the first setup client, which is higher than any worker's process number. */
   private static final int FIRST_CLIENT = 1_000_000_000;
 
@@ -81,7 +84,7 @@ final class Cluster {
     outputs.forEach(output -> output.recordOrigins(log));
   }
 
-  /** Starts all nodes at once, and calls back when each has replied to all setup requests. */
+  /** Starts all nodes, and calls back when each has replied to all setup requests. */
   void start(Runnable onReady) {
     Runnable onSetUp =
         atLast(
@@ -98,9 +101,16 @@ final class Cluster {
               run.network.allAreThere();
               nodes.keySet().forEach(name -> sendAll(name, setupCalls, onSetUp));
             });
-    nodes.values().forEach(ServerNode::start);
+    long staggerNanos =
+        run.test.isSimulated()
+            ? run.decisions
+                .about(Decisions.ALL_NODES)
+                .decide(Kind.STAGGER, 0, 0, STAGGER_NANOS, _ -> STAGGER_NANOS)
+            : 0;
+    nodes.forEach(
+        (name, node) -> node.startAfter(staggerNanos * run.options.nodes().indexOf(name)));
     nodes.values().forEach(ServerNode::awaitSystem); // before the init timeout starts
-    // Stagger the nodes slightly, like real processes, so that a peer's message sometimes arrives
+    // Delay each init slightly, as for real processes, so that a peer's message sometimes arrives
     // before a node's init.
     Decisions.Draw delay = random -> random.nextLong(MAX_INIT_DELAY_NANOS);
     for (String name : nodes.keySet()) {

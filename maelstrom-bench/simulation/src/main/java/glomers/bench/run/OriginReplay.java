@@ -5,11 +5,13 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.BlockedThread;
 import glomers.bench.node.Guest;
 import glomers.bench.node.OriginLog;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +45,11 @@ public final class OriginReplay implements RunObserver {
   private EventLoop loop;
   private int loopMessages;
 
+  /**
+   * When the replay ends, measured from the start of the clients; empty if it has no such limit.
+   */
+  private OptionalLong endNanos = OptionalLong.empty();
+
   /** The number of messages after which the replay ended early; empty if it is complete. */
   private OptionalLong stoppedAfter = OptionalLong.empty();
 
@@ -71,21 +78,60 @@ public final class OriginReplay implements RunObserver {
       return observer.matches(record, replay)
           ? record.withOrigins(
               replay.origins(),
-              (observer.stoppedAfter.isPresent() ? record : replay).blockedThreads())
+              observer.stoppedAfter.isPresent()
+                  ? record.blockedThreads()
+                  : withoutIdleLoops(replay, test))
           : record;
     } catch (Guest.Unsupported | CancellationException e) {
       return record; // the failure can be explained without origins
     }
   }
 
+  /**
+   * Returns the blocked threads of a replay, except those that are back where they waited before
+   * the first request. Such a thread is an input loop or a worker that has nothing to do.
+   */
+  private static Map<String, List<BlockedThread>> withoutIdleLoops(
+      RunRecord replay, SeedTest test) {
+    Map<String, List<BlockedThread>> blocked = new LinkedHashMap<>(replay.blockedThreads());
+    if (replay.haveClientsBegun()
+        && blocked.values().stream()
+            .flatMap(List::stream)
+            .anyMatch(one -> one.reason().isNormalWhenIdle())) {
+      until(test, 0)
+          .map(RunRecord::blockedThreads)
+          .orElse(Map.of())
+          .forEach((node, idle) ->
+              blocked.computeIfPresent(
+                  node,
+                  (_, threads) ->
+                      threads.stream()
+                          .filter(one -> idle.stream().noneMatch(one::hasReturnedTo))
+                          .toList()));
+    }
+    return blocked;
+  }
+
+  /**
+   * Simulates a test up to a time after the start of its clients. The record has the origins that
+   * the runtime knows, and the threads that were blocked at that time.
+   */
+  public static Optional<RunRecord> until(SeedTest test, long nanos) {
+    var observer = new OriginReplay(Integer.MAX_VALUE, Optional.empty());
+    observer.endNanos = OptionalLong.of(nanos);
+    return test.isSimulated() ? observer.run(test) : Optional.empty();
+  }
+
   /** Runs only the beginning of a test, with origins; empty if its runtime records none. */
   public static Optional<RunRecord> ofBeginning(SeedTest test) {
+    return test.program().recordsOrigins()
+        ? new OriginReplay(MAX_RUNAWAY_MESSAGES, Optional.empty()).run(test)
+        : Optional.empty();
+  }
+
+  private Optional<RunRecord> run(SeedTest test) {
     try {
-      return Optional.of(test)
-          .filter(_ -> test.program().recordsOrigins())
-          .map(_ ->
-              test.run(
-                  new OriginReplay(MAX_RUNAWAY_MESSAGES, Optional.empty()), new MessageJournal()));
+      return Optional.of(test.run(this, new MessageJournal()));
     } catch (Guest.Unsupported | CancellationException e) {
       return Optional.empty();
     }
@@ -135,6 +181,11 @@ public final class OriginReplay implements RunObserver {
   public void starts(TestRun run) {
     loop = run.loop();
     origins = run.recordOrigins();
+  }
+
+  @Override
+  public void began(long loopNanos) {
+    endNanos.ifPresent(nanos -> loop.after(nanos, loop::stop));
   }
 
   @Override

@@ -8,6 +8,7 @@ import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,6 +53,7 @@ public record Finished(
   /** Returns whether the run is valid, but breaks a rule that Maelstrom does not check. */
   boolean breaksOnlyStricterRules() {
     return outcome().isValid()
+        && attempt.refusal().isEmpty()
         && run.filter(it -> it.verdict().validity(RuleSet.ALL).isFailure())
             .filter(
                 it -> !(it.record().wasMachineBusy() && it.hasOnlySlownessSymptoms(RuleSet.ALL)))
@@ -80,14 +82,17 @@ public record Finished(
         .anyMatch(one -> !one.isRecovery());
   }
 
-  public boolean isWithinLimits() {
-    return trial.series().limits().areKept(outcome().metrics());
+  public Validity verdict() {
+    return Ruling.verdict(outcome().validity(), outcome().metrics(), trial.series().limits());
+  }
+
+  /** Returns whether the run fails only because of its metrics. */
+  public boolean isOverLimit() {
+    return verdict() != outcome().validity();
   }
 
   /** Returns whether this run alone keeps the verdict of all runs from being valid. */
   public boolean preventsPass() {
-    return outcome().isValid()
-        ? !isWithinLimits()
-        : !outcome().isTolerated(trial.series().isExploratory());
+    return verdict() != Validity.VALID && !outcome().isTolerated(trial.series().isExploratory());
   }
 }

@@ -36,6 +36,14 @@ public record Limits(
     return Flags.build(Limits.class, Flags.parse(words, Limits.class));
   }
 
+  public Limits ofMessages() {
+    return new Limits(messagesPerOperation, OptionalDouble.empty(), OptionalDouble.empty());
+  }
+
+  public Limits ofLatency() {
+    return new Limits(OptionalDouble.empty(), medianMillis, maxMillis);
+  }
+
   OptionalDouble to(Metric metric) {
     return switch (metric) {
       case MESSAGES -> messagesPerOperation;

@@ -18,7 +18,8 @@ import java.util.function.IntFunction;
  * @param shrinkSeconds the time limit for shrinking all failures, by their clock; empty to shrink
  *     none
  * @param shard the part of the runs to perform
- * @param fallback the program's further runtimes. Without them, a simulator's refusal is thrown
+ * @param fallback returns the further runtimes of a series' program. Without them, a simulator's
+ *     refusal is thrown
  */
 public record Policy(
     Stop stop,
@@ -26,7 +27,7 @@ public record Policy(
     IntFunction<Repetition> repetition,
     Function<Clock, OptionalInt> shrinkSeconds,
     Shard shard,
-    Optional<Fallback> fallback) {
+    Function<Series, Optional<Fallback>> fallback) {
 
   public static final int DEFAULT_SHRINK_SECONDS = 20;
 
@@ -96,7 +97,7 @@ public record Policy(
         repetition,
         clock -> OptionalInt.of(defaultShrinkSeconds(clock)),
         Shard.WHOLE,
-        Optional.empty());
+        _ -> Optional.empty());
   }
 
   public static int defaultShrinkSeconds(Clock clock) {
@@ -120,6 +121,17 @@ public record Policy(
   }
 
   public Policy fallingBackTo(Fallback runtimes) {
-    return new Policy(stop, detail, repetition, shrinkSeconds, shard, Optional.of(runtimes));
+    return fallingBackTo(_ -> runtimes);
+  }
+
+  /** Returns a policy for series that test different programs. */
+  public Policy fallingBackTo(Function<Series, Fallback> runtimes) {
+    return new Policy(
+        stop,
+        detail,
+        repetition,
+        shrinkSeconds,
+        shard,
+        series -> Optional.of(runtimes.apply(series)));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.bench.runner;
 
+import glomers.bench.node.LogLine;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
@@ -114,6 +115,29 @@ public final class Result {
           .flatMap(run -> run.logs().exceptions())
           .filter(logged -> logged.count() > 1 || !logged.node().equals(ended))
           .map(logged -> logged.line(isShrunk ? "the run before shrinking" : "this run"));
+    }
+
+    /**
+     * Returns the failure's reason in one line, without a replay; empty if the run will not be
+     * shrunk. A node that ended without an exception may have logged the reason last.
+     */
+    public Optional<String> reasonBeforeShrinking() {
+      return finished
+          .run()
+          .filter(run -> shrinkSeconds().isPresent() && run.verdict().hasSymptom())
+          .map(SeedRun::record)
+          .filter(record -> record.haveClientsBegun() && !record.isRunaway())
+          .map(record ->
+              outcome().reason().lines().findFirst().orElse("")
+                  + lastLogLine(record).map(" Its last log line: "::concat).orElse(""));
+    }
+
+    private static Optional<String> lastLogLine(RunRecord record) {
+      String ended = record.failure().map(RunRecord.Failure::ended).orElse("");
+      return record.logs().lines().reversed().stream()
+          .filter(line -> line.node().equals(ended) && !record.exceptions().containsKey(ended))
+          .findFirst()
+          .map(LogLine::text);
     }
 
     private OptionalInt shrinkSeconds() {

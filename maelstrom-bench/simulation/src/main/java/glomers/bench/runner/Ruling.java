@@ -4,6 +4,8 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.runner.RunAttempt.Competition;
 import glomers.bench.runner.RunAttempt.Ending;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +30,7 @@ public sealed interface Ruling {
    */
   static Ruling after(List<RunAttempt> earlier, RunAttempt latest, boolean mayUseProcesses) {
     SeedOutcome outcome = latest.outcome();
-    return switch (latest.ending()) {
+    return switch (latest.mayBeDueToRefusal() ? Ending.REFUSED : latest.ending()) {
       case REFUSED -> new NextRuntime();
       case POLLING, OVER_BUDGET -> mayUseProcesses ? new NextRuntime() : new Accept(outcome);
       case OVER_LIMIT -> new Accept(outcome);
@@ -46,6 +48,11 @@ public sealed interface Ruling {
     };
   }
 
+  /** Returns the verdict of an accepted or stored run. A valid run fails if it exceeds a limit. */
+  static Validity verdict(Validity ofCheckers, RunMetrics metrics, Limits limits) {
+    return ofCheckers == Validity.VALID && !limits.areKept(metrics) ? Validity.INVALID : ofCheckers;
+  }
+
   private static Ruling afterVerdict(List<RunAttempt> earlier, RunAttempt latest) {
     SeedOutcome outcome = latest.outcome();
     if (outcome.validity().isFailure() && !latest.mayBeDueToLoad()) {
@@ -53,7 +60,7 @@ public sealed interface Ruling {
     }
     Optional<SeedOutcome> overBudget =
         earlier.stream()
-            .filter(one -> one.ending() == Ending.OVER_BUDGET)
+            .filter(one -> one.ending() == Ending.OVER_BUDGET && !one.mayBeDueToRefusal())
             .map(RunAttempt::outcome)
             .findFirst();
     if (overBudget.filter(one -> one.validity().isFailure()).isPresent()) {

@@ -3,6 +3,7 @@ package glomers.bench.runner;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.engine.MachineLoad;
+import glomers.bench.node.Guest;
 import glomers.bench.text.PlainText;
 import java.util.List;
 import java.util.Optional;
@@ -13,16 +14,21 @@ import java.util.Optional;
  * @param outcome what the attempt showed before it ended
  * @param exceededLimits the limits that a valid run did not meet
  * @param load the machine's load; empty for a simulation, which does not depend on it
+ * @param refusal what the simulator refused, whether or not that ended the attempt
  */
 public record RunAttempt(
-    SeedOutcome outcome, Ending ending, List<Metric.Row> exceededLimits, Optional<Load> load) {
+    SeedOutcome outcome,
+    Ending ending,
+    List<Metric.Row> exceededLimits,
+    Optional<Load> load,
+    Optional<Guest.Unsupported> refusal) {
   /** Why an attempt ended. */
   public enum Ending {
     /** The run reached its end, or its nodes aborted it. */
     COMPLETE,
     /** The clients of processes stopped early, at a reply that appeared to be wrong. */
     WRONG_REPLY,
-    /** The simulator does not support something that the program did. */
+    /** The simulator could not continue after something that the program did. */
     REFUSED,
     /** The nodes served their clients, but caused a message storm by polling a service. */
     POLLING,
@@ -51,21 +57,37 @@ public record RunAttempt(
    */
   public record Load(double busyPart, boolean hasOnlySlownessSymptoms, Competition competition) {}
 
+  /** Creates the record of an attempt in which nothing was refused. */
+  public RunAttempt(
+      SeedOutcome outcome, Ending ending, List<Metric.Row> exceededLimits, Optional<Load> load) {
+    this(outcome, ending, exceededLimits, load, Optional.empty());
+  }
+
   /** Creates the record of a simulation that has no metrics. */
   RunAttempt(SeedOutcome outcome, Ending ending) {
     this(outcome, ending, List.of(), Optional.empty());
   }
 
   RunAttempt with(SeedOutcome other) {
-    return new RunAttempt(other, ending, exceededLimits, load);
+    return new RunAttempt(other, ending, exceededLimits, load, refusal);
   }
 
   RunAttempt with(Ending other) {
-    return new RunAttempt(outcome, other, exceededLimits, load);
+    return new RunAttempt(outcome, other, exceededLimits, load, refusal);
   }
 
   RunAttempt with(Load other) {
-    return new RunAttempt(outcome, ending, exceededLimits, Optional.of(other));
+    return new RunAttempt(outcome, ending, exceededLimits, Optional.of(other), refusal);
+  }
+
+  RunAttempt withRefusal(Optional<Guest.Unsupported> other) {
+    return new RunAttempt(outcome, ending, exceededLimits, load, other);
+  }
+
+  /** Returns whether the attempt proves nothing, because the simulator may have made it fail. */
+  public boolean mayBeDueToRefusal() {
+    return ending == Ending.REFUSED
+        || refusal.isPresent() && (outcome.validity().isFailure() || !exceededLimits.isEmpty());
   }
 
   /**

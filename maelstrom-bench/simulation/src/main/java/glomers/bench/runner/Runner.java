@@ -78,14 +78,16 @@ public final class Runner {
 
   private Optional<Finished> firstStricterFailure = Optional.empty();
   private List<Series> all = List.of();
-  private Optional<ProgramSource> nextRuntime = Optional.empty();
+
+  /** The programs that have left their first runtime. */
+  private final Map<Policy.Fallback, ProgramSource> nextRuntimes = new ConcurrentHashMap<>();
+
+  /** The latest run that has to be repeated. */
+  private Optional<Trial> overruled = Optional.empty();
 
   private boolean isOneAtATime;
 
   private boolean isStopped;
-
-  /** The simulator's latest refusal; null if there was none. */
-  private Guest.Unsupported refusal;
 
   private Runner(Policy policy, Listener listener) {
     this.policy = policy;
@@ -96,13 +98,18 @@ public final class Runner {
   public static Result run(List<Series> series, Policy policy, Listener listener) {
     Runner runner = new Runner(policy, listener);
     runner.all = series;
-    runner.performAll();
-    return runner.result();
+    return runner.decideAll(runner::start);
   }
 
-  /** Performs the runs that a search samples, until the search is over or the policy stops it. */
-  public static Result search(Search search, Policy policy, Listener listener) {
-    return new Runner(policy, listener).addAll(search.tasks(policy.shard()));
+  /**
+   * Performs the runs that a search samples, until the search is over or the policy stops it.
+   *
+   * @param search creates the search for the program's current runtime
+   */
+  public static Result search(Supplier<Search> search, Policy policy, Listener listener) {
+    Runner runner = new Runner(policy, listener);
+    return runner.decideAll(() ->
+        inOrder(search.get().tasks(policy.shard(), runner.overruled.map(Trial::index).orElse(0))));
   }
 
   /**
@@ -128,19 +135,14 @@ public final class Runner {
                         () -> false));
     var runner = new Runner(policy, Listener.NONE);
     try {
-      return runner.addAll(tasks.iterator()).tally();
+      return runner.decideAll(() -> inOrder(tasks.iterator())).tally();
     } catch (Guest.Unsupported _) {
       return runner.tally; // the caller already has a verdict, which a refusal must not replace
     }
   }
 
-  private Result addAll(Iterator<Supplier<Optional<Finished>>> tasks) {
-    try (Stream<Optional<Finished>> runs = SeedPool.inOrder(tasks)) {
-      for (Iterator<Optional<Finished>> next = runs.iterator(); !isStopped && next.hasNext(); ) {
-        next.next().ifPresent(this::decide);
-      }
-    }
-    return result();
+  private static Stream<Finished> inOrder(Iterator<Supplier<Optional<Finished>>> tasks) {
+    return SeedPool.inOrder(tasks).filter(Optional::isPresent).map(Optional::orElseThrow);
   }
 
   private Result result() {
@@ -153,7 +155,7 @@ public final class Runner {
   }
 
   private void add(Finished run) {
-    tally.add(run.outcome(), run.isWithinLimits(), run.trial().series().isExploratory());
+    tally.add(run.outcome(), run.verdict(), run.trial().series().isExploratory());
     if (run.preventsPass() && !run.outcome().isValid()) {
       failuresByFinding.merge(
           run.outcome().findings().stream().findFirst().orElse(""),
@@ -167,23 +169,26 @@ public final class Runner {
     isStopped = policy.stop().isDue(run, tally);
   }
 
-  private void performAll() {
-    while (!isStopped && remaining().findFirst().isPresent()) {
-      try (Stream<Finished> attempts = start()) {
+  /**
+   * Decides the attempts in order. If a run has to be repeated, the later attempts are cancelled.
+   *
+   * @param start starts the runs that have no outcome yet
+   */
+  private Result decideAll(Supplier<Stream<Finished>> start) {
+    boolean isAccepted;
+    do {
+      isAccepted = true;
+      try (Stream<Finished> attempts = start.get()) {
         Iterator<Finished> next = attempts.iterator();
-        boolean isAccepted = true;
         while (isAccepted && !isStopped && next.hasNext()) {
           isAccepted = decide(next.next());
         }
         if (isStopped && tally.failed() == 0) {
           addWaitingFailure();
         }
-      } catch (Guest.Unsupported e) {
-        Trial refused = remaining().findFirst().orElseThrow();
-        refusal = e.of(refused.test().program());
-        decide(refused.refused(e));
       }
-    }
+    } while (!isAccepted || !isStopped && remaining().findFirst().isPresent());
+    return result();
   }
 
   /** Keeps a run without a verdict from hiding a bug that a later run has already shown. */
@@ -195,7 +200,7 @@ public final class Runner {
                     .thenComparingInt(run -> run.trial().index()))
             .toList();
     for (Finished run : ended) {
-      if (Ruling.after(repeated, run.attempt(), mayUseProcesses())
+      if (Ruling.after(repeated, run.attempt(), mayUseProcesses(run.trial()))
               instanceof Ruling.Accept(SeedOutcome outcome)
           && outcome.validity().isFailure()) {
         failuresByFinding.clear(); // the run without a verdict no longer explains the result
@@ -210,9 +215,11 @@ public final class Runner {
     if (!run.trial().test().isSimulated()) {
       waiting.remove(run.trial());
     }
-    Ruling ruling = Ruling.after(repeated, run.attempt(), mayUseProcesses());
+    Ruling ruling = Ruling.after(repeated, countedPart(run), mayUseProcesses(run.trial()));
     if (!ruling.equals(new Ruling.Accept(run.outcome()))) {
-      tally.addWarnings(run.outcome());
+      if (!run.attempt().mayBeDueToRefusal()) {
+        tally.addWarnings(run.outcome());
+      }
       listener.overruled(run, ruling);
     }
     if (ruling instanceof Ruling.Accept(SeedOutcome outcome)) {
@@ -220,8 +227,14 @@ public final class Runner {
       return true;
     }
     repeated.add(run.attempt());
+    overruled = Optional.of(run.trial());
     if (ruling instanceof Ruling.NextRuntime) {
-      nextRuntime = Optional.of(runtimeAfter(run.attempt().ending()));
+      Policy.Fallback runtimes =
+          policy
+              .fallback()
+              .apply(run.trial().series())
+              .orElseThrow(() -> run.attempt().refusal().orElseThrow());
+      nextRuntimes.put(runtimes, runtimeAfter(run.attempt(), runtimes));
     }
     // One cluster of nodes that exceed the budget already uses all cores.
     isOneAtATime |=
@@ -229,22 +242,31 @@ public final class Runner {
     return false;
   }
 
-  private boolean mayUseProcesses() {
-    return policy.fallback().filter(Policy.Fallback::allowsProcesses).isPresent();
+  /** A plan that a user replays is bound to its runtime, so a refused call is a part of its run. */
+  private RunAttempt countedPart(Finished run) {
+    boolean isBound =
+        run.trial().test().plan().isPresent()
+            && policy.fallback().apply(run.trial().series()).isEmpty();
+    return isBound ? run.attempt().withRefusal(Optional.empty()) : run.attempt();
   }
 
-  private ProgramSource runtimeAfter(Ending ending) {
-    if (ending == Ending.REFUSED) {
-      return policy.fallback().orElseThrow(() -> refusal).afterRefusal(refusal);
-    }
-    String program =
-        ending == Ending.POLLING
-            ? "a program that polls a key-value service without a pause"
-            : "this program";
+  private boolean mayUseProcesses(Trial trial) {
     return policy
         .fallback()
-        .orElseThrow()
-        .processes("Simulating " + program + " is slower than running it");
+        .apply(trial.series())
+        .filter(Policy.Fallback::allowsProcesses)
+        .isPresent();
+  }
+
+  private static ProgramSource runtimeAfter(RunAttempt attempt, Policy.Fallback runtimes) {
+    if (attempt.mayBeDueToRefusal()) {
+      return runtimes.afterRefusal(attempt.refusal().orElseThrow());
+    }
+    String program =
+        attempt.ending() == Ending.POLLING
+            ? "a program that polls a key-value service without a pause"
+            : "this program";
+    return runtimes.processes("Simulating " + program + " is slower than running it");
   }
 
   /** Returns the runs of this shard that have not ended. */
@@ -260,12 +282,14 @@ public final class Runner {
       index -= all.get(order++).size();
     }
     SeedTest test = all.get(order).tests().apply(index);
+    Optional<ProgramSource> nextRuntime =
+        policy.fallback().apply(all.get(order)).map(nextRuntimes::get);
     return new Trial(all.get(order), index, nextRuntime.map(test::withProgram).orElse(test));
   }
 
   /** Starts the remaining runs. Closing the stream cancels those that have not ended. */
   private Stream<Finished> start() {
-    return remaining().findFirst().orElseThrow().test().isSimulated()
+    return remaining().findFirst().map(next -> next.test().isSimulated()).orElse(true)
         ? SeedPool.inOrder(remaining().map(this::task).iterator())
         : ClusterPool.inOrder(remaining().limit(MAX_QUEUED_CLUSTERS).map(this::job).toList());
   }
@@ -306,10 +330,10 @@ public final class Runner {
     if (policy.detail() == Detail.BRIEF) {
       return () -> performShared(trial, repetition);
     }
-    if (!mayUseProcesses()) {
+    if (!mayUseProcesses(trial)) {
       return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
     }
-    Policy.Fallback fallback = policy.fallback().orElseThrow();
+    Policy.Fallback fallback = policy.fallback().apply(trial.series()).orElseThrow();
     Supplier<Finished> run =
         () ->
             trial.performWithin(

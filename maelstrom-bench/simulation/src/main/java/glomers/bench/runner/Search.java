@@ -65,10 +65,14 @@ public final class Search {
     return schedule.isDeep(seed) ? space.sampleDeep(seed, probe) : space.sampleBroad(seed);
   }
 
-  /** Returns a task for each seed. A task has no result if its seed is skipped or abandoned. */
-  Iterator<Supplier<Optional<Finished>>> tasks(Shard shard) {
+  /**
+   * Returns a task for each seed from an index on. A task has no result if its seed is skipped or
+   * abandoned.
+   */
+  Iterator<Supplier<Optional<Finished>>> tasks(Shard shard, int firstIndex) {
     return shard
         .places(series.size())
+        .filter(index -> index >= firstIndex)
         .takeWhile(_ -> !schedule.isOver())
         .<Supplier<Optional<Finished>>>mapToObj(
             index -> () -> schedule.skips(firstSeed + index) ? Optional.empty() : simulate(index))

@@ -57,20 +57,17 @@ public final class Tally {
   /**
    * Adds a run.
    *
-   * @param isWithinLimits whether its metrics are within the test's limits
+   * @param verdict its {@link Ruling#verdict}
    * @param isExploratory see {@link Series#isExploratory}
    */
-  public void add(SeedOutcome outcome, boolean isWithinLimits, boolean isExploratory) {
+  public void add(SeedOutcome outcome, Validity verdict, boolean isExploratory) {
     seeds++;
     isSearch &= isExploratory;
-    if (outcome.validity().isFailure()) {
-      aborted += outcome.validity() == Validity.CRASHED ? 1 : 0;
-      invalid += outcome.validity() == Validity.INVALID ? 1 : 0;
-      conditionsOfFailures.add(outcome.harshConditions());
-    } else if (outcome.isValid() && !isWithinLimits) {
-      invalid++;
-      conditionsOfFailures.add(List.of());
-    } else if (outcome.isValid()) {
+    if (verdict.isFailure()) {
+      aborted += verdict == Validity.CRASHED ? 1 : 0;
+      invalid += verdict == Validity.INVALID ? 1 : 0;
+      conditionsOfFailures.add(outcome.isValid() ? List.of() : outcome.harshConditions());
+    } else if (verdict == Validity.VALID) {
       valid++;
     } else {
       undecided += outcome.isUndecided() ? 1 : 0;

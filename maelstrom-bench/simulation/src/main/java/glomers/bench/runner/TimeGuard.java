@@ -1,6 +1,5 @@
 package glomers.bench.runner;
 
-import glomers.bench.node.Guest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -85,9 +84,7 @@ final class TimeGuard {
       }
       return Optional.of(simulation.get());
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof Guest.Unsupported refusal) {
-        throw refusal;
-      }
+
       return Optional.of(
           e.getCause() instanceof OutOfMemoryError
               ? trial.unfinished(

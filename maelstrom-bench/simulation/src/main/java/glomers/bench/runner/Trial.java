@@ -33,13 +33,33 @@ public record Trial(Series series, int index, SeedTest test) {
   /** Performs and checks the run. */
   Finished perform(Repetition repetition, Detail detail, RunObserver observer) {
     long startNanos = System.nanoTime();
-    SeedRun run = SeedRun.of(test, repetition, detail, observer);
+    SeedRun run;
+    try {
+      run = SeedRun.of(test, repetition, detail, observer);
+    } catch (Guest.Unsupported refusal) {
+      Finished refused =
+          withoutVerdict(Ending.REFUSED, SeedOutcome.NOT_SIMULATED, refusal.reason());
+      return refused.with(refused.attempt().withRefusal(Optional.of(refusal)));
+    }
     Ending ending = onlyPollsServices(run) ? Ending.POLLING : Ending.COMPLETE;
     return new Finished(
         this,
-        attempt(SeedOutcome.of(run), ending),
+        attempt(SeedOutcome.of(run), ending).withRefusal(refusedCall(run.record())),
         Optional.of(run),
         (System.nanoTime() - startNanos) / 1e9);
+  }
+
+  private static Optional<Guest.Unsupported> refusedCall(RunRecord record) {
+    String logged =
+        record
+            .logs()
+            .exceptions()
+            .map(all -> all.node() + " logged " + all.first() + ". ")
+            .orElse("");
+    return record
+        .logs()
+        .refusedCall()
+        .map(reason -> new Guest.Unsupported(reason, logged + Guest.Unsupported.ALTERNATIVES));
   }
 
   RunAttempt attempt(SeedOutcome outcome, Ending ending) {
@@ -61,7 +81,11 @@ public record Trial(Series series, int index, SeedTest test) {
     }
     Ending ending = budget.ending().get();
     SeedOutcome outcome = SeedOutcome.ofTruncated(done.run().get(), ending == Ending.OVER_LIMIT);
-    return new Finished(this, new RunAttempt(outcome, ending), Optional.empty(), done.seconds());
+    return new Finished(
+        this,
+        new RunAttempt(outcome, ending).withRefusal(done.attempt().refusal()),
+        Optional.empty(),
+        done.seconds());
   }
 
   /**
@@ -111,8 +135,6 @@ public record Trial(Series series, int index, SeedTest test) {
       return perform(repetition, detail, observer);
     } catch (CancellationException e) {
       return unfinished(SeedOutcome.OUT_OF_TIME, e.getMessage());
-    } catch (Guest.Unsupported e) {
-      throw e; // this concerns the program, not just this run
     } catch (RuntimeException e) {
       return unfinished(SeedOutcome.BENCH_FAILED, "the bench crashed: " + e);
     }
@@ -120,10 +142,6 @@ public record Trial(Series series, int index, SeedTest test) {
 
   Finished unfinished(String finding, String reason) {
     return withoutVerdict(Ending.UNFINISHED, finding, reason);
-  }
-
-  Finished refused(Guest.Unsupported refusal) {
-    return withoutVerdict(Ending.REFUSED, SeedOutcome.NOT_SIMULATED, refusal.reason());
   }
 
   private Finished withoutVerdict(Ending ending, String finding, String reason) {

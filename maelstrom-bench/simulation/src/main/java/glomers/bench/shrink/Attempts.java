@@ -284,7 +284,9 @@ sealed class Attempts permits ProcessAttempts {
       RunRecord record =
           test.record(
               observer.and(deadline), hasMessages ? new MessageJournal() : new MessageJournal(0));
-      return deadline.hasExpired
+      boolean hasNewRefusal =
+          record.logs().refusedCall().isPresent() && best.record().logs().refusedCall().isEmpty();
+      return deadline.hasExpired || hasNewRefusal
           ? Optional.empty()
           : Optional.of(new SeedRun(record, RunChecker.check(record, true, _ -> {})));
     } catch (CancellationException e) {

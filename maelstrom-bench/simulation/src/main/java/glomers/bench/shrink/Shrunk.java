@@ -118,7 +118,8 @@ public record Shrunk(
                       Kind.THREAD_ORDER,
                       Kind.PREEMPTION,
                       Kind.PREEMPTION_STEPS,
-                      Kind.SCHEDULER_VERSION))
+                      Kind.SCHEDULER_VERSION,
+                      Kind.STAGGER))
               .size();
       counts.put("random thread order", plan.named(Set.of(Kind.THREAD_ORDER)).size());
       counts.put("stale response", stale);

@@ -8,6 +8,7 @@ import glomers.bench.nemesis.PhaseChanges;
 import glomers.bench.network.Packet;
 import glomers.bench.network.Partition;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
@@ -51,8 +52,8 @@ public record Probe(OptionalDouble timeoutSeconds, boolean syncsDisk) {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * Runs the probe. If the program crashes, the probe measures nothing, and the search reports the
-   * crash later.
+   * Runs the probe. If the program crashes or the simulator refuses it, the probe measures nothing,
+   * and the runs of the search decide what follows.
    */
   public static Probe run(String workload, ProgramSource program, List<String> arguments) {
     TestOptions options =
@@ -73,7 +74,11 @@ public record Probe(OptionalDouble timeoutSeconds, boolean syncsDisk) {
             END_NANOS,
             false);
     Watcher watcher = new Watcher();
-    SeedTest.of(plan, program).run(watcher);
+    try {
+      SeedTest.of(plan, program).run(watcher);
+    } catch (Guest.Unsupported _) {
+      return NONE;
+    }
     return new Probe(
         watcher.timeoutByNode.values().stream().mapToDouble(Double::doubleValue).average(),
         watcher.syncsDisk);

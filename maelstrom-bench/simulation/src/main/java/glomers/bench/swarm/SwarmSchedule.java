@@ -69,8 +69,7 @@ public final class SwarmSchedule {
   private double broadSeconds = HEAD_START_SECONDS;
   private int deepStarts;
   private int broadStarts;
-  private int deepRuns;
-  private int broadRuns;
+  private boolean hasAnyOutcome;
 
   /**
    * Creates a schedule.
@@ -131,12 +130,13 @@ public final class SwarmSchedule {
    */
   public synchronized void end(Turn turn, boolean hasOutcome) {
     double seconds = clock.getAsDouble() - turn.startSeconds;
+    hasAnyOutcome |= hasOutcome;
     if (turn.isDeep) {
       deepSeconds += seconds;
-      deepRuns += hasOutcome ? 1 : 0;
+
     } else {
       broadSeconds += seconds;
-      broadRuns += hasOutcome ? 1 : 0;
+
       runningBroad = runningBroad.filter(latest -> !latest.equals(turn));
     }
   }
@@ -158,12 +158,12 @@ public final class SwarmSchedule {
    * Returns whether to stop starting seeds. A search lasts until at least one seed has an outcome.
    */
   public synchronized boolean isOver() {
-    return deepRuns + broadRuns > 0 && clock.getAsDouble() >= endSeconds;
+    return hasAnyOutcome && clock.getAsDouble() >= endSeconds;
   }
 
   /** Returns whether running seeds are abandoned, so that the verdict does not wait for them. */
   public synchronized boolean isAbandoningSeeds() {
-    return deepRuns + broadRuns > 0 && clock.getAsDouble() >= endSeconds + LAST_CALL_SECONDS;
+    return hasAnyOutcome && clock.getAsDouble() >= endSeconds + LAST_CALL_SECONDS;
   }
 
   /**
@@ -174,10 +174,5 @@ public final class SwarmSchedule {
     return dividesTime && !turn.isDeep
         ? Math.min(seedSeconds, Math.ceilDiv(limitSeconds, DEEP_SECONDS_PER_BROAD_SECOND + 1))
         : seedSeconds;
-  }
-
-  /** Describes how many runs of each kind have an outcome, as in {@code 950 deep, 4 broad}. */
-  public synchronized String tally() {
-    return "%,d deep, %,d broad".formatted(deepRuns, broadRuns);
   }
 }

@@ -4,13 +4,12 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Rule;
 import glomers.bench.checker.RuleSet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -124,25 +123,35 @@ public record RunVerdict(
     anomalies.stream()
         .filter(_ -> !has(Diagnostic.Kind.ABORTED))
         .forEach(anomaly -> firsts.putIfAbsent(anomaly.type(), anomaly));
-    Set<Object> mentioned = new HashSet<>();
-    List<Anomaly> distinct =
-        firsts.values().stream()
-            .filter(anomaly ->
-                Stream.concat(
-                        anomaly.subject().items().stream().limit(1),
-                        anomaly.operations().stream().limit(anomaly.subject().hasItems() ? 0 : 1))
-                    .allMatch(mentioned::add))
-            .toList();
     int count = causes().isEmpty() ? MAX_LISTED_ANOMALIES : 1;
-    return distinct.stream().limit(count).toList();
+    return firsts.values().stream().filter(one -> !restatesFirst(one)).limit(count).toList();
   }
 
-  /** Counts, by type, the anomalies that are not listed as reasons for the verdict. */
+  /**
+   * Returns whether a later anomaly is about a value of the first or, without values, an operation.
+   */
+  private boolean restatesFirst(Anomaly later) {
+    Anomaly first = anomalies.getFirst();
+    boolean haveValues =
+        Stream.of(first, later)
+            .allMatch(
+                one -> one.subject().items().stream().anyMatch(item -> item.value().isPresent()));
+    return later != first
+        && !(haveValues
+            ? Collections.disjoint(first.subject().items(), later.subject().items())
+            : Collections.disjoint(first.operations(), later.operations()));
+  }
+
+  /**
+   * Counts, by type, the anomalies that are neither listed as reasons nor restate the first one.
+   */
   public Map<String, Long> unlistedCounts() {
+    List<Anomaly> listed = listedAnomalies();
     Map<String, Long> counts = new LinkedHashMap<>(anomalyCounts);
-    listedAnomalies()
-        .forEach(anomaly ->
-            counts.computeIfPresent(anomaly.type(), (_, count) -> count == 1 ? null : count - 1));
+    anomalies.stream()
+        .filter(one -> listed.contains(one) || restatesFirst(one))
+        .forEach(one ->
+            counts.computeIfPresent(one.type(), (_, count) -> count == 1 ? null : count - 1));
     return counts;
   }
 

@@ -41,7 +41,7 @@ final class DigestTest {
   void a_client_may_get_its_reply_from_another_node() {
     sent(1, "c0", "n0", "{'type':'read','msg_id':1}");
     sent(2, "n1", "c0", "{'type':'read_ok','value':3,'in_reply_to':1}");
-    assertThat(scenes.report()).contains("read 1 sent: 1 read_ok (value=3)");
+    assertThat(scenes.report()).contains("read 1 sent: 1 read_ok");
   }
 
   @Test
@@ -62,24 +62,6 @@ final class DigestTest {
     sent(4, "n0", "n1", "{'type':'sync_ok','msg_id':5,'in_reply_to':5}");
 
     assertThat(scenes.report()).contains("sync 2 sent: 2 sync_ok").doesNotContain("(a reply)");
-  }
-
-  @Test
-  void fields_are_summarized_so_that_constant_ones_stand_out() {
-    for (int term = 1; term <= 9; term++) {
-      sent(
-          term,
-          "n0",
-          "n1",
-          "{'type':'append','term':%d,'entries':[],'msg_id':%<d}".formatted(term));
-      sent(
-          term,
-          "n1",
-          "n0",
-          "{'type':'result','success':%b,'in_reply_to':%d}".formatted(term == 9, term));
-    }
-    assertThat(scenes.report())
-        .contains("append 9 sent (term=1..9 entries=[]): 9 result (success=false×8|true×1)");
   }
 
   private static String digest(Consumer<SmallNode> node, MessageJournal journal) {

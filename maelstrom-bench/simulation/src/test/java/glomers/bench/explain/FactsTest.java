@@ -80,18 +80,6 @@ final class FactsTest {
   }
 
   @Test
-  void replies_from_another_node_are_not_counted_as_the_replies_of_the_node_that_was_asked() {
-    scenes.unanswered(1, 0, "n0", "add", "1");
-    for (int client = 0; client < 3; client++) {
-      sent(1 + client, "c" + client, "n0", "{'type':'add','delta':1,'msg_id':1}");
-    }
-    sent(4, "n0", "n1", "{'type':'relay'}");
-    sent(5, "n1", "c1", "{'type':'add_ok','in_reply_to':1}");
-    sent(5, "n1", "c2", "{'type':'add_ok','in_reply_to':1}");
-    assertThat(scenes.report()).contains("sent no matching reply").doesNotContain("It replied");
-  }
-
-  @Test
   void a_node_that_blocks_its_reader_thread_on_an_rpc_is_reported_as_silent() {
     scenes.unanswered(1, 0, "n0", "add", "1").unanswered(10, 1, "n0", "add", "1");
     sent(1, "c0", "n0", "{'type':'add','delta':1,'msg_id':1}");
@@ -131,7 +119,7 @@ final class FactsTest {
     assertThat(scenes.report())
         .contains(
             "n0 sent “gossip 7” to n1 at 0.001 s, which replied “error 10”.",
-            "n0 → n1 gossip 1 sent (message=7): 1 error 10");
+            "n0 → n1 gossip 1 sent: 1 error 10");
   }
 
   @Test
@@ -284,16 +272,6 @@ final class FactsTest {
         .containsExactly("node.py:20");
   }
 
-  @Test
-  void a_writer_that_passes_nothing_on_is_shown_with_its_last_update() {
-    sent(1, "n1", "n0", "{'type':'gossip','values':[3,4]}");
-    scenes
-        .succeeded(2, 0, "n0", "broadcast", "7", "null")
-        .finalOk(200, 1, "n1", "read", "null", "[]");
-
-    assertThat(scenes.amongOthers().report(lost())).contains("0.001 s n1 → n0 gossip [3 4]");
-  }
-
   private Trace traceOfExit(String node) {
     return scenes.exited(node).trace(scenes.anomaly("none", ""));
   }
@@ -359,7 +337,7 @@ final class FactsTest {
       sent(hop, "n" + hop % 2, "n" + (hop + 1) % 2, body.formatted(hop + 1, hop));
     }
     assertThat(scenes.warnings().getFirst()).contains("“error 10”", "chain of 40 messages");
-    assertThat(scenes.report()).contains("error (a reply) 38 sent (code=10): 38 error 10");
+    assertThat(scenes.report()).contains("error (a reply) 38 sent: 38 error 10");
   }
 
   // -------------------------------------------------------------------------------------- warnings

@@ -91,9 +91,7 @@ final class OnsetTest {
             "--time-limit 20 --concurrency 10n --recovery 1",
             node -> node.on("read", _ -> {}));
 
-    assertThat(screen(run).get(1))
-        .containsPattern(
-            "read.* sent no matching reply .* It replied to none of the \\d+ later read requests");
+    assertThat(screen(run).get(1)).containsPattern("read.* sent no matching reply");
     assertThat(run.verdict().evidence().events().getFirst().timeNanos()).isLessThan(2_000_000_000L);
   }
 

@@ -540,7 +540,7 @@ final class PlantedBugsTest {
                   values(node, (_, _) -> {});
                   node.on("broadcast", Incoming::reply);
                 })
-            .says("n0 acknowledged it at 0 s, but no node has it", "acknowledged-not-stored")
+            .says("n0 acknowledged it at 0 s, but no node has it")
             .not("sent no messages"),
         bug("no replication", "broadcast --time-limit 3", node -> values(node, (_, _) -> {}))
             .says("The nodes sent no messages to each other"),
@@ -828,10 +828,7 @@ final class PlantedBugsTest {
                         poll.reply("msgs", found);
                       });
                 })
-            .says(
-                "send 1 to key 8, acknowledged at offset 0",
-                "→ 0 at offset 1",
-                "A poll returns [offset, message] pairs"),
+            .says("send 1 to key 8, acknowledged at offset 0", "→ 0 at offset 1"),
         bug(
                 "a poll that skips the requested offset",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5",
@@ -850,7 +847,7 @@ final class PlantedBugsTest {
                         poll.reply("msgs", found);
                       });
                 })
-            .says("poll key 9 from offset 0 → 2 at offset 1", "from the requested offset on"),
+            .says("poll key 9 from offset 0 → 2 at offset 1"),
         bug(
                 "polls that return nothing",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5",
@@ -858,7 +855,7 @@ final class PlantedBugsTest {
                   log(node);
                   node.on("poll", poll -> poll.reply("msgs", Map.of()));
                 })
-            .says("poll key 9 from offset 0 → nothing", "51 poll_ok (msgs={})"),
+            .says("poll key 9 from offset 0 → nothing", "51 poll_ok"),
         bug(
                 "a poll that returns unrequested keys",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5 --rate 200",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Subject;
+import glomers.bench.checker.kafka.KafkaChecker;
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.Explanations;
 import glomers.bench.fixture.Runs;
@@ -200,5 +201,69 @@ final class ProvenanceTest {
         "read",
         "key",
         "entry" + offset);
+  }
+
+  @Test
+  void a_message_that_is_stored_twice_quotes_the_write_and_not_the_poll() {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(1, 0, "n0", "send", "{\"key\":\"k9\",\"msg\":7}", "{\"offset\":1}")
+            .succeeded(
+                5,
+                1,
+                "n0",
+                "poll",
+                "{\"offsets\":{\"k9\":0,\"other\":0}}",
+                "{\"msgs\":{\"k9\":[[0,7],[1,7]]}}");
+    deliver(scenes, 1, "c0", "n0", "{'type':'send','key':'k9','msg':7,'msg_id':1}");
+    deliver(scenes, 1, "n0", "lin-kv", "{'type':'write','key':'k9','value':[7,7],'msg_id':1}")
+        .after(0, 10);
+    deliver(scenes, 1, "lin-kv", "n0", "{'type':'write_ok','in_reply_to':1}");
+    deliver(scenes, 1, "n0", "c0", "{'type':'send_ok','offset':1,'in_reply_to':1}").after(2, 11);
+    deliver(scenes, 5, "c1", "n0", "{'type':'poll','msg_id':1}");
+    deliver(scenes, 5, "n0", "lin-kv", "{'type':'read','key':'k9','msg_id':2}").after(4, 20);
+    deliver(scenes, 5, "lin-kv", "n0", "{'type':'read_ok','value':[7,7],'in_reply_to':2}");
+    deliver(scenes, 5, "n0", "lin-kv", "{'type':'read','key':'other','msg_id':3}").after(6, 20);
+    deliver(scenes, 5, "lin-kv", "n0", "{'type':'error','code':20,'in_reply_to':3}");
+    deliver(scenes, 5, "n0", "c1", "{'type':'poll_ok','in_reply_to':1}").after(8, 21);
+
+    Trace trace = scenes.trace(new KafkaChecker().check(scenes.history()).anomalies().getFirst());
+
+    assertThat(trace.snippets().getFirst().place()).isEqualTo("node.py:10");
+    assertThat(trace.snippets()).noneMatch(one -> one.label().contains("error"));
+    assertThat(trace.lines()).noneMatch(one -> one.what().contains("read other"));
+  }
+
+  private static Scenes deliver(Scenes scenes, int millis, String src, String dest, String body) {
+    return scenes.sent(millis, millis, src, dest, Fate.DELIVERED, body.replace('\'', '"'));
+  }
+
+  @Test
+  void a_message_that_is_unseen_because_of_malformed_polls_shows_such_a_poll() {
+    SeedTest test =
+        test("kafka", 1, "--rules maelstrom", BuggyNodes.log((_, message) -> List.of(message)));
+    SeedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
+
+    assertThat(run.verdict().cause().orElseThrow()).contains("reply to poll is malformed");
+    Explanations.assertTraced(run);
+  }
+
+  @Test
+  void a_resend_to_another_peer_is_shown_and_replaces_the_hint_about_drops() {
+    String copy = "{\"type\":\"copy\",\"value\":7}";
+    Scenes scenes =
+        new Scenes()
+            .succeeded(0, 0, "n0", "broadcast", "7", "null")
+            .sent(1, 1, "n0", "n1", Fate.CUT, copy)
+            .sent(1, 1, "n0", "n2", Fate.CUT, copy)
+            .sent(900, 900, "n0", "n2", Fate.DELIVERED, copy)
+            .finalOk(5000, 1, "n1", "read", "null", "[]")
+            .amongOthers();
+    Anomaly lost =
+        scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
+    var failed = new FailedRun(new RecordedRun(scenes.run()), List.of(lost));
+
+    assertThat(scenes.trace(lost).lines()).flatMap(Trace.Line::messages).contains(0L, 2L);
+    assertThat(Advice.of(failed, List.of(Facts.untested(failed).orElseThrow()))).isEmpty();
   }
 }

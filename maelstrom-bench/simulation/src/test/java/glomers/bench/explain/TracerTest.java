@@ -315,34 +315,6 @@ final class TracerTest {
   }
 
   @Test
-  void an_offset_commit_is_shown_between_two_sends_that_got_the_same_offset() {
-    Scenes scenes =
-        new Scenes()
-            .succeeded(0, 0, "n0", "send", "{\"key\":\"k\",\"msg\":10}", "{\"offset\":3}")
-            .sent(
-                5,
-                5,
-                "c2",
-                "n0",
-                Fate.DELIVERED,
-                "{\"type\":\"commit_offsets\",\"offsets\":{\"k\":2}}")
-            .sent(
-                6,
-                6,
-                "c2",
-                "n0",
-                Fate.DELIVERED,
-                "{\"type\":\"commit_offsets\",\"offsets\":{\"j\":2}}")
-            .succeeded(10, 1, "n0", "send", "{\"key\":\"k\",\"msg\":11}", "{\"offset\":3}");
-    Anomaly twice = new KafkaChecker().check(scenes.history()).anomalies().getFirst();
-    assertThat(scenes.amongOthers().trace(twice).text(Integer.MAX_VALUE))
-        .containsExactly(
-            "  0.000 s  c0 → n0  send 10 to k, acknowledged at offset 3",
-            "  0.005 s  c2 → n0  commit_offsets {k=2}",
-            "  0.010 s  c1 → n0  send 11 to k, acknowledged at offset 3");
-  }
-
-  @Test
   void a_rejected_write_is_shown_if_a_read_returned_its_value() {
     Scenes scenes = new Scenes();
     for (int i = 0; i < 10; i++) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.engine.Chance;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.VirtualEventLoop;
+import glomers.bench.json.Json;
 import glomers.bench.network.Latency.Distribution;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.options.TestOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class NetworkTest {
 
@@ -270,5 +274,27 @@ final class NetworkTest {
     assertThat(arrivals).isEmpty();
     assertThat(network.knows("n1")).isTrue();
     assertThat(network.knows("n77")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0, seq-kv, false", "n1, seq-kv, true", "n0, n1, true"})
+  void only_the_first_node_can_rely_on_the_services_during_init(
+      String src, String dest, boolean isEarly) {
+    var starting =
+        new Network(
+            new VirtualEventLoop(),
+            List.of("n0", "n1"),
+            TestOptions.Adversity.NONE.latency(),
+            LinkFaults.NONE,
+            false,
+            Decisions.drawnFrom(new Chance(1)));
+    starting.sendFromProgram(src, dest, Json.bytes(Json.object()));
+    assertThat(
+            starting
+                .statistics()
+                .toTraffic()
+                .error(NetworkStatistics.ProtocolError.Kind.EARLY)
+                .isPresent())
+        .isEqualTo(isEarly);
   }
 }

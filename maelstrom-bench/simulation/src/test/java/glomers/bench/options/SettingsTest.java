@@ -1,7 +1,9 @@
 package glomers.bench.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.bench.flag.Flags;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,5 +44,12 @@ final class SettingsTest {
             .toOptions();
 
     assertThat(options).isEqualTo(Settings.parse("-w echo").toOptions());
+  }
+
+  @Test
+  void options_are_split_like_the_words_of_a_suite() {
+    assertThat(Flags.split("--nodes 'a, b' --rate=5\n\t--loss = 0.1 --nemesis \"\""))
+        .isEqualTo(Map.of("--nodes", "a, b", "--rate", "5", "--loss", "0.1", "--nemesis", ""));
+    assertThatThrownBy(() -> Flags.split("--nodes 'a")).hasMessageContaining("is not expected");
   }
 }

@@ -66,7 +66,7 @@ final class PlanFileTest {
   @Test
   void a_plan_of_version_1_keeps_its_scheduler_when_it_is_written_again() {
     assertThat(PlanFile.read(text()).toDecisions().needFirstScheduler()).isFalse();
-    Plan old = PlanFile.read(text().replace("\"version\": 2", "\"version\": 1"));
+    Plan old = PlanFile.read(text().replace("\"version\": 3", "\"version\": 1"));
     assertThat(PlanFile.read(PlanFile.write(old)).toDecisions().needFirstScheduler()).isTrue();
   }
 
@@ -75,7 +75,7 @@ final class PlanFileTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"version\": 2         | \"version\": 3       | version: only versions 1 to 2 are supported",
+        "\"version\": 3         | \"version\": 4       | version: only versions 1 to 3 are supported",
         "\"endSeconds\": 5       | \"endSeconds\": -1   | endSeconds must not be -1",
         "\"with\":7            | \"whit\":7           | operations[0].whit must not be 7; known keys:"
             + " [ask, atSeconds, client, with]",

@@ -2,6 +2,7 @@ package glomers.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.node.Guest;
 import glomers.bench.runner.RunAttempt.Competition;
 import glomers.bench.runner.RunAttempt.Ending;
 import glomers.bench.verdict.RunMetrics;
@@ -97,5 +98,15 @@ final class RulingTest {
     List<RunAttempt> earlier =
         overBudget == null ? List.of() : List.of(simulated(Ending.OVER_BUDGET, overBudget));
     assertThat(label(Ruling.after(earlier, attempt, true))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"VALID, VALID", "UNKNOWN, UNKNOWN", "INVALID, next runtime", "CRASHED, next runtime"})
+  void a_failure_after_a_refused_call_is_left_to_the_next_runtime(
+      Validity validity, String ruling) {
+    RunAttempt attempt =
+        simulated(Ending.COMPLETE, validity)
+            .withRefusal(Optional.of(new Guest.Unsupported("n0 needs sockets")));
+    assertThat(label(Ruling.after(List.of(), attempt, false))).isEqualTo(ruling);
   }
 }

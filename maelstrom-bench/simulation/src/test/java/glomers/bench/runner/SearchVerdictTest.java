@@ -67,7 +67,7 @@ final class SearchVerdictTest {
     var schedule = new SwarmSchedule(mode, true, false, Integer.MAX_VALUE, () -> 0);
     var search =
         new Search(space(options, rules), Probe.NONE, schedule, 0, seeds, Integer.MAX_VALUE);
-    return Runner.search(search, Policy.SWEEP, Runner.Listener.NONE);
+    return Runner.search(() -> search, Policy.SWEEP, Runner.Listener.NONE);
   }
 
   private static Tally search(String workload, int seeds, Consumer<SmallNode> rules) {
@@ -647,7 +647,7 @@ final class SearchVerdictTest {
 
   private static Tally tally(boolean areExploratory, SeedOutcome... outcomes) {
     Tally tally = new Tally();
-    Stream.of(outcomes).forEach(outcome -> tally.add(outcome, true, areExploratory));
+    Stream.of(outcomes).forEach(outcome -> tally.add(outcome, outcome.validity(), areExploratory));
     return tally;
   }
 

@@ -99,6 +99,6 @@ final class RunVerdictTest {
     assertThat(verdict.reasons())
         .containsExactly(
             "lost (stricter than Maelstrom): 1", "vanished (stricter than Maelstrom): 3");
-    assertThat(verdict.unlistedCounts()).isEqualTo(Map.of("incomplete-node", 1L));
+    assertThat(verdict.unlistedCounts()).isEmpty();
   }
 }

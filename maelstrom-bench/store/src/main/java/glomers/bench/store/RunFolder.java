@@ -62,6 +62,9 @@ public record RunFolder(Path path) {
   /** The decisions of a failed run, for replay. */
   public static final String PLAN = "plan.json";
 
+  /** The folder of the shrunk run, within that of the original. */
+  public static final String SHRUNK = "shrunk";
+
   static final String HISTORY = "history.jsonl";
   static final String FAULTS = "faults.jsonl";
   static final String MESSAGES = "messages.jsonl";
@@ -128,7 +131,7 @@ public record RunFolder(Path path) {
     return folders(store).flatMap(RunFolder::folders).toList();
   }
 
-  private static Stream<Path> folders(Path parent) {
+  static Stream<Path> folders(Path parent) {
     return names(parent)
         .filter(name -> !name.startsWith("."))
         .map(parent::resolve)

@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param title a one-line description of the test
  * @param command the command that reproduces the run
  * @param plan the run's decisions, if they are stored for replay
- * @param takenAway for a shrunk run, one sentence for each thing that was removed; otherwise empty
+ * @param takenAway for a shrunk run, sentences on what remains of it; otherwise empty
  */
 public record RunReport(
     String title,

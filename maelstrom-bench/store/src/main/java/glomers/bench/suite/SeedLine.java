@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.bench.json.Json;
 import glomers.bench.runner.Limits;
+import glomers.bench.runner.Ruling;
 import glomers.bench.runner.SeedOutcome;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.verdict.Validity;
@@ -54,10 +55,9 @@ public record SeedLine(
   public record Test(
       String sweep, @JsonProperty("test") String name, int order, int seeds, Limits limits) {}
 
-  /** Returns whether the seed's metrics are within its test's limits. */
-  @JsonIgnore
-  public boolean isWithinLimits() {
-    return test.limits().areKept(outcome.metrics());
+  /** Returns the seed's verdict under its test's limits. */
+  public Validity verdict() {
+    return Ruling.verdict(outcome.validity(), outcome.metrics(), test.limits());
   }
 
   public String write() {

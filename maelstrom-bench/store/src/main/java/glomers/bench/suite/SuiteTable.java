@@ -2,6 +2,7 @@ package glomers.bench.suite;
 
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
+import glomers.bench.runner.Ruling;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -48,9 +49,14 @@ public final class SuiteTable {
 
     public static Row ofRun(
         String name, Validity validity, RunMetrics metrics, Limits limits, double seconds) {
-      return validity == Validity.VALID && !limits.areKept(metrics)
-          ? new Row(name, "OVER LIMIT", Validity.INVALID, metrics, limits, seconds)
-          : new Row(name, validity.word(), validity, metrics, limits, seconds);
+      Validity verdict = Ruling.verdict(validity, metrics, limits);
+      return new Row(
+          name,
+          verdict == validity ? verdict.word() : "OVER LIMIT",
+          verdict,
+          metrics,
+          limits,
+          seconds);
     }
 
     /**
@@ -60,7 +66,11 @@ public final class SuiteTable {
     public static Row ofSeeds(
         String name, Validity validity, List<RunMetrics> seeds, Limits limits, double seconds) {
       long valid = seeds.stream().filter(RunMetrics::isValid).count();
-      long over = seeds.stream().filter(seed -> seed.isValid() && !limits.areKept(seed)).count();
+      long over =
+          seeds.stream()
+              .filter(RunMetrics::isValid)
+              .filter(seed -> Ruling.verdict(Validity.VALID, seed, limits).isFailure())
+              .count();
       return new Row(
           name,
           valid + " of " + seeds.size() + " valid" + (over == 0 ? "" : ", " + over + " OVER LIMIT"),

@@ -84,7 +84,7 @@ public final class SweepResults {
       return false;
     }
     seeds.places.set(line.place());
-    int failures = isFailure(line) ? 1 : 0;
+    int failures = line.verdict().isFailure() ? 1 : 0;
     for (String feature : line.features()) {
       long[] counts = countsByFeature.computeIfAbsent(feature, _ -> new long[2]);
       counts[0]++;
@@ -95,11 +95,6 @@ public final class SweepResults {
       seeds.lines.put(line.place(), line);
     }
     return true;
-  }
-
-  private static boolean isFailure(SeedLine line) {
-    return line.outcome().validity().isFailure()
-        || line.outcome().isValid() && !line.isWithinLimits();
   }
 
   private Stream<SeedLine> all() {
@@ -144,11 +139,7 @@ public final class SweepResults {
 
   private Tally tally(SeedLine.Test test) {
     Tally own = new Tally();
-    tests
-        .get(test)
-        .lines
-        .values()
-        .forEach(line -> own.add(line.outcome(), line.isWithinLimits(), false));
+    tests.get(test).lines.values().forEach(line -> own.add(line.outcome(), line.verdict(), false));
     return own;
   }
 
@@ -178,7 +169,7 @@ public final class SweepResults {
     boolean listsUnknown = isUnknown || !isSwarm();
     var byKind =
         all()
-            .filter(line -> isFailure(line) || listsUnknown && !line.outcome().isValid())
+            .filter(line -> line.verdict().isFailure() || listsUnknown && !line.outcome().isValid())
             .sorted(Comparator.comparingInt(line -> line.outcome().harshConditions().size()))
             .collect(
                 Collectors.groupingBy(SweepResults::kind, LinkedHashMap::new, Collectors.toList()));
@@ -199,7 +190,7 @@ public final class SweepResults {
   private static String describe(SeedLine line, int count, boolean color) {
     SeedOutcome first = line.outcome();
     boolean isOverLimit = first.isValid();
-    Validity validity = isOverLimit ? Validity.INVALID : first.validity();
+    Validity validity = line.verdict();
 
     return "%s  %s, %s%d: %s"
         .formatted(

@@ -7,6 +7,10 @@ import glomers.bench.cli.output.FailureOutput;
 import glomers.bench.cli.output.LogPrinter;
 import glomers.bench.cli.output.RunWatch;
 import glomers.bench.course.Challenge;
+import glomers.bench.explain.BusiestSender;
+import glomers.bench.explain.SlowestValue;
+import glomers.bench.history.Operation;
+import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Finished;
@@ -15,11 +19,11 @@ import glomers.bench.runner.Metric;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
 import glomers.bench.runner.Ruling;
-import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.runner.Tally;
 import glomers.bench.runner.Trial;
+import glomers.bench.seed.SeedRun;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
@@ -27,7 +31,9 @@ import glomers.bench.text.PlainText;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
@@ -41,6 +47,9 @@ final class ChallengeRun implements Runner.Listener {
   /** The measurement ends after this time, or at the first seed that needs that much. */
   private static final int FREQUENCY_SECONDS = 2;
 
+  /** A node has stopped answering if this many of its last operations timed out. */
+  private static final int LAST_OPERATIONS = 2;
+
   private final Challenge challenge;
   private final Terminal terminal;
   private final TestFlags flags;
@@ -53,6 +62,7 @@ final class ChallengeRun implements Runner.Listener {
   private List<Series> stages;
   private StageProgress progress;
   private int validInStage;
+  private boolean hasStoppedAnswering;
   private Result result;
 
   /**
@@ -99,7 +109,7 @@ final class ChallengeRun implements Runner.Listener {
   @Override
   public void overruled(Finished run, Ruling ruling) {
     // The next runtime announces a refusal.
-    if (run.attempt().ending() != RunAttempt.Ending.REFUSED) {
+    if (!run.attempt().mayBeDueToRefusal()) {
       output.get().showOverruled(run, ruling);
     }
   }
@@ -107,8 +117,11 @@ final class ChallengeRun implements Runner.Listener {
   @Override
   public void finished(Finished run) {
     last = run;
+    hasStoppedAnswering |= run.run().filter(ChallengeRun::endsWithoutReplies).isPresent();
     Series stage = run.trial().series();
-    if (!stage.isExploratory() && (run.trial().index() == 0 || !run.isWithinLimits())) {
+    if (!stage.isExploratory()
+        && (run.trial().index() == 0
+            || run.preventsPass() && !stage.limits().equals(Limits.NONE))) {
       metrics = run.outcome().metrics();
     }
     if (run.outcome().isValid()) {
@@ -123,6 +136,38 @@ final class ChallengeRun implements Runner.Listener {
         begin(stages.get(stages.indexOf(stage) + 1));
       }
     }
+  }
+
+  private static boolean endsWithoutReplies(SeedRun run) {
+    Map<String, Integer> lastTimeouts = new HashMap<>();
+    for (Operation operation : run.record().history()) {
+      if (operation.errorKind() != Operation.ErrorKind.NO_ANSWER) {
+        lastTimeouts.remove(operation.node());
+      } else if (operation.isFinal() || !run.record().isDisturbed()) {
+        lastTimeouts.merge(operation.node(), 1, Integer::sum);
+      }
+    }
+    return run.record().unresolved().isPresent()
+        || run.verdict().anomalyCounts().containsKey("no-final-read")
+        || lastTimeouts.values().stream().anyMatch(count -> count >= LAST_OPERATIONS);
+  }
+
+  /** Returns whether a run ended with a node that no longer served its clients, without a fault. */
+  boolean hasStoppedAnswering() {
+    return hasStoppedAnswering;
+  }
+
+  /** Explains each of the limits that the last run has exceeded. */
+  List<String> exceededLimits() {
+    Limits limits = challenge.limits();
+    List<String> lines = new ArrayList<>();
+    if (last.outcome().isEndedOverLimit() || !limits.ofMessages().areKept(metrics)) {
+      OriginReplay.ofBeginning(lastTest()).map(BusiestSender::lines).ifPresent(lines::addAll);
+    }
+    if (!limits.ofLatency().areKept(metrics)) {
+      last.run().ifPresent(run -> lines.addAll(SlowestValue.lines(run.record(), lastTest())));
+    }
+    return lines;
   }
 
   private void printStage(Series stage, int done) {
@@ -164,7 +209,7 @@ final class ChallengeRun implements Runner.Listener {
 
   /** Returns whether no run was invalid, but one exceeded the challenge's limits. */
   boolean isOverLimit() {
-    return last.outcome().isEndedOverLimit() || last.outcome().isValid() && !last.isWithinLimits();
+    return last.outcome().isEndedOverLimit() || last.isOverLimit();
   }
 
   /** Returns the metrics of the last scenario that ran; none if a quick run failed. */
@@ -180,7 +225,10 @@ final class ChallengeRun implements Runner.Listener {
     if (isOverLimit()) {
       return challenge.id() + " is correct, but exceeds the course's limits";
     }
-    String where = last.trial().series().isExploratory() ? "a quick run" : "the course's scenario";
+    String where =
+        lastTest().plan().isPresent()
+            ? "the replay of an earlier failure"
+            : last.trial().series().isExploratory() ? "a quick run" : "the course's scenario";
     int valid = result.tally().valid();
     int retries = result.repeatedAttempts().size();
     return switch (result.validity()) {
@@ -212,7 +260,7 @@ final class ChallengeRun implements Runner.Listener {
     Optional<String> untried =
         Optional.of(
                 "  note          the course's own test has not been run, and may pass. To run it, add --no-quick")
-            .filter(_ -> failed.series().isExploratory());
+            .filter(_ -> failed.series().isExploratory() && failed.test().plan().isEmpty());
     if (!isSimulated() || last.run().filter(run -> run.record().isRunaway()).isPresent()) {
       return untried;
     }

@@ -12,10 +12,12 @@ import glomers.bench.project.Builder;
 import glomers.bench.project.Choice;
 import glomers.bench.project.Project;
 import glomers.bench.store.IgnoreFile;
+import glomers.bench.store.SavedFailure;
 import glomers.bench.terminal.CommandText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -156,6 +158,17 @@ public final class CourseCommand extends Subcommand {
     require(
         !save || !selector().equals(NAME),
         "--save needs a challenge, as in: maelstrom-bench 3c ./cmd/x --save");
+  }
+
+  Set<SavedFailure.Stage> stages() {
+    Set<SavedFailure.Stage> stages = EnumSet.of(SavedFailure.Stage.SCENARIO);
+    if (!noQuick) {
+      stages.add(SavedFailure.Stage.QUICK_RUNS);
+    }
+    if (deep) {
+      stages.add(SavedFailure.Stage.SEARCH);
+    }
+    return stages;
   }
 
   /** Returns the name or alias that the command was invoked with. */

@@ -16,7 +16,6 @@ import glomers.bench.cli.output.RunFiles;
 import glomers.bench.cli.output.SearchRun;
 import glomers.bench.course.Challenge;
 import glomers.bench.engine.Clock;
-import glomers.bench.explain.BusiestSender;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.launch.NodeOptions;
@@ -36,13 +35,13 @@ import glomers.bench.project.ProjectException;
 import glomers.bench.project.Runtimes;
 import glomers.bench.project.Target;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.OriginReplay;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.SeedRun;
+import glomers.bench.store.SavedFailure;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.terminal.StageProgress;
@@ -89,7 +88,27 @@ final class SolutionCheck {
    * @param flags the options from the choice file and the command line
    * @param given those of the options that describe a run
    */
-  private record Solution(TestFlags flags, Settings given, Runtimes runtimes) {}
+  private record Solution(
+      TestFlags flags, Settings given, Runtimes runtimes, Regressions regressions) {
+
+    Policy policy() {
+      return Policy.CHECK.shrinkingFor(flags::shrinkSeconds).fallingBackTo(runtimes);
+    }
+
+    TestedProgram tested() {
+      return TestedProgram.of(runtimes.launcher());
+    }
+
+    /** Starts the program, and returns a result if one of its saved failures still fails. */
+    Optional<Result> replayFailures(ChallengeRun run, boolean isSearch) {
+      return regressions.replay(
+          runtimes.start(), isSearch, replays -> run.perform(List.of(replays), policy()));
+    }
+
+    void afterPass() {
+      regressions.afterPass(runtimes.program(), tested());
+    }
+  }
 
   SolutionCheck(CourseCommand command, Session session, Project project, Builder builder) {
     this.command = command;
@@ -150,7 +169,7 @@ final class SolutionCheck {
     result.tally().notes().forEach(terminal::println);
     run.comparison().forEach(terminal::println);
     if (run.isOverLimit()) {
-      explainTraffic(run);
+      explainLimits(solution, run);
     }
     result.stricterFailure().ifPresent(failure -> explainStricter(challenge, failure, solution));
     if (result.validity() != Validity.VALID) {
@@ -160,7 +179,8 @@ final class SolutionCheck {
     if (command.deep) {
       return search(challenge, solution);
     }
-    terminal.println("  next          " + nextSteps(challenge, run.isSimulated()));
+    solution.afterPass();
+    terminal.println("  next          " + nextSteps(challenge, run));
     return Validity.VALID.exitStatus();
   }
 
@@ -189,18 +209,22 @@ final class SolutionCheck {
   private void explain(
       Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
-    if (run.isOverLimit()) { // a single test has no limits, so it would not reproduce this failure
+    if (run.isOverLimit()) { // the run has no anomaly to shrink
       terminal.println("  - " + failure.outcome().reason());
-      explainTraffic(run);
+      explainLimits(solution, run);
     } else {
-      output(solution).explain(failure, 2, () -> remarks(challenge, failure, solution, run));
+      output(solution)
+          .explain(
+              failure,
+              2,
+              () -> remarks(challenge, failure, solution, run),
+              folder -> solution.regressions.remember(folder, failure));
     }
   }
 
-  private void explainTraffic(ChallengeRun run) {
-    OriginReplay.ofBeginning(run.lastTest())
-        .map(BusiestSender::lines)
-        .ifPresent(lines -> lines.forEach(terminal::println));
+  private void explainLimits(Solution solution, ChallengeRun run) {
+    run.exceededLimits().forEach(terminal::println);
+    terminal.println("  reproduce     " + solution.tested().testCommand(run.lastTest()));
   }
 
   private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
@@ -249,17 +273,20 @@ final class SolutionCheck {
   }
 
   private FailureOutput output(Solution solution) {
-    return new FailureOutput(
-        terminal, TestedProgram.of(solution.runtimes.launcher()), solution.flags.store());
+    return new FailureOutput(terminal, solution.tested(), solution.flags.store());
   }
 
-  private String nextSteps(Challenge challenge, boolean isSimulated) {
+  private String nextSteps(Challenge challenge, ChallengeRun run) {
+    if (run.hasStoppedAnswering()) {
+      return "a node stopped answering requests, so fix that first. To check by the stricter rules, run: "
+          + command.commandWith(challenge.id(), "--rules", "all");
+    }
     String next =
         challenge
             .next()
             .map(following -> format("challenge %s (%s)", following.id(), following.title()))
             .orElse("you have finished the course");
-    return isSimulated
+    return run.isSimulated()
         ? next
             + ". To search for races and other rare bugs first, run: "
             + command.commandWith(challenge.id(), "--deep")
@@ -277,6 +304,13 @@ final class SolutionCheck {
         format(
             "Searching with %s, by %s rules",
             challenge.searchSummary(), isStrict ? "our stricter" : "Maelstrom's"));
+    ChallengeRun run = newRun(challenge, solution, true);
+    if (solution.replayFailures(run, true).orElse(null) instanceof Result result) {
+      terminal.println(result.validity().word(terminal.hasColor()) + "  " + run.headline());
+      output(solution).explain(result.failures().getFirst(), 1, List::of, _ -> {});
+      return Subcommand.exitStatusOfMany(result.validity());
+    }
+    solution.afterPass();
     var search =
         new SearchRun(
             SwarmSchedule.Mode.BOTH,
@@ -291,7 +325,8 @@ final class SolutionCheck {
             terminal,
             solution.flags,
             challenge.searchSettings().overriddenBy(solution.given),
-            solution::runtimes);
+            solution::runtimes,
+            folder -> solution.regressions.remember(folder, SavedFailure.Stage.SEARCH));
     return Subcommand.exitStatusOfMany(validity);
   }
 
@@ -374,7 +409,10 @@ final class SolutionCheck {
       run.intermittence().ifPresent(terminal::println);
       output(solution)
           .save(failure)
-          .ifPresent(folder -> terminal.println("  files         " + folder));
+          .ifPresent(folder -> {
+            solution.regressions.remember(folder, failure);
+            terminal.println("  files         " + folder);
+          });
       if (failure.run().isPresent()) {
         terminal.println(
             "  trace         "
@@ -391,6 +429,7 @@ final class SolutionCheck {
     }
     if (result.validity() == Validity.VALID) {
       checkRaces(challenge, choice, solution, run, false);
+      solution.afterPass();
     }
     Limits limits = result.failures().isEmpty() ? challenge.limits() : Limits.NONE;
     return new SuiteTable.Row(
@@ -453,7 +492,16 @@ final class SolutionCheck {
     if (node.preemption() == PreemptionPolicy.ALWAYS) {
       runtimes.preferTracing();
     }
-    return new Solution(flags, given, runtimes);
+    var regressions =
+        new Regressions(
+            challenge,
+            choice.program().path(),
+            arguments,
+            given,
+            command.stages(),
+            flags.store(),
+            terminal);
+    return new Solution(flags, given, runtimes, regressions);
   }
 
   private BuiltProgram build(Choice choice, Target target) {
@@ -469,7 +517,13 @@ final class SolutionCheck {
   }
 
   private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
-    ProgramSource program = solution.runtimes.start();
+    return solution
+        .replayFailures(run, false)
+        .orElseGet(() -> performStages(challenge, solution, run));
+  }
+
+  private Result performStages(Challenge challenge, Solution solution, ChallengeRun run) {
+    ProgramSource program = solution.runtimes.program();
     TestFlags flags = solution.flags;
     Settings given =
         challenge.withClock(solution.given.withDefault(RULES, RuleSet.MAELSTROM), program.clock());
@@ -504,8 +558,8 @@ final class SolutionCheck {
               Limits.NONE,
               true));
     }
-    Policy policy = Policy.CHECK.shrinkingFor(flags::shrinkSeconds);
-    return run.perform(stages, policy.fallingBackTo(solution.runtimes));
+
+    return run.perform(stages, solution.policy());
   }
 
   private static double secondsSince(long startNanos) {

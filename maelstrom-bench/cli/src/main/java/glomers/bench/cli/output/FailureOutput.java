@@ -22,14 +22,17 @@ import glomers.bench.swarm.Guarantees;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
+import glomers.bench.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,21 +43,46 @@ import java.util.stream.Stream;
  */
 public record FailureOutput(Terminal terminal, TestedProgram program, Optional<Path> store) {
 
-  /** The interval between progress lines when the output is not a terminal. */
-  private static final long LOG_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** If shrinking takes longer than this, the known reason is shown in the meantime. */
+  private static final int REASON_DELAY_SECONDS = 2;
 
   private static final int MAX_SHORT_OPERATIONS = 1_000;
   private static final int MAX_GUARANTEE_LINES = 2;
+  private static final int MAX_REASON_CHARS = 240;
 
   /**
    * Saves a failed run, and explains it below its verdict.
    *
    * @param linesAbove how many lines the caller has printed, counted from the verdict
    * @param remarks returns lines to print between the explanation and the closing commands
+   * @param onSaved receives the run's folder before the run is shrunk
    */
-  public void explain(Result.Failure failure, int linesAbove, Supplier<List<String>> remarks) {
-    String command = program.testCommand(failure.trial().test());
-    explain(failure, save(failure), command, linesAbove, remarks);
+  public void explain(
+      Result.Failure failure,
+      int linesAbove,
+      Supplier<List<String>> remarks,
+      Consumer<Path> onSaved) {
+    Future<?> reason = showReasonSoon(failure);
+    Optional<Path> folder = save(failure);
+    folder.ifPresent(onSaved);
+    explain(failure, folder, command(failure.trial().test(), folder), linesAbove, remarks, reason);
+  }
+
+  /** Returns the command that reproduces a run. A seed does not reproduce the replay of a plan. */
+  private String command(SeedTest test, Optional<Path> folder) {
+    return folder
+        .filter(_ -> test.plan().isPresent())
+        .map(path -> program.replayCommand("test", path.resolve(RunFolder.PLAN).toString()))
+        .orElseGet(() -> program.testCommand(test));
+  }
+
+  /** Prints what the checkers found, unless the result is cancelled because the trace is ready. */
+  private Future<?> showReasonSoon(Result.Failure failure) {
+    Optional<String> reason =
+        failure.reasonBeforeShrinking().map(text -> UserText.cut(text, MAX_REASON_CHARS));
+    return CompletableFuture.runAsync(
+        () -> reason.ifPresent(text -> terminal.println("  shrinking: " + text)),
+        CompletableFuture.delayedExecutor(REASON_DELAY_SECONDS, TimeUnit.SECONDS));
   }
 
   /**
@@ -68,6 +96,16 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       String command,
       int linesAbove,
       Supplier<List<String>> remarks) {
+    explain(failure, folder, command, linesAbove, remarks, showReasonSoon(failure));
+  }
+
+  private void explain(
+      Result.Failure failure,
+      Optional<Path> folder,
+      String command,
+      int linesAbove,
+      Supplier<List<String>> remarks,
+      Future<?> reason) {
     if (failure.canShrink() && !failure.trial().test().isSimulated()) {
       terminal.progress(
           "  shrinking with processes, which can take over a minute; --no-shrink skips it");
@@ -75,9 +113,15 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     Optional<String> runaway = runaway(failure);
     runaway.ifPresent(sentence -> terminal.println("  runaway       " + sentence));
     Optional<Shrunk> shrunk = shrink(failure);
+    reason.cancel(false);
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     List<String> closing = new ArrayList<>();
     failure.exceptionsLine(shrunk.isPresent()).ifPresent(closing::add);
+    failure
+        .run()
+        .flatMap(run -> run.record().logs().refusedCall())
+        .ifPresent(refusal ->
+            closing.add("  note          a refused call may have caused this. " + refusal));
     closing.addAll(remarks.get());
     closing.addAll(
         shrunk
@@ -181,7 +225,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       RunFiles.keep(
           folder,
           RunFiles.title(run.options()) + titleSuffix,
-          program.testCommand(test),
+          command(test, Optional.of(folder)),
           run,
           run.record().plan().orElseThrow(),
           List.of());
@@ -211,10 +255,9 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   private Shrinker.Progress progress() {
-    var shownNanos = new AtomicLong(System.nanoTime());
+
     return (smallest, attempts) -> {
-      if (terminal.isInteractive() || System.nanoTime() - shownNanos.get() >= LOG_PROGRESS_NANOS) {
-        shownNanos.set(System.nanoTime());
+      if (terminal.isInteractive()) {
         terminal.progress(
             PlainText.format(
                 "  shrinking: %s, %s, %s after %s",
@@ -228,7 +271,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
 
   /** Saves a shrunk run within the original's folder, and returns the closing lines for it. */
   private Optional<List<String>> save(Shrunk shrunk, Path original) {
-    Path folder = original.resolve("shrunk");
+    Path folder = original.resolve(RunFolder.SHRUNK);
     String plan = folder.resolve(RunFolder.PLAN).toString();
     String command = program.replayCommand("test", plan);
     try {

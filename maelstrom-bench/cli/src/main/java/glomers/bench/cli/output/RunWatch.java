@@ -4,6 +4,7 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
 import glomers.bench.run.RunObserver;
+import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
 import glomers.bench.runner.Finished;
 import glomers.bench.runner.Runner;
@@ -51,6 +52,11 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
   @Override
   public void finished(Finished done) {
     finished = done;
+  }
+
+  /** Returns the test on the runtime that decided it. Call it when the run has ended. */
+  public SeedTest lastTest() {
+    return finished.trial().test();
   }
 
   /** Returns the run. Call it when the run has ended. */

@@ -9,7 +9,6 @@ import static glomers.bench.options.Setting.NODE_COUNT;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.options.TestedProgram;
-import glomers.bench.launch.NodeLauncher;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Runtimes;
@@ -24,7 +23,9 @@ import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Validity;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -58,9 +59,14 @@ public record SearchRun(
    *
    * @param given the options that all runs share
    * @param program lists the program's runtimes, after the options have been validated
+   * @param onSaved receives the folder of each failure that is saved
    */
   public Validity perform(
-      Terminal terminal, TestFlags flags, Settings given, Supplier<Runtimes> program) {
+      Terminal terminal,
+      TestFlags flags,
+      Settings given,
+      Supplier<Runtimes> program,
+      Consumer<Path> onSaved) {
     Settings fixed = validated(given);
     Runtimes runtimes = program.get();
     if (!given.has(NEMESIS)) {
@@ -68,53 +74,73 @@ public record SearchRun(
       // that are kept.
       runtimes.keepFiles();
     }
-    return runtimes.perform(source ->
-        perform(
-            terminal,
-            flags,
-            new SearchSpace(source, fixed, runtimes.arguments()),
-            runtimes.launcher()));
+    var space = new SearchSpace(runtimes.start(), fixed, runtimes.arguments());
+    return perform(terminal, flags, space, runtimes, onSaved);
   }
 
   private Validity perform(
-      Terminal terminal, TestFlags flags, SearchSpace space, NodeLauncher launcher) {
+      Terminal terminal,
+      TestFlags flags,
+      SearchSpace space,
+      Runtimes runtimes,
+      Consumer<Path> onSaved) {
     boolean isCounted = runs.isPresent() || seconds.isEmpty() && sharding.areGiven();
     int maxSeeds = runs.orElse(isCounted ? DEFAULT_RUNS : Integer.MAX_VALUE);
     int maxSeconds = seconds.orElse(isCounted ? Integer.MAX_VALUE : DEFAULT_SECONDS);
     boolean isComplete = seconds.isEmpty() && isCounted;
     long firstSeed = flags.seedOrNew();
-    Probe probe = mode == SwarmSchedule.Mode.BROAD ? Probe.NONE : space.probe();
     Policy policy =
         Policy.SWEEP
             .shrinkingFor(flags::shrinkSeconds)
+            .fallingBackTo(runtimes)
             .limitedTo(sharding.shard(flags.seed != null));
 
     var output =
         new SweepOutput(terminal, name(space, firstSeed, isComplete ? " --runs " + maxSeeds : ""));
     output.expect(
-        space.workload(), isComplete ? maxSeeds : 0, Limits.NONE, TestedProgram.of(launcher));
+        space.workload(),
+        isComplete ? maxSeeds : 0,
+        Limits.NONE,
+        test -> TestedProgram.of(runtimes.launcher(test.program())));
+    output.countKinds(mode);
     output.announce(
         "random configurations of %s, starting at seed %d%s"
             .formatted(
                 space.workload(), firstSeed, isCounted ? "" : ", for up to " + maxSeconds + " s"),
         policy.shard());
     space.program().diagnostic().ifPresent(terminal::println);
-    if (space.assumesDurability(probe) && !space.given().has(NEMESIS)) {
-      terminal.println(
-          "The nodes sync files, so they are also killed and restarted. To prevent that, pass --nemesis partition.");
-    }
-
     boolean stopsAtFailure = !keepsGoing && !isCounted && !sharding.areGiven();
-    var schedule = new SwarmSchedule(mode, isCounted, stopsAtFailure, maxSeconds, output::seconds);
-    var search = new Search(space, probe, schedule, firstSeed, maxSeeds, seedSeconds);
+    Supplier<Search> search =
+        () -> {
+          var current = new SearchSpace(runtimes.program(), space.given(), runtimes.arguments());
+          Probe probe = probe(current, terminal);
+          double startSeconds = output.seconds();
+          var schedule =
+              new SwarmSchedule(
+                  mode,
+                  isCounted,
+                  stopsAtFailure,
+                  maxSeconds,
+                  () -> output.seconds() - startSeconds);
+          return new Search(current, probe, schedule, firstSeed, maxSeeds, seedSeconds);
+        };
     Result result = output.record(sharding.results(), () -> Runner.search(search, policy, output));
     output.printFailures(result.validity());
     if (printsCoverage) {
       output.results.coverage().forEach(terminal::println);
     }
-    output.printVerdict(result, Optional.empty(), " (" + schedule.tally() + ")");
-    output.explain(result, flags.store());
+    output.printVerdict(result, Optional.empty(), " (" + output.countsByKind() + ")");
+    output.explain(result, flags.store()).forEach(onSaved);
     return result.validity();
+  }
+
+  private Probe probe(SearchSpace space, Terminal terminal) {
+    Probe probe = mode == SwarmSchedule.Mode.BROAD ? Probe.NONE : space.probe();
+    if (space.assumesDurability(probe) && !space.given().has(NEMESIS)) {
+      terminal.println(
+          "The nodes sync files, so they are also killed and restarted. To prevent that, pass --nemesis partition.");
+    }
+    return probe;
   }
 
   /** Returns a name that all shards of this search share. */

@@ -14,6 +14,7 @@ import glomers.bench.seed.SeedPool;
 import glomers.bench.store.RunReport;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.suite.SweepResults;
+import glomers.bench.swarm.SwarmSchedule;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
@@ -24,10 +25,13 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -45,7 +49,7 @@ public final class SweepOutput implements Runner.Listener {
   private static final int LINES_ABOVE_EXPLANATION = 5;
 
   /** One test of the sweep: how the results file identifies it, and its program. */
-  private record Subject(SeedLine.Test line, TestedProgram program) {}
+  private record Subject(SeedLine.Test line, Function<SeedTest, TestedProgram> program) {}
 
   public final SweepResults results = new SweepResults();
 
@@ -56,6 +60,8 @@ public final class SweepOutput implements Runner.Listener {
   private Writer file = Writer.nullWriter();
   private boolean hasFile;
   private int seeds;
+  private int deepSeeds;
+  private LongPredicate isDeep = _ -> false;
   private int failures;
 
   /**
@@ -73,10 +79,21 @@ public final class SweepOutput implements Runner.Listener {
    *
    * @param size its number of seeds in all shards together; 0 if it has a time limit instead
    */
-  public SeedLine.Test expect(String series, int size, Limits limits, TestedProgram program) {
+  public SeedLine.Test expect(
+      String series, int size, Limits limits, Function<SeedTest, TestedProgram> program) {
     var line = new SeedLine.Test(name, series, subjects.size(), size, limits);
     subjects.put(series, new Subject(line, program));
     return line;
+  }
+
+  /** Makes {@link #countsByKind} count the runs of a search. */
+  void countKinds(SwarmSchedule.Mode mode) {
+    isDeep = mode::isDeep;
+  }
+
+  /** Describes how many runs of each kind have an outcome, as in {@code 950 deep, 4 broad}. */
+  String countsByKind() {
+    return "%,d deep, %,d broad".formatted(deepSeeds, seeds - deepSeeds);
   }
 
   public void announce(String what, Shard shard) {
@@ -133,7 +150,7 @@ public final class SweepOutput implements Runner.Listener {
   public void finished(Finished run) {
     Subject subject = subjects.get(run.trial().series().name());
     SeedTest test = run.trial().test();
-    String command = subject.program.testCommand(test);
+    String command = subject.program.apply(test).testCommand(test);
     var line =
         new SeedLine(
             subject.line,
@@ -145,6 +162,7 @@ public final class SweepOutput implements Runner.Listener {
             run.coverage());
     results.add(line);
     seeds++;
+    deepSeeds += isDeep.test(run.outcome().seed()) ? 1 : 0;
     failures += run.preventsPass() ? 1 : 0;
     if (terminal.isInteractive()) {
       terminal.progress(
@@ -179,8 +197,11 @@ public final class SweepOutput implements Runner.Listener {
 
   /**
    * Explains and shrinks the first seed with each kind of failure, until the time limit expires.
+   *
+   * @return the folders of the failures that were saved
    */
-  public void explain(Result result, Optional<Path> store) {
+  public List<Path> explain(Result result, Optional<Path> store) {
+    List<Path> folders = new ArrayList<>();
     List<Result.Failure> shrinkable =
         result.failures().stream().filter(Result.Failure::canShrink).limit(MAX_SHRUNK).toList();
     for (Result.Failure failure : shrinkable) {
@@ -199,10 +220,12 @@ public final class SweepOutput implements Runner.Listener {
               seed,
               RunReport.nodes(run.options().nodes()),
               PlainText.count(run.history().size(), "operation")));
-      TestedProgram program = subjects.get(failure.trial().series().name()).program;
+      TestedProgram program =
+          subjects.get(failure.trial().series().name()).program.apply(failure.trial().test());
       new FailureOutput(terminal, program, store)
-          .explain(failure, LINES_ABOVE_EXPLANATION, List::of);
+          .explain(failure, LINES_ABOVE_EXPLANATION, List::of, folders::add);
     }
+    return folders;
   }
 
   public double seconds() {

@@ -15,6 +15,11 @@ import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
 import glomers.bench.run.TestRun;
+import glomers.bench.runner.Finished;
+import glomers.bench.runner.Policy;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.Series;
+import glomers.bench.runner.Trial;
 import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.terminal.CommandText;
@@ -37,7 +42,7 @@ import picocli.CommandLine.Option;
  * breakpoints are hit only after that time. Virtual time does not advance at a breakpoint, so
  * debugging does not change the run.
  */
-final class Replay implements RunObserver {
+final class Replay implements RunObserver, Runner.Listener {
 
   private static final int MAX_EVENTS = 15;
   private static final int MAX_EVENT_CHARS = 200;
@@ -60,6 +65,11 @@ final class Replay implements RunObserver {
   private final boolean isDebugging;
   private final Deque<String> events = new ArrayDeque<>();
   private TestRun run;
+  private RunRecord ended;
+
+  /** The lines about the chosen moment. They are discarded if another runtime repeats the run. */
+  private final List<String> screen = new ArrayList<>();
+
   private long originNanos = -1;
   private boolean hasReachedMoment;
 
@@ -74,14 +84,16 @@ final class Replay implements RunObserver {
    *
    * @param arguments the bench's command line, for restarting the bench with the debug agent
    */
-  static int run(SeedTest test, Options options, Terminal terminal, List<String> arguments)
+  static int run(
+      SeedTest test, Policy policy, Options options, Terminal terminal, List<String> arguments)
       throws IOException {
     require(test.isSimulated(), "--until and --debug need a simulated run. Add --simulate.");
     require(
         options.untilSeconds == null || options.untilSeconds >= 0, "--until must not be negative.");
     Replay replay = new Replay(terminal, options);
     if (!replay.isDebugging) {
-      return replay.conclude(test.run(replay));
+      Runner.run(List.of(Series.of(test)), policy, replay);
+      return replay.conclude(replay.ended);
     }
     require(
         test.program().program().isPresent(),
@@ -133,6 +145,21 @@ final class Replay implements RunObserver {
   }
 
   @Override
+  public RunObserver observe(Trial trial) {
+    events.clear();
+    screen.clear();
+    originNanos = -1;
+    hasReachedMoment = false;
+    return this;
+  }
+
+  @Override
+  public void finished(Finished done) {
+    screen.forEach(terminal::println);
+    ended = done.run().orElseThrow().record();
+  }
+
+  @Override
   public void starts(TestRun started) {
     run = started;
     if (isDebugging && untilNanos == 0) { // stop early, so that breakpoints in constructors are hit
@@ -152,15 +179,16 @@ final class Replay implements RunObserver {
 
   private void stop() {
     hasReachedMoment = true;
-    terminal.println(
+    screen.add(
         "Stopped at " + Seconds.of(untilNanos) + (events.isEmpty() ? "." : ". The latest events:"));
-    events.forEach(terminal::println);
+    screen.addAll(events);
     run.nodeObjects()
         .forEach((name, node) -> {
-          terminal.println("State of " + name + " (" + node.getClass().getName() + "):");
-          ObjectState.lines(node).forEach(line -> terminal.println("  " + line));
+          screen.add("State of " + name + " (" + node.getClass().getName() + "):");
+          ObjectState.lines(node).forEach(line -> screen.add("  " + line));
         });
     if (isDebugging) {
+      screen.forEach(terminal::println);
       awaitEnter();
     } else {
       run.loop().stop();

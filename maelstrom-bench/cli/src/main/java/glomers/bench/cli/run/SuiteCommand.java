@@ -8,7 +8,6 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
-import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.cli.stored.LimitsCommand;
 import glomers.bench.flag.Flags;
@@ -101,8 +100,9 @@ public final class SuiteCommand extends Subcommand {
     try {
       return Scenario.list(UserText.lines(list));
     } catch (IOException e) {
+      String reason = Files.isReadable(list) ? ": " + e.getMessage() : "";
       throw new UsageException(
-          "Cannot read " + list + ". For the file format, see maelstrom-bench suite --help");
+          "Cannot read %s%s. For the file format, see maelstrom-bench suite --help", list, reason);
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
@@ -113,12 +113,6 @@ public final class SuiteCommand extends Subcommand {
     Map<Path, LoadedProgram> loaded = new HashMap<>();
     List<Subject> subjects =
         scenarios.stream().map(scenario -> load(scenario, firstSeed, loaded)).toList();
-    return Runtimes.perform(
-        subjects.stream().map(Subject::runtimes).toList(), () -> simulate(subjects, firstSeed));
-  }
-
-  private Validity simulate(List<Subject> subjects, long firstSeed) {
-    List<Scenario> scenarios = subjects.stream().map(Subject::scenario).toList();
     int seeds = runs == null ? DEFAULT_RUNS : runs;
     var output =
         new SweepOutput(
@@ -128,9 +122,13 @@ public final class SuiteCommand extends Subcommand {
     for (Subject subject : subjects) {
       Scenario scenario = subject.scenario;
       all.add(Series.ofSeeds(scenario.name(), subject.test(), seeds, limits(scenario)));
-      output.expect(scenario.name(), seeds, all.getLast().limits(), subject.program());
+      output.expect(
+          scenario.name(), seeds, all.getLast().limits(), subject.flags.program(subject.runtimes));
     }
-    Policy policy = Policy.SWEEP.limitedTo(sweeping.shard(true)); // all shards default to seed 1
+    Policy policy =
+        Policy.SWEEP
+            .fallingBackTo(series -> subjects.get(all.indexOf(series)).runtimes)
+            .limitedTo(sweeping.shard(true)); // all shards default to seed 1
     output.announce(all.size() + " scenarios", firstSeed, seeds, policy.shard());
     for (Series series : all) {
       SeedTest test = series.tests().apply(0);
@@ -162,10 +160,6 @@ public final class SuiteCommand extends Subcommand {
       Scenario scenario, TestFlags flags, TestOptions options, Runtimes runtimes) {
     SeedTest test() {
       return new SeedTest(options, runtimes.program(), flags.arguments);
-    }
-
-    TestedProgram program() {
-      return flags.program(runtimes);
     }
   }
 

@@ -60,6 +60,7 @@ public final class SwarmCommand extends Subcommand {
             coverage,
             sweeping);
 
-    return exitStatusOfMany(search.perform(terminal, flags, flags.given(), flags::runtimes));
+    return exitStatusOfMany(
+        search.perform(terminal, flags, flags.given(), flags::runtimes, _ -> {}));
   }
 }

@@ -47,12 +47,12 @@ import glomers.bench.verdict.Validity;
 import glomers.bench.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -80,11 +80,8 @@ public final class TestCommand extends Subcommand {
       Plan plan = flags.arguments.isEmpty() ? stored : stored.withArguments(flags.arguments);
       SeedTest test = Programs.replay(plan, flags.bin, flags.nodeOptions());
       return replaying.areGiven()
-          ? Replay.run(test, replaying, terminal, session.arguments())
-          : run(
-                  test,
-                  new TestedProgram(flags.bin, flags.nodeOptions()),
-                  CommandText.of(session.arguments()))
+          ? Replay.run(test, Policy.CHECK, replaying, terminal, session.arguments())
+          : run(test, Policy.INSPECT, _ -> new TestedProgram(flags.bin, flags.nodeOptions()))
               .exitStatus();
     }
     long seed = flags.seedOrNew();
@@ -104,41 +101,38 @@ public final class TestCommand extends Subcommand {
           "--until and --debug replay a single run. Select it with --seed or --plan, and leave out --runs.");
     }
     Runtimes runtimes = flags.runtimes();
-    return runtimes.perform(source -> {
-      try {
-        return perform(new SeedTest(options, source, flags.arguments), flags.program(runtimes));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    });
+    return perform(new SeedTest(options, runtimes.start(), flags.arguments), runtimes);
   }
 
-  private int perform(SeedTest first, TestedProgram program) throws IOException {
+  private int perform(SeedTest first, Runtimes runtimes) throws IOException {
     if (replaying.areGiven()) {
-      return Replay.run(first, replaying, terminal, session.arguments());
+      return Replay.run(
+          first, Policy.CHECK.fallingBackTo(runtimes), replaying, terminal, session.arguments());
     }
     // Treat --runs 1 as a sweep too, because only a sweep checks that a valid run is reproducible.
     if (flags.runs != null && flags.simulate && flags.testCount == 1) {
-      return sweep(first, program);
+      return sweep(first, runtimes);
     }
     Validity validity = Validity.VALID;
     for (int i = 0; i < flags.testCount && validity == Validity.VALID; i++) {
-      SeedTest test = first.withSeed(first.options().seed() + i);
-      validity = run(test, program, program.testCommand(test));
+      SeedTest test = first.withSeed(first.options().seed() + i).withProgram(runtimes.program());
+      validity = run(test, Policy.INSPECT.fallingBackTo(runtimes), flags.program(runtimes));
     }
     return validity.exitStatus();
   }
 
-  private int sweep(SeedTest test, TestedProgram program) {
+  private int sweep(SeedTest test, Runtimes runtimes) {
+    TestedProgram program = flags.program(runtimes).apply(test);
     TestOptions options = test.options();
     // A shard must report all of its seeds.
     Policy policy =
         Policy.SWEEP
             .stopping(sweeping.areGiven() ? Policy.Stop.NEVER : Policy.Stop.IF_HOPELESS)
             .shrinkingFor(flags::shrinkSeconds)
+            .fallingBackTo(runtimes)
             .limitedTo(sweeping.shard(flags.seed != null));
     var output = new SweepOutput(terminal, program.testCommand(test, "--runs", "" + flags.runs));
-    output.expect(options.workload(), flags.runs, Limits.NONE, program);
+    output.expect(options.workload(), flags.runs, Limits.NONE, flags.program(runtimes));
     test.program().diagnostic().ifPresent(this::print);
     output.announce(options.workload(), options.seed(), flags.runs, policy.shard());
     Series series = Series.ofSeeds(options.workload(), test, flags.runs, Limits.NONE);
@@ -179,7 +173,8 @@ public final class TestCommand extends Subcommand {
   }
 
   /** Performs a single run, prints its verdict, saves its files, and shrinks it if it failed. */
-  private Validity run(SeedTest test, TestedProgram program, String command) throws IOException {
+  private Validity run(SeedTest test, Policy policy, Function<SeedTest, TestedProgram> programs)
+      throws IOException {
     TestOptions options = test.options();
     boolean isSimulated = test.isSimulated();
     test.program().diagnostic().ifPresent(this::print);
@@ -189,7 +184,7 @@ public final class TestCommand extends Subcommand {
     var watch = new RunWatch(new LogPrinter(terminal, flags, ""), isSimulated, folder);
     if (!isSimulated && folder.isPresent()) {
       try {
-        watch.beginFiles(folder.get(), title, command, options);
+        watch.beginFiles(folder.get(), title, command(test, programs.apply(test)), options);
       } catch (IOException e) {
         print("Cannot write the run's files while it is running: " + e);
       }
@@ -198,10 +193,11 @@ public final class TestCommand extends Subcommand {
     // If the bench is interrupted, kill the nodes. Paused nodes would otherwise never exit.
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
       result =
-          Runner.run(
-              List.of(Series.of(test)), Policy.INSPECT.shrinkingFor(flags::shrinkSeconds), watch);
+          Runner.run(List.of(Series.of(test)), policy.shrinkingFor(flags::shrinkSeconds), watch);
     }
     watch.close();
+    TestedProgram program = programs.apply(watch.lastTest());
+    String command = command(test, program);
     Optional<Result.Failure> failure = result.failures().stream().findFirst();
     SeedRun run =
         failure
@@ -257,6 +253,10 @@ public final class TestCommand extends Subcommand {
       recommendSearch(options, program);
     }
     return result.validity();
+  }
+
+  private String command(SeedTest test, TestedProgram program) {
+    return flags.plan == null ? program.testCommand(test) : CommandText.of(session.arguments());
   }
 
   private RunFolder createFolder(TestOptions options) {

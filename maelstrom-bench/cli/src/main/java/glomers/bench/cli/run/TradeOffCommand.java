@@ -61,7 +61,7 @@ public final class TradeOffCommand extends Subcommand {
     values = values.stream().distinct().toList();
     List<Runtimes> variants = values.stream().map(value -> start(value, loaded)).toList();
     variants.getFirst().program().diagnostic().ifPresent(this::print);
-    return Runtimes.perform(variants, () -> compare(options, variants));
+    return compare(options, variants);
   }
 
   private Runtimes start(String value, Map<Path, LoadedProgram> loaded) {
@@ -85,7 +85,8 @@ public final class TradeOffCommand extends Subcommand {
       series.add(Series.ofSeeds(option + " " + values.get(i), test, runs, Limits.NONE));
       keys.add(output.expect(series.getLast().name(), runs, Limits.NONE, flags.program(runtimes)));
     }
-    Result result = output.record(Optional.empty(), () -> Runner.run(series, Policy.SWEEP, output));
+    Policy policy = Policy.SWEEP.fallingBackTo(one -> variants.get(series.indexOf(one)));
+    Result result = output.record(Optional.empty(), () -> Runner.run(series, policy, output));
 
     List<RunMetrics> all =
         keys.stream().flatMap(key -> output.results.metrics(key).stream()).toList();

@@ -6,10 +6,12 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.page.PageWriter;
 import glomers.bench.runner.Limits;
+import glomers.bench.runner.Ruling;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +55,8 @@ public final class LimitsCommand extends Subcommand {
         print("The run is not valid.");
       }
       noteOnPage(folder, limits).ifPresent(this::print);
-      return metrics.isValid() && limits.areKept(metrics) ? 0 : 1;
+      return Ruling.verdict(metrics.isValid() ? Validity.VALID : Validity.INVALID, metrics, limits)
+          .exitStatus();
     } catch (IOException e) {
       throw new UsageException(e.getMessage());
     }

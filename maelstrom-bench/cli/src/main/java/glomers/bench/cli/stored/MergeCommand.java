@@ -51,7 +51,7 @@ public final class MergeCommand extends Subcommand {
             text -> {
               SeedLine line = SeedLine.read(text);
               if (results.add(line)) {
-                tally.add(line.outcome(), line.isWithinLimits(), line.isSampled());
+                tally.add(line.outcome(), line.verdict(), line.isSampled());
                 released.add(Json.parse(text));
               }
             }));
