@@ -87,7 +87,9 @@ final class CheckTest {
         {:type :ok, :process 2, :f :txn, :value [[:r 7 1]]}
         """;
     assertThat(check("txn-rw-register", history.formatted("info")).out()).startsWith("VALID  ");
-    assertThat(check("txn-rw-register", history.formatted("ok")).out())
+    assertThat(
+            check("txn-rw-register --consistency-models read-atomic", history.formatted("ok"))
+                .out())
         .contains("stale-session-read");
   }
 
