@@ -42,7 +42,7 @@ function showReasons(reasons) {
   }
 }
 
-/** Out of which run it was made smaller, and what remains. */
+/** Names the run that was shrunk, and describes what remains of it. */
 function showOrigin({ shrunkFrom, takenAway }) {
   // Only what is a path within the store, and no address of anything else, becomes a link.
   const isPath = /^[\w./-]+$/.test(shrunkFrom);
