@@ -172,7 +172,7 @@ final class OriginsTest {
             body = {"type": "init_ok", "in_reply_to": request["body"]["msg_id"]}
             print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
         async def main(tasks):
-            while line := await asyncio.to_thread(sys.stdin.readline):  # idle
+            while line := await asyncio.get_running_loop().run_in_executor(None, sys.stdin.readline):  # idle
                 tasks.append(asyncio.create_task(handle(json.loads(line))))
         asyncio.run(main([]))
         """;
