@@ -22,15 +22,24 @@ public sealed interface Ruling {
   /** The run is repeated with the program's next runtime, which the later runs also use. */
   record NextRuntime() implements Ruling {}
 
+  /** The runtimes on which a run may be repeated. */
+  enum AllowedRuntimes {
+    /** The user replays a plan, which reproduces its run only on the runtime that recorded it. */
+    SAME,
+    SIMULATORS,
+    ALL
+  }
+
   /**
    * Decides a run. This is a pure function, and the manual's page on results has its table.
    *
    * @param earlier the attempts of this check that were followed by another attempt at their run
-   * @param mayUseProcesses whether processes may replace a simulation
    */
-  static Ruling after(List<RunAttempt> earlier, RunAttempt latest, boolean mayUseProcesses) {
+  static Ruling after(List<RunAttempt> earlier, RunAttempt latest, AllowedRuntimes allowed) {
+    boolean mayUseProcesses = allowed == AllowedRuntimes.ALL;
+    boolean isRefused = latest.mayBeDueToRefusal() && allowed != AllowedRuntimes.SAME;
     SeedOutcome outcome = latest.outcome();
-    return switch (latest.mayBeDueToRefusal() ? Ending.REFUSED : latest.ending()) {
+    return switch (isRefused ? Ending.REFUSED : latest.ending()) {
       case REFUSED -> new NextRuntime();
       case POLLING, OVER_BUDGET -> mayUseProcesses ? new NextRuntime() : new Accept(outcome);
       case OVER_LIMIT -> new Accept(outcome);

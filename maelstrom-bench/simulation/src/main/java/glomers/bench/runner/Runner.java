@@ -6,6 +6,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
+import glomers.bench.runner.Ruling.AllowedRuntimes;
 import glomers.bench.runner.RunAttempt.Ending;
 import glomers.bench.seed.ClusterPool;
 import glomers.bench.seed.Repetition;
@@ -200,7 +201,7 @@ public final class Runner {
                     .thenComparingInt(run -> run.trial().index()))
             .toList();
     for (Finished run : ended) {
-      if (Ruling.after(repeated, run.attempt(), mayUseProcesses(run.trial()))
+      if (Ruling.after(repeated, run.attempt(), allowedRuntimes(run.trial()))
               instanceof Ruling.Accept(SeedOutcome outcome)
           && outcome.validity().isFailure()) {
         failuresByFinding.clear(); // the run without a verdict no longer explains the result
@@ -215,7 +216,7 @@ public final class Runner {
     if (!run.trial().test().isSimulated()) {
       waiting.remove(run.trial());
     }
-    Ruling ruling = Ruling.after(repeated, countedPart(run), mayUseProcesses(run.trial()));
+    Ruling ruling = Ruling.after(repeated, run.attempt(), allowedRuntimes(run.trial()));
     if (!ruling.equals(new Ruling.Accept(run.outcome()))) {
       if (!run.attempt().mayBeDueToRefusal()) {
         tally.addWarnings(run.outcome());
@@ -242,20 +243,11 @@ public final class Runner {
     return false;
   }
 
-  /** A plan that a user replays is bound to its runtime, so a refused call is a part of its run. */
-  private RunAttempt countedPart(Finished run) {
-    boolean isBound =
-        run.trial().test().plan().isPresent()
-            && policy.fallback().apply(run.trial().series()).isEmpty();
-    return isBound ? run.attempt().withRefusal(Optional.empty()) : run.attempt();
-  }
-
-  private boolean mayUseProcesses(Trial trial) {
-    return policy
-        .fallback()
-        .apply(trial.series())
-        .filter(Policy.Fallback::allowsProcesses)
-        .isPresent();
+  private AllowedRuntimes allowedRuntimes(Trial trial) {
+    if (policy.fallback().apply(trial.series()).orElse(null) instanceof Policy.Fallback runtimes) {
+      return runtimes.allowsProcesses() ? AllowedRuntimes.ALL : AllowedRuntimes.SIMULATORS;
+    }
+    return trial.test().plan().isPresent() ? AllowedRuntimes.SAME : AllowedRuntimes.SIMULATORS;
   }
 
   private static ProgramSource runtimeAfter(RunAttempt attempt, Policy.Fallback runtimes) {
@@ -330,7 +322,7 @@ public final class Runner {
     if (policy.detail() == Detail.BRIEF) {
       return () -> performShared(trial, repetition);
     }
-    if (!mayUseProcesses(trial)) {
+    if (allowedRuntimes(trial) != AllowedRuntimes.ALL) {
       return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
     }
     Policy.Fallback fallback = policy.fallback().apply(trial.series()).orElseThrow();

@@ -3,6 +3,7 @@ package glomers.bench.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.node.Guest;
+import glomers.bench.runner.Ruling.AllowedRuntimes;
 import glomers.bench.runner.RunAttempt.Competition;
 import glomers.bench.runner.RunAttempt.Ending;
 import glomers.bench.verdict.RunMetrics;
@@ -49,8 +50,10 @@ final class RulingTest {
   void a_simulation_is_decided_by_how_it_ended(
       Ending ending, Validity validity, String withProcesses, String without) {
     RunAttempt attempt = simulated(ending, validity);
-    assertThat(label(Ruling.after(List.of(), attempt, true))).isEqualTo(withProcesses);
-    assertThat(label(Ruling.after(List.of(), attempt, false))).isEqualTo(without);
+    assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.ALL)))
+        .isEqualTo(withProcesses);
+    assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.SIMULATORS)))
+        .isEqualTo(without);
   }
 
   @ParameterizedTest
@@ -97,7 +100,7 @@ final class RulingTest {
             Optional.of(new RunAttempt.Load(busyPart, symptom.equals("slow"), competition)));
     List<RunAttempt> earlier =
         overBudget == null ? List.of() : List.of(simulated(Ending.OVER_BUDGET, overBudget));
-    assertThat(label(Ruling.after(earlier, attempt, true))).isEqualTo(expected);
+    assertThat(label(Ruling.after(earlier, attempt, AllowedRuntimes.ALL))).isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -107,6 +110,9 @@ final class RulingTest {
     RunAttempt attempt =
         simulated(Ending.COMPLETE, validity)
             .withRefusal(Optional.of(new Guest.Unsupported("n0 needs sockets")));
-    assertThat(label(Ruling.after(List.of(), attempt, false))).isEqualTo(ruling);
+    assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.SIMULATORS)))
+        .isEqualTo(ruling);
+    assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.SAME)))
+        .isEqualTo(validity.name());
   }
 }
