@@ -34,6 +34,7 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
   private Consumer<String> analysis;
   private TestRun run;
   private Finished finished;
+  private boolean hasShownProgress;
   private long shownNanos = System.nanoTime();
 
   public RunWatch(LogPrinter printer, boolean isSimulated, Optional<RunFolder> folder) {
@@ -96,10 +97,11 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
     run.loop().after(showNanos, this::tick);
   }
 
-  /** Shows the run's progress every second on a terminal, and every ten seconds otherwise. */
+  /** Shows the run's progress every second on a terminal, and only once in a pipe. */
   private void showProgress() {
     long nanos = System.nanoTime();
-    if (nanos - shownNanos >= showNanos) {
+    if (nanos - shownNanos >= showNanos && (terminal.isInteractive() || !hasShownProgress)) {
+      hasShownProgress = true;
       shownNanos = nanos;
       terminal.progress("  " + run.progress());
     }
