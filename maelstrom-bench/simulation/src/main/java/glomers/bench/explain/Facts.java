@@ -2,6 +2,7 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
@@ -145,12 +146,18 @@ final class Facts {
     return failed.anomalies().stream()
         .filter(one -> one.type().equals("malformed-reply"))
         .findFirst()
-        .filter(_ ->
-            !failed.isAboutAvailability() && !WrongReplies.prove(failed.anomalies().getFirst()))
+        .filter(_ -> !failed.isAboutAvailability() && mayLackReply(failed.anomalies().getFirst()))
         .flatMap(one ->
             run.requestOf(one.operations().getFirst())
                 .map(request ->
                     new Explanation(Topic.OTHER, one.description(), List.of(request.event()))));
+  }
+
+  /** Returns whether an anomaly only says that no reply had a value, or that none succeeded. */
+  private static boolean mayLackReply(Anomaly anomaly) {
+    return !WrongReplies.prove(anomaly)
+        && (anomaly.subject().hasItems()
+            || anomaly.operations().stream().noneMatch(Operation::isOk));
   }
 
   /** Reports a cluster in which an anomaly spans nodes that never communicated. */
@@ -205,7 +212,7 @@ final class Facts {
 
   /**
    * Finds a handler that reported success to its client, although its last request to a server had
-   * failed.
+   * failed, or that answered a read before the data that it had requested arrived.
    */
   private Optional<Explanation> successAfterFailure() {
     if (failed.anomaly().isEmpty()
@@ -262,6 +269,8 @@ final class Facts {
             && result
                 .filter(one -> one.body().path("code").asInt(0) == KEY_DOES_NOT_EXIST)
                 .isPresent();
+    boolean isResultLate =
+        result.isEmpty() && !request.hasData() && last.reply().filter(Message::hasData).isPresent();
     boolean hasFailed =
         result
             .map(one -> one.isError() && !isMissingKey)
@@ -276,9 +285,9 @@ final class Facts {
             last.text(),
             last.dest(),
             result.map(one -> "failed with " + one.text()).orElse("no reply yet"));
-    return Optional.of(
-            new Explanation(Topic.FAILED_REQUEST, sentence, List.of(last.event(), request.event())))
-        .filter(_ -> hasFailed);
+    Topic topic = hasFailed ? Topic.FAILED_REQUEST : Topic.OTHER;
+    return Optional.of(new Explanation(topic, sentence, List.of(last.event(), request.event())))
+        .filter(_ -> hasFailed || isResultLate);
   }
 
   /** Finds a stale result of a node's last read of a key during the operation that went wrong. */
@@ -294,24 +303,13 @@ final class Facts {
         .map(KvAccess::explainStaleRead);
   }
 
-  /**
-   * Finds a dropped message after which its sender had nothing more for the node whose final read
-   * is wrong. If the anomaly is about one write, the message must be the first since that write.
-   */
+  /** Finds a dropped source of a wrong final read, after which its link carried nothing more. */
   private Optional<Explanation> lastMessageDropped() {
     if (!failed.isAboutFinalState() || !run.isComplete()) {
       return Optional.empty();
     }
-    List<Operation> operations = failed.operations();
-    boolean isAboutOneWrite = failed.anomaly().orElseThrow().subject().hasItems();
-    Map<String, Message> byLink = new LinkedHashMap<>();
-    run.peerMessages()
-        .filter(one -> one.dest().equals(operations.getLast().node()) && !one.isReply())
-        .filter(one -> one.sentNanos() <= failed.endNanos())
-        .filter(one -> !isAboutOneWrite || one.sentNanos() >= operations.getFirst().invokedNanos())
-        .forEach(
-            one -> byLink.merge(one.link(), one, (first, last) -> isAboutOneWrite ? first : last));
-    for (Message message : byLink.values()) {
+    Provenance provenance = Provenance.of(run, failed.anomaly().orElseThrow(), failed.endNanos());
+    for (Message message : provenance.select().keySet()) {
       if (message.traced().fate().isMissed()
           && silenceAfter(message, failed).orElse(null) instanceof String silence) {
         String sentence =

@@ -207,4 +207,9 @@ final class Message {
         ? JsonSummary.cut(payload().toString(), MAX_TEXT_CHARS)
         : "“" + JsonSummary.cut(MessageText.of(body(), _ -> false), MAX_TEXT_CHARS) + "”";
   }
+
+  /** Returns whether this message has more than a type, unlike an acknowledgement or a read. */
+  boolean hasData() {
+    return payload().size() > 1;
+  }
 }

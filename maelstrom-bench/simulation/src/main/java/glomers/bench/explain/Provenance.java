@@ -325,7 +325,7 @@ final class Provenance {
     if (message.request().orElse(null) instanceof Message request) {
       return request.isToService()
           ? run.accessOf(request).map(this::sourcesOfResult).orElse(List.of())
-          : inputs(Optional.of(request), message.src(), message.sentNanos(), hasData(message));
+          : inputs(Optional.of(request), message.src(), message.sentNanos(), message.hasData());
     }
     return sourcesOfUpdate(message);
   }
@@ -403,7 +403,7 @@ final class Provenance {
   private Optional<Message> handled(Message sent) {
     return run.handlers()
         .handled(sent)
-        .filter(one -> !one.isReply() && !one.isSetup() && hasData(one));
+        .filter(one -> !one.isReply() && !one.isSetup() && one.hasData());
   }
 
   /**
@@ -452,7 +452,7 @@ final class Provenance {
   private List<Message> updates(String node, long nanos) {
     Stream<Message> ofClients =
         run.receivedUntil(node, nanos).stream()
-            .filter(one -> one.isFromClient() && !one.isSetup() && hasData(one))
+            .filter(one -> one.isFromClient() && !one.isSetup() && one.hasData())
             .limit(MAX_CLIENT_UPDATES);
     Stream<Message> ofPeers =
         Stream.concat(run.record().options().nodes().stream(), Services.NAMES.stream().sorted())
@@ -467,7 +467,7 @@ final class Provenance {
     for (Message message : sent.subList(0, Math.min(sent.size(), MAX_LOOK_BACK))) {
       if (!message.dest().equals(dest)
           || message.hasArrived() && message.arrivedNanos() > nanos
-          || !hasData(message)) {
+          || !message.hasData()) {
         continue;
       }
       if (change.filter(later -> !later.payload().equals(message.payload())).isPresent()) {
@@ -478,10 +478,5 @@ final class Provenance {
       }
     }
     return change;
-  }
-
-  /** Returns whether a message is more than a type, as an acknowledgement or a read is. */
-  private static boolean hasData(Message message) {
-    return message.payload().size() > 1;
   }
 }

@@ -1,5 +1,7 @@
 package glomers.bench.explain;
 
+import static java.util.stream.Collectors.toSet;
+
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.node.LogLine;
@@ -397,15 +399,17 @@ final class RecordedRun {
         .findFirst();
   }
 
-  /**
-   * Returns whether the sender of a message has sent its payload more than once to any receiver.
-   */
+  /** Returns whether a message's sender has sent its content more than once to any receiver. */
   boolean isSenderRetrying(Message message) {
-    JsonNode payload = message.payload();
+    Set<JsonNode> content = scalars(message.payload()).collect(toSet());
     Set<String> receivers = new HashSet<>();
     return sentBy(message.src()).stream()
-        .filter(one -> one.type().equals(message.type()) && one.payload().equals(payload))
+        .filter(one -> scalars(one.payload()).collect(toSet()).containsAll(content))
         .anyMatch(one -> !receivers.add(one.dest()));
+  }
+
+  private static Stream<JsonNode> scalars(JsonNode json) {
+    return json.isContainer() ? json.valueStream().flatMap(RecordedRun::scalars) : Stream.of(json);
   }
 
   /** Returns whether a node was down or paused at any time within an interval. */

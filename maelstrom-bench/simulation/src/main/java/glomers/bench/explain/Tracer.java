@@ -135,9 +135,13 @@ public final class Tracer {
     if (isTiny || isOutlined) {
       ordinary.stream()
           .filter(one -> one.invokedNanos() <= endNanos)
-          // An operation without an input, such as a read, carries no data to the anomaly.
+          // Any update may have changed a computed value, but not a copied one.
           .forEach(one ->
-              builder.add(one, one.input().isNull() ? Relevance.REACTION : Relevance.RELATED));
+              builder.add(
+                  one,
+                  one.input().isNull() || subjects.versions().findAny().isPresent()
+                      ? Relevance.REACTION
+                      : Relevance.RELATED));
       run.record().faults().stream()
           .filter(event -> event.timeNanos() <= endNanos)
           .forEach(event -> builder.add(event, Relevance.RELATED));

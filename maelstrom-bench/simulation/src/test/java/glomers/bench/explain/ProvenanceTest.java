@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests that a trace follows a wrong value to the event that made it wrong. */
@@ -248,15 +251,16 @@ final class ProvenanceTest {
     Explanations.assertTraced(run);
   }
 
-  @Test
-  void a_resend_to_another_peer_is_shown_and_replaces_the_hint_about_drops() {
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "[7,8]"})
+  void a_resend_to_another_peer_is_shown_and_replaces_the_hint_about_drops(String resent) {
     String copy = "{\"type\":\"copy\",\"value\":7}";
     Scenes scenes =
         new Scenes()
             .succeeded(0, 0, "n0", "broadcast", "7", "null")
             .sent(1, 1, "n0", "n1", Fate.CUT, copy)
             .sent(1, 1, "n0", "n2", Fate.CUT, copy)
-            .sent(900, 900, "n0", "n2", Fate.DELIVERED, copy)
+            .sent(900, 900, "n0", "n2", Fate.DELIVERED, copy.replace("7", resent))
             .finalOk(5000, 1, "n1", "read", "null", "[]")
             .amongOthers();
     Anomaly lost =
@@ -265,5 +269,59 @@ final class ProvenanceTest {
 
     assertThat(scenes.trace(lost).lines()).flatMap(Trace.Line::messages).contains(0L, 2L);
     assertThat(Advice.of(failed, List.of(Facts.untested(failed).orElseThrow()))).isEmpty();
+  }
+
+  @Test
+  void a_malformed_reply_of_another_node_does_not_explain_a_wrong_sum() {
+    SeedRun run =
+        SeedRun.recorded(
+            test(
+                "g-counter",
+                2,
+                "--rules maelstrom --time-limit 1",
+                node -> {
+                  node.on("add", SmallNode.Incoming::reply);
+                  node.on("read", read -> read.reply("value", node.name.equals("n0") ? 0 : "many"));
+                }));
+
+    assertThat(run.verdict().anomalyCounts()).containsKeys("wrong-sum", "malformed-reply");
+    assertThat(run.verdict().cause().orElseThrow()).contains("The nodes sent no messages");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "9, true"})
+  void a_read_that_does_not_wait_for_its_data_is_reported(int arrivalMillis, boolean isReported) {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(0, 1, "n1", "add", "1", "null")
+            .finalOk(5, 0, "n0", "read", "null", "0");
+    deliver(scenes, 5, "c0", "n0", "{'type':'read','msg_id':1}");
+    deliver(scenes, 5, "n0", "n1", "{'type':'sync','msg_id':1}").after(0, 10);
+    scenes.sent(
+        5,
+        arrivalMillis,
+        "n1",
+        "n0",
+        Fate.DELIVERED,
+        "{\"type\":\"sync_ok\",\"value\":1,\"in_reply_to\":1}");
+    deliver(scenes, 6, "n0", "c0", "{'type':'read_ok','value':0,'in_reply_to':1}").after(0, 11);
+
+    assertThat(scenes.facts(scenes.anomaly("wrong-sum", "n0 ended with 0.", 1)))
+        .filteredOn(fact -> fact.endsWith("“sync” to n1, had no reply yet."))
+        .hasSize(isReported ? 1 : 0);
+  }
+
+  @Test
+  void the_path_of_a_value_takes_precedence_over_the_writes_of_other_values() {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(0, 0, "n0", "broadcast", "6", "null")
+            .succeeded(2, 0, "n0", "broadcast", "7", "null")
+            .sent(3, 3, "n0", "n1", Fate.CUT, "{\"type\":\"copy\",\"value\":7}")
+            .finalOk(5000, 1, "n1", "read", "null", "[6]");
+    Anomaly lost =
+        scenes.anomaly("lost", "7 is lost.", 1, 2).about(Subject.ofValue(Json.number(7)));
+
+    assertThat(scenes.trace(lost).mostRelevant(3)).map(Trace.Line::what).contains("copy 7");
   }
 }
