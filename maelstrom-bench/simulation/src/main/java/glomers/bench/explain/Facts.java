@@ -153,7 +153,7 @@ final class Facts {
                     new Explanation(Topic.OTHER, one.description(), List.of(request.event()))));
   }
 
-  /** Returns whether an anomaly only says that no reply had a value, or that none succeeded. */
+  /** Returns whether a discarded reply could have prevented an anomaly. */
   private static boolean mayLackReply(Anomaly anomaly) {
     return !WrongReplies.prove(anomaly)
         && (anomaly.subject().hasItems()
@@ -212,7 +212,7 @@ final class Facts {
 
   /**
    * Finds a handler that reported success to its client, although its last request to a server had
-   * failed, or that answered a read before the data that it had requested arrived.
+   * failed. A read also counts if that request later returned new data.
    */
   private Optional<Explanation> successAfterFailure() {
     if (failed.anomaly().isEmpty()
@@ -270,7 +270,12 @@ final class Facts {
                 .filter(one -> one.body().path("code").asInt(0) == KEY_DOES_NOT_EXIST)
                 .isPresent();
     boolean isResultLate =
-        result.isEmpty() && !request.hasData() && last.reply().filter(Message::hasData).isPresent();
+        !request.hasData()
+            && last.reply().orElse(null) instanceof Message late
+            && late.hasData()
+            && run.receivedUntil(reply.src(), reply.sentNanos()).stream()
+                .noneMatch(
+                    one -> one.link().equals(late.link()) && one.payload().equals(late.payload()));
     boolean hasFailed =
         result
             .map(one -> one.isError() && !isMissingKey)
@@ -309,8 +314,10 @@ final class Facts {
       return Optional.empty();
     }
     Provenance provenance = Provenance.of(run, failed.anomaly().orElseThrow(), failed.endNanos());
-    for (Message message : provenance.select().keySet()) {
+    for (Message message :
+        provenance.firstWrong().map(Set::of).orElse(provenance.select().keySet())) {
       if (message.traced().fate().isMissed()
+          && message.dest().equals(failed.operations().getLast().node())
           && silenceAfter(message, failed).orElse(null) instanceof String silence) {
         String sentence =
             format("%s, and it was %s. %s", message.asSent(), message.fate(), silence);

@@ -289,14 +289,16 @@ final class ProvenanceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6, false", "9, true"})
-  void a_read_that_does_not_wait_for_its_data_is_reported(int arrivalMillis, boolean isReported) {
+  @CsvSource({"6, 0, false", "9, 0, true", "9, 1, false"})
+  void a_read_that_does_not_wait_for_new_data_is_reported(
+      int arrivalMillis, int knownValue, boolean isReported) {
     Scenes scenes =
         new Scenes()
             .succeeded(0, 1, "n1", "add", "1", "null")
             .finalOk(5, 0, "n0", "read", "null", "0");
+    deliver(scenes, 2, "n1", "n0", "{'type':'sync_ok','value':%d}".formatted(knownValue));
     deliver(scenes, 5, "c0", "n0", "{'type':'read','msg_id':1}");
-    deliver(scenes, 5, "n0", "n1", "{'type':'sync','msg_id':1}").after(0, 10);
+    deliver(scenes, 5, "n0", "n1", "{'type':'sync','msg_id':1}").after(1, 10);
     scenes.sent(
         5,
         arrivalMillis,
@@ -304,7 +306,7 @@ final class ProvenanceTest {
         "n0",
         Fate.DELIVERED,
         "{\"type\":\"sync_ok\",\"value\":1,\"in_reply_to\":1}");
-    deliver(scenes, 6, "n0", "c0", "{'type':'read_ok','value':0,'in_reply_to':1}").after(0, 11);
+    deliver(scenes, 6, "n0", "c0", "{'type':'read_ok','value':0,'in_reply_to':1}").after(1, 11);
 
     assertThat(scenes.facts(scenes.anomaly("wrong-sum", "n0 ended with 0.", 1)))
         .filteredOn(fact -> fact.endsWith("“sync” to n1, had no reply yet."))
@@ -323,5 +325,31 @@ final class ProvenanceTest {
         scenes.anomaly("lost", "7 is lost.", 1, 2).about(Subject.ofValue(Json.number(7)));
 
     assertThat(scenes.trace(lost).mostRelevant(3)).map(Trace.Line::what).contains("copy 7");
+  }
+
+  @Test
+  void a_later_drop_that_has_the_lost_number_in_another_field_is_not_named() {
+    Scenes scenes =
+        new Scenes()
+            .succeeded(0, 0, "n0", "broadcast", "0", "null")
+            .sent(1, 1, "n0", "n1", Fate.CUT, "{\"type\":\"copy\",\"value\":0,\"hops\":0}")
+            .sent(9, 9, "n0", "n1", Fate.CUT, "{\"type\":\"copy\",\"value\":3,\"hops\":0}")
+            .finalOk(5000, 1, "n1", "read", "null", "[]");
+    Anomaly lost =
+        scenes.anomaly("lost", "0 is lost.", 0, 1).about(Subject.ofValue(Json.number(0)));
+
+    assertThat(scenes.facts(lost)).isEmpty();
+  }
+
+  @Test
+  void a_wrong_sum_names_the_drop_on_the_way_to_its_own_node() {
+    Scenes scenes =
+        new Scenes()
+            .sent(1, 1, "n0", "n1", Fate.CUT, "{\"type\":\"total\",\"value\":3}")
+            .sent(9, 9, "n1", "n0", Fate.CUT, "{\"type\":\"total\",\"value\":6}")
+            .finalOk(5000, 0, "n0", "read", "null", "3");
+
+    assertThat(scenes.facts(scenes.anomaly("wrong-sum", "n0 ended with 3.", 0)).getFirst())
+        .startsWith("n1 sent “total 6” to n0");
   }
 }
