@@ -116,11 +116,14 @@ final class SavedFailuresTest {
   }
 
   @Tag("thorough")
-  @Test
-  void a_node_that_stops_answering_is_not_sent_on_to_the_next_challenge() throws IOException {
-    writeCounter("Counter.java", "if (additions < 10) context.reply(request, new ReadOk(sum));");
+  @ParameterizedTest
+  @ValueSource(strings = {"", " else context.reply(request, new AddOk());"})
+  void a_node_that_stops_serving_reads_is_not_sent_on_to_the_next_challenge(String otherwise)
+      throws IOException {
+    writeCounter(
+        "Counter.java", "if (additions < 10) context.reply(request, new ReadOk(sum));" + otherwise);
     assertThat(check().out())
-        .contains("\nVALID", "a node stopped answering")
+        .contains("\nVALID", "requests still failed at the end")
         .doesNotContain("challenge 5a");
   }
 

@@ -62,7 +62,7 @@ final class ChallengeRun implements Runner.Listener {
   private List<Series> stages;
   private StageProgress progress;
   private int validInStage;
-  private boolean hasStoppedAnswering;
+  private boolean hasEndedUnavailable;
   private Result result;
 
   /**
@@ -117,7 +117,7 @@ final class ChallengeRun implements Runner.Listener {
   @Override
   public void finished(Finished run) {
     last = run;
-    hasStoppedAnswering |= run.run().filter(ChallengeRun::endsWithoutReplies).isPresent();
+    hasEndedUnavailable |= run.run().filter(ChallengeRun::endsUnavailable).isPresent();
     Series stage = run.trial().series();
     if (!stage.isExploratory()
         && (run.trial().index() == 0
@@ -138,7 +138,7 @@ final class ChallengeRun implements Runner.Listener {
     }
   }
 
-  private static boolean endsWithoutReplies(SeedRun run) {
+  private static boolean endsUnavailable(SeedRun run) {
     Map<String, Integer> lastTimeouts = new HashMap<>();
     for (Operation operation : run.record().history()) {
       if (operation.errorKind() != Operation.ErrorKind.NO_ANSWER) {
@@ -153,8 +153,8 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   /** Returns whether a run ended with a node that no longer served its clients, without a fault. */
-  boolean hasStoppedAnswering() {
-    return hasStoppedAnswering;
+  boolean hasEndedUnavailable() {
+    return hasEndedUnavailable;
   }
 
   /** Explains each of the limits that the last run has exceeded. */

@@ -277,8 +277,8 @@ final class SolutionCheck {
   }
 
   private String nextSteps(Challenge challenge, ChallengeRun run) {
-    if (run.hasStoppedAnswering()) {
-      return "a node stopped answering requests, so fix that first. To check by the stricter rules, run: "
+    if (run.hasEndedUnavailable()) {
+      return "requests still failed at the end of a run, so fix that first. To check by the stricter rules, run: "
           + command.commandWith(challenge.id(), "--rules", "all");
     }
     String next =
