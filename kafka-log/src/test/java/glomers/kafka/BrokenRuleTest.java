@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.junit.Seeds;
 import glomers.core.message.KafkaVerbs.Send;
 import glomers.core.message.KafkaVerbs.SendOk;
+import glomers.core.message.WireSize;
 import glomers.core.node.NodeProgram;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -118,10 +119,11 @@ class BrokenRuleTest {
 
   /** Figure 8 of the Raft paper. */
   private static void settleEarly(NodeProgram<?, ?> program, long seed) {
-    Scenario log = Scenario.of(program, 3, seed, "--max-message-bytes", "1000");
-    // Term 2: only n0 has an entry, which is large enough to fill a message.
+    Scenario log = Scenario.of(program, 3, seed);
+    // Term 2: only n0 has an entry, which is large enough to fill a batch.
     log.connectOnly("n1-n2");
-    log.cluster().ask("n0", new Send("k", StringNode.valueOf("x".repeat(1_200))), SendOk.class);
+    String value = "x".repeat((int) WireSize.MAX_MESSAGE_BYTES);
+    log.cluster().ask("n0", new Send("k", StringNode.valueOf(value)), SendOk.class);
     // Term 3: another node leads, and replicates nothing.
     String third = log.runUntilSent("n", " grants a vote for term 3", 3_000);
     String second = third.equals("n1") ? "n2" : "n1";

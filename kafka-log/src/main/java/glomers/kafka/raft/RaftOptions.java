@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param heartbeat the interval between heartbeats, and between retries of vote requests
  * @param linger how long the leader collects entries after a follower's result
  * @param electionTimeout the minimum election timeout
- * @param maxMessageBytes the size at which a batch of entries is closed
+ * @param maxMessageBytes the size at which a message with entries is closed
  */
 public record RaftOptions(
     Duration heartbeat, Duration linger, Duration electionTimeout, long maxMessageBytes) {
@@ -32,5 +32,18 @@ public record RaftOptions(
         linger.compareTo(heartbeat) < 0 ? linger : heartbeat,
         electionTimeout,
         options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1));
+  }
+
+  /**
+   * Returns the size at which a batch is closed. A follower receives one batch per round trip, so
+   * batches do not shrink with the messages: a restarted node would miss its recovery time.
+   */
+  public long maxBatchBytes() {
+    return Math.max(maxMessageBytes, WireSize.MAX_MESSAGE_BYTES);
+  }
+
+  /** Returns whether a batch may need several messages, which it does not by default. */
+  public boolean splitsBatches() {
+    return maxMessageBytes < maxBatchBytes();
   }
 }

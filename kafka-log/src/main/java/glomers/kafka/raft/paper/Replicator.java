@@ -56,7 +56,7 @@ public final class Replicator {
   void sendBatchIfReady(long term, long commitIndex) {
     boolean isBehind = nextIndex <= log.lastIndex() || followerCommitIndex < commitIndex;
     if (isBehind && pending.isEmpty()) {
-      List<Entry> entries = log.entriesFrom(nextIndex, options.maxMessageBytes(), Entry::wireBytes);
+      List<Entry> entries = log.entriesFrom(nextIndex, options.maxBatchBytes(), Entry::wireBytes);
       AppendEntries request = request(term, entries, commitIndex);
       Duration timeout = options.heartbeat().plus(request.transferTime().multipliedBy(2));
       long deadlineNanos = context.nanoTime() + timeout.toNanos();

@@ -60,7 +60,8 @@ public final class RaftServer {
             context, topics, raft, elections, quorumCheck, forwarding, options.heartbeat());
 
     // The wrappers, of which the algorithm knows nothing.
-    var wrapped = new AdmittingNode(new PollQueue(context, node), raft, admission);
+    var ordered = options.splitsBatches() ? new ReorderBuffer(node, log) : node;
+    var wrapped = new AdmittingNode(new PollQueue(context, ordered), raft, admission);
     var meter = new RaftMeter(context, topics, clients, segments);
     return new InstrumentedRaftNode(context, wrapped, topics, raft, timer, meter);
   }
