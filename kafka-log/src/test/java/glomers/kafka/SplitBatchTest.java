@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.StringNode;
 
-/** A small {@code --max-message-bytes} limits each message, but not the speed of replication. */
+/** A small {@code --max-message-bytes} limits each message, but not the data per round trip. */
 class SplitBatchTest {
 
   private static final int MESSAGE_BYTES = 10_000;
@@ -48,7 +48,7 @@ class SplitBatchTest {
 
     int traffic = restartAndCatchUp().stream().mapToInt(Integer::intValue).sum();
 
-    assertThat(traffic).isLessThan(3 * VALUES * VALUE_BYTES);
+    assertThat(traffic).isLessThan(VALUES * VALUE_BYTES * 3 / 2);
   }
 
   @Test
@@ -58,6 +58,21 @@ class SplitBatchTest {
     restartAndCatchUp();
 
     assertThat(log.poll("n2", "k")).isEqualTo(log.poll("n0", "k"));
+  }
+
+  @Test
+  void a_batch_that_spans_two_terms_arrives_in_one_round_trip() {
+    Scenario twoTerms = Scenario.of(Scenario.step("raft"), 3, 7, "--max-message-bytes", "1");
+    twoTerms.cluster().crash("n0");
+    twoTerms.runUntil(twoTerms.send("n1", "k", 1)::isOk, 4_000);
+    twoTerms.cluster().latency(LATENCY);
+    twoTerms.cluster().restart("n0");
+    twoTerms.cluster().takeTrace();
+
+    twoTerms.runUntilSent("n", "-> n0 replicate [start of term 2]", 1_000);
+    twoTerms.run(LATENCY.toMillis() + 1);
+
+    assertThat(twoTerms.poll("n0", "k")).hasSize(1);
   }
 
   /** Returns the size of each message that the nodes send until n2 has the last entry again. */
