@@ -32,7 +32,7 @@ public final class HubProgram implements NodeProgram<Request, Gossip> {
 
   @Override
   public Node<Request, Gossip> create(Context context, Options options) {
-    long maxMessageBytes = options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
+    long maxMessageBytes = options.maxMessageBytes();
     // In direct mode, the hub's rounds still connect the leaves that cannot reach each other.
     boolean isDirect = round(options).isZero();
     Duration round = isDirect ? Duration.ofMillis(DEFAULT_ROUND_MILLIS) : round(options);

@@ -31,7 +31,7 @@ public record RaftOptions(
         heartbeat,
         linger.compareTo(heartbeat) < 0 ? linger : heartbeat,
         electionTimeout,
-        options.number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1));
+        options.maxMessageBytes());
   }
 
   /**

@@ -1,5 +1,6 @@
 package glomers.core.node;
 
+import glomers.core.message.WireSize;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 public final class Options {
 
   private static final long MAX_MILLIS = Duration.ofDays(3_650).toMillis();
+  private static final long MESSAGE_BYTES_CAP = 4 << 20;
 
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, String> defaults = new LinkedHashMap<>();
@@ -89,6 +91,16 @@ public final class Options {
    */
   public Duration millis(String name, long defaultMillis, long minMillis) {
     return Duration.ofMillis(Math.min(number(name, defaultMillis, minMillis), MAX_MILLIS));
+  }
+
+  /**
+   * Returns {@code --max-message-bytes}, the size at which a node stops adding data to a peer
+   * message. The size is capped at 4 MiB, so that a message that ends with the largest value still
+   * fits into {@link WireSize#MAX_LINE_BYTES}.
+   */
+  public long maxMessageBytes() {
+    long bytes = number("--max-message-bytes", WireSize.MAX_MESSAGE_BYTES, 1);
+    return Math.min(bytes, MESSAGE_BYTES_CAP);
   }
 
   /** Returns whether the node has a {@link Journal} that survives a crash. */

@@ -3,6 +3,7 @@ package glomers.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.core.message.WireSize;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,13 @@ class OptionsTest {
     assertThat(options.millis("--round-millis", 100, 1)).isEqualTo(Duration.ofMillis(300));
     assertThat(options.number("--size", 4, 1)).isEqualTo(4);
     options.rejectUnknown();
+  }
+
+  @Test
+  void the_message_size_is_capped_so_that_a_peer_can_read_every_message() {
+    long bytes = Options.parse(List.of("--max-message-bytes", "33554432")).maxMessageBytes();
+    assertThat(bytes).isEqualTo(4 << 20);
+    assertThat(bytes + WireSize.MAX_REQUEST_BYTES).isLessThan(WireSize.MAX_LINE_BYTES);
   }
 
   @Test
