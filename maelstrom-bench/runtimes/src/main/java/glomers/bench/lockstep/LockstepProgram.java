@@ -155,7 +155,6 @@ public final class LockstepProgram implements ProgramSource {
         new Start(arguments, salt),
         _ -> {
           try {
-            // Keep the name short, because the length of a socket's path is limited.
             Path own = Files.createDirectory(folder.resolve("" + STARTED.incrementAndGet()));
             var interpreter =
                 new NodeServer(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -30,6 +32,9 @@ final class NodeServer implements AutoCloseable {
   private static final long ASLEEP_MILLIS = 50;
 
   private static final long LOOK_MILLIS = 2;
+
+  /** A socket address has 104 bytes for its path on macOS, and 108 on Linux. */
+  private static final int MAX_SOCKET_PATH_BYTES = 100;
 
   /** The exit status of a prelude in an untested interpreter, whose version it has printed. */
   private static final int UNTESTED_VERSION = 78;
@@ -80,7 +85,7 @@ final class NodeServer implements AutoCloseable {
       boolean isKnownToStart)
       throws IOException {
     this.folder = folder;
-    address = UnixDomainSocketAddress.of(folder.resolve("socket"));
+    address = UnixDomainSocketAddress.of(socketPath(folder));
     Process process = start(launch, arguments, variables, writable);
     control = openControlConnection(process, isKnownToStart);
     if (control == null) {
@@ -90,6 +95,17 @@ final class NodeServer implements AutoCloseable {
       }
       throw new NotListening(words);
     }
+  }
+
+  /** Returns the path of the folder's socket, through a short link if it would be too long. */
+  private static Path socketPath(Path folder) throws IOException {
+    Path socket = folder.resolve("socket");
+    if (socket.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_SOCKET_PATH_BYTES) {
+      return socket;
+    }
+    Path link = Path.of("/tmp", "maelstrom-bench-" + UUID.randomUUID());
+    Files.createSymbolicLink(link, folder.toAbsolutePath()).toFile().deleteOnExit();
+    return link.resolve(socket.getFileName());
   }
 
   private Process start(
