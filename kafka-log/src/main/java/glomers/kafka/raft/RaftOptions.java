@@ -3,6 +3,7 @@ package glomers.kafka.raft;
 import glomers.core.message.WireSize;
 import glomers.core.node.Options;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * The command-line options of the step.
@@ -24,8 +25,11 @@ public record RaftOptions(
     Duration electionTimeout = options.millis("--election-timeout-millis", defaultTimeoutMillis, 1);
     if (electionTimeout.toMillis() < minTimeoutMillis) {
       throw new IllegalArgumentException(
-          "--election-timeout-millis %d is less than two heartbeats of %d ms; raise it, or lower --heartbeat-millis"
-              .formatted(electionTimeout.toMillis(), heartbeat.toMillis()));
+          String.format(
+              Locale.ROOT,
+              "--election-timeout-millis %d is less than two heartbeats of %d ms; raise it, or lower --heartbeat-millis",
+              electionTimeout.toMillis(),
+              heartbeat.toMillis()));
     }
     return new RaftOptions(
         heartbeat,

@@ -6,6 +6,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.RunRecord;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -56,12 +57,13 @@ record RefusedRetry(Operation operation, TracedMessage request, int errorCode) {
   }
 
   String sentence() {
-    return "%s never completes a client's %s: it keeps sending the same %s to %s, which replies with error %d."
-        .formatted(
-            operation.node(),
-            operation.function(),
-            payload(request).path("type").asString("request"),
-            request.dest(),
-            errorCode);
+    return String.format(
+        Locale.ROOT,
+        "%s never completes a client's %s: it keeps sending the same %s to %s, which replies with error %d.",
+        operation.node(),
+        operation.function(),
+        payload(request).path("type").asString("request"),
+        request.dest(),
+        errorCode);
   }
 }

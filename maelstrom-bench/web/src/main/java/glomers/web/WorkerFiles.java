@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -49,10 +50,12 @@ public final class WorkerFiles {
   public static void main(String[] arguments) throws IOException {
     Path site = Files.createDirectories(Path.of(arguments[2]));
     Files.writeString(
-        site.resolve("java.js"), JAVA.formatted(Files.readString(Path.of(arguments[0]))));
+        site.resolve("java.js"),
+        String.format(Locale.ROOT, JAVA, Files.readString(Path.of(arguments[0]))));
     String module = Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(arguments[1])));
     String runtime = Template.resource(WASM_RUNTIME);
-    Files.writeString(site.resolve("java-wasm.js"), JAVA_WASM.formatted(module, runtime));
+    Files.writeString(
+        site.resolve("java-wasm.js"), String.format(Locale.ROOT, JAVA_WASM, module, runtime));
     Files.write(site.resolve("reports.json"), Json.bytes(reports()));
   }
 

@@ -5,6 +5,7 @@ import glomers.codecs.JsonShape.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -94,7 +95,9 @@ final class CodecSource {
     // BodyCodecs finds the generated class by this naming convention.
     className = env.getElementUtils().getBinaryName(body).toString().replace('$', '_') + "_Codec";
     code =
-        CLASS_TEMPLATE.formatted(
+        String.format(
+            Locale.ROOT,
+            CLASS_TEMPLATE,
             codecPackage.isUnnamed() ? "" : "package " + codecPackage.getQualifiedName() + ";\n",
             className.substring(className.lastIndexOf('.') + 1),
             body.asType(),
@@ -122,7 +125,13 @@ final class CodecSource {
       suffix = Integer.toString(suffixByType.size() - BUILT_IN_SUFFIXES.size());
       suffixByType.put(type.toString(), suffix); // first, because the type may be recursive
       methods.add(
-          METHODS_TEMPLATE.formatted(type, suffix, reader(type).indent(4), writer(type).indent(4)));
+          String.format(
+              Locale.ROOT,
+              METHODS_TEMPLATE,
+              type,
+              suffix,
+              reader(type).indent(4),
+              writer(type).indent(4)));
     }
     return suffix;
   }
@@ -130,33 +139,43 @@ final class CodecSource {
   private String reader(TypeMirror type) throws UnsupportedTypeException {
     return switch (shapes.forReading(type)) {
       case JsonShape.Nullable(TypeMirror content) ->
-          "return in.hasToken(VALUE_NULL) ? java.util.Optional.empty() : java.util.Optional.of(%s);"
-              .formatted(read(content));
+          String.format(
+              Locale.ROOT,
+              "return in.hasToken(VALUE_NULL) ? java.util.Optional.empty() : java.util.Optional.of(%s);",
+              read(content));
       case JsonShape.Sequence(TypeMirror element) ->
-          """
-          beginArray(in);
-          %s value = new java.util.ArrayList<>();
-          while (in.nextToken() != END_ARRAY) value.add(%s);
-          return value;
-          """
-              .formatted(type, read(element));
+          String.format(
+              Locale.ROOT,
+              """
+              beginArray(in);
+              %s value = new java.util.ArrayList<>();
+              while (in.nextToken() != END_ARRAY) value.add(%s);
+              return value;
+              """,
+              type,
+              read(element));
       case JsonShape.Dictionary(String implementation, TypeMirror value) ->
-          """
-          beginObject(in);
-          %s value = new %s<>();
-          for (String key = in.nextName(); key != null; key = in.nextName()) {
-            in.nextToken();
-            value.put(key, %s);
-          }
-          return value;
-          """
-              .formatted(type, implementation, read(value));
+          String.format(
+              Locale.ROOT,
+              """
+              beginObject(in);
+              %s value = new %s<>();
+              for (String key = in.nextName(); key != null; key = in.nextName()) {
+                in.nextToken();
+                value.put(key, %s);
+              }
+              return value;
+              """,
+              type,
+              implementation,
+              read(value));
       case JsonShape.Constant(String method) -> {
         String search = "for (var each : %s.values()) if (each.%s.equals(text)) return each;\n";
         // The journals of earlier releases hold a constant's name, even if it overrides toString.
-        String byName = method.equals("toString()") ? search.formatted(type, "name()") : "";
+        String byName =
+            method.equals("toString()") ? String.format(Locale.ROOT, search, type, "name()") : "";
         yield "String text = readString(in);\n"
-            + search.formatted(type, method)
+            + String.format(Locale.ROOT, search, type, method)
             + byName
             + "throw irregular(in);";
       }
@@ -165,14 +184,19 @@ final class CodecSource {
         for (Property each : properties) {
           code.append("in.nextToken();\n");
           code.append(
-              "%s the_%s = %s;\n".formatted(each.type(), each.component(), read(each.type())));
+              String.format(
+                  Locale.ROOT,
+                  "%s the_%s = %s;\n",
+                  each.type(),
+                  each.component(),
+                  read(each.type())));
         }
         yield code + "endArray(in);\n" + construct(type, properties);
       }
       case JsonShape.Struct(List<Property> properties) ->
           "beginObject(in);\n" + readKeys(type, properties, "in.skipChildren()");
       case JsonShape.Converted(TypeMirror other, String conversion) ->
-          "return " + conversion.formatted(read(other)) + ";";
+          "return " + String.format(Locale.ROOT, conversion, read(other)) + ";";
     };
   }
 
@@ -181,18 +205,22 @@ final class CodecSource {
       case JsonShape.Nullable(TypeMirror content) ->
           "if (value.isEmpty()) out.writeNull();\nelse " + write(content, "value.get()");
       case JsonShape.Sequence(TypeMirror element) ->
-          "out.writeStartArray();\nfor (var each : value) %s\nout.writeEndArray();"
-              .formatted(write(element, "each"));
+          String.format(
+              Locale.ROOT,
+              "out.writeStartArray();\nfor (var each : value) %s\nout.writeEndArray();",
+              write(element, "each"));
       case JsonShape.Dictionary(String _, TypeMirror value) ->
-          """
-          out.writeStartObject();
-          for (var each : value.entrySet()) {
-            out.writeName(each.getKey());
-            %s
-          }
-          out.writeEndObject();
-          """
-              .formatted(write(value, "each.getValue()"));
+          String.format(
+              Locale.ROOT,
+              """
+              out.writeStartObject();
+              for (var each : value.entrySet()) {
+                out.writeName(each.getKey());
+                %s
+              }
+              out.writeEndObject();
+              """,
+              write(value, "each.getValue()"));
       case JsonShape.Constant(String method) -> "out.writeString(value." + method + ");";
       case JsonShape.Tuple(List<Property> properties) -> {
         var code = new StringBuilder("out.writeStartArray();\n");
@@ -204,7 +232,7 @@ final class CodecSource {
       case JsonShape.Struct(List<Property> properties) ->
           "out.writeStartObject();\n" + writeKeys(properties) + "out.writeEndObject();";
       case JsonShape.Converted(TypeMirror other, String conversion) ->
-          write(other, conversion.formatted("value"));
+          write(other, String.format(Locale.ROOT, conversion, "value"));
     };
   }
 
@@ -218,26 +246,36 @@ final class CodecSource {
       String name = each.component();
       boolean defaultsToEmpty = each.presence() == Presence.EMPTY_IF_ABSENT;
       String reading =
-          "the_%s = %s;"
-              .formatted(name, defaultsToEmpty ? "readStringOrNull(in)" : read(each.type()));
-      variables.append("%s the_%s = %s;\n".formatted(each.type(), name, initialValue(each)));
+          String.format(
+              Locale.ROOT,
+              "the_%s = %s;",
+              name,
+              defaultsToEmpty ? "readStringOrNull(in)" : read(each.type()));
+      variables.append(
+          String.format(Locale.ROOT, "%s the_%s = %s;\n", each.type(), name, initialValue(each)));
       if (each.presence() == Presence.REQUIRED) {
-        variables.append("boolean has_%s = false;\n".formatted(name));
-        reading += " has_%s = true;".formatted(name);
-        checks.append("if (!has_%s) throw irregular(in);\n".formatted(name));
+        variables.append(String.format(Locale.ROOT, "boolean has_%s = false;\n", name));
+        reading += String.format(Locale.ROOT, " has_%s = true;", name);
+        checks.append(String.format(Locale.ROOT, "if (!has_%s) throw irregular(in);\n", name));
       }
-      cases.append("    case \"%s\" -> { %s }\n".formatted(each.key(), reading));
+      cases.append(String.format(Locale.ROOT, "    case \"%s\" -> { %s }\n", each.key(), reading));
     }
-    return """
-    %sfor (String key = in.nextName(); key != null; key = in.nextName()) {
-      in.nextToken();
-      switch (key) {
-    %s    default -> %s;
-      }
-    }
-    %s%s
-    """
-        .formatted(variables, cases, onOtherKey, checks, construct(type, properties));
+    return String.format(
+        Locale.ROOT,
+        """
+        %sfor (String key = in.nextName(); key != null; key = in.nextName()) {
+          in.nextToken();
+          switch (key) {
+        %s    default -> %s;
+          }
+        }
+        %s%s
+        """,
+        variables,
+        cases,
+        onOtherKey,
+        checks,
+        construct(type, properties));
   }
 
   private static String initialValue(Property property) {
@@ -261,7 +299,9 @@ final class CodecSource {
     var code = new StringBuilder();
     for (Property each : properties) {
       String value = "value." + each.component() + "()";
-      String both = "out.writeName(\"%s\"); %s".formatted(each.key(), write(each.type(), value));
+      String both =
+          String.format(
+              Locale.ROOT, "out.writeName(\"%s\"); %s", each.key(), write(each.type(), value));
       code.append(
           each.presence() == Presence.OMITTED_IF_FALSE
               ? "if (" + value + ") { " + both + " }"

@@ -144,8 +144,7 @@ public final class ReplicatedLog<E> {
   public void truncateFrom(long index) {
     if (index <= lastApplied) {
       throw new IllegalStateException(
-          "truncating at index %d would delete committed entries up to %d"
-              .formatted(index, lastApplied));
+          "truncating at index " + index + " would delete committed entries up to " + lastApplied);
     }
     while (lastIndex() >= index) {
       E entry = unapplied.removeLast();

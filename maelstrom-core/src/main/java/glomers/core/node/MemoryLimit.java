@@ -4,6 +4,7 @@ import glomers.core.message.ErrorCode;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
@@ -154,10 +155,11 @@ public final class MemoryLimit<R extends Request, P extends PeerMessage> impleme
     if (growthBytes > 0 && (stateBytes + growthBytes > maxBytes || exceedsShare(growthBytes))) {
       throw new RequestFailed(
           ErrorCode.TEMPORARILY_UNAVAILABLE,
-          "the node has reached %s memory limit of %d MiB; raise --max-memory-mib and the heap size"
-              .formatted(
-                  stateBytes + growthBytes > maxBytes ? "its" : "its share of the",
-                  maxBytes >> 20));
+          String.format(
+              Locale.ROOT,
+              "the node has reached %s memory limit of %d MiB; raise --max-memory-mib and the heap size",
+              stateBytes + growthBytes > maxBytes ? "its" : "its share of the",
+              maxBytes >> 20));
     }
     if (context.backlogBytes() > maxBytes * 2 / 3) {
       throw new RequestFailed(

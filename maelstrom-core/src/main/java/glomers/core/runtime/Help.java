@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Writes the output of {@code --help}. A node reads its options when it is created, so this class
@@ -50,7 +51,7 @@ final class Help {
             .map(option -> row(option.getKey(), option.getValue()))
             .toList();
 
-    StringBuilder text = new StringBuilder(INTRODUCTION.formatted(command()));
+    StringBuilder text = new StringBuilder(String.format(Locale.ROOT, INTRODUCTION, command()));
     String subject = "This program";
     List<String> steps = program.steps();
     if (!steps.isEmpty()) {
@@ -75,8 +76,8 @@ final class Help {
 
   private static String row(String name, String defaultValue) {
     return name.equals(Journal.OPTION)
-        ? "  %-26s a folder for persistent data; default: none\n".formatted(name)
-        : "  %-26s default: %s\n".formatted(name, defaultValue);
+        ? String.format(Locale.ROOT, "  %-26s a folder for persistent data; default: none\n", name)
+        : String.format(Locale.ROOT, "  %-26s default: %s\n", name, defaultValue);
   }
 
   private static Options optionsOf(NodeProgram<?, ?> program, List<String> arguments) {

@@ -1,5 +1,7 @@
 package glomers.core.runtime;
 
+import java.util.Locale;
+
 /**
  * Stops {@code java -jar} with an explanation if the JVM is too old. Each executable jar names this
  * class as its {@code Launcher-Agent-Class}, which the JVM runs before it loads the main class. The
@@ -17,6 +19,7 @@ public final class JavaVersionCheck {
     if (version < REQUIRED_VERSION) {
       String jar = System.getProperty("java.class.path");
       System.err.printf(
+          Locale.ROOT,
           "%s needs JDK %d or later, but this is Java %d (%s).%n"
               + "Use the java of a newer JDK, or run the jar itself, which searches for one: %s%n",
           jar,

@@ -18,6 +18,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -119,8 +120,11 @@ public final class MessageCodec {
       if (taken > WireSize.MAX_REQUEST_BYTES) {
         return tooLarge(
             envelope,
-            "its size is %d, counting %d for each JSON token"
-                .formatted(taken, WireSize.TOKEN_BYTES));
+            String.format(
+                Locale.ROOT,
+                "its size is %d, counting %d for each JSON token",
+                taken,
+                WireSize.TOKEN_BYTES));
       }
       return envelope.delivered(
           isRequest(type) && isClientName(envelope.src)
@@ -168,7 +172,11 @@ public final class MessageCodec {
 
   private static Inbound tooLarge(Envelope envelope, String size) {
     return envelope.malformed(
-        "a request is limited to %d bytes, but %s".formatted(WireSize.MAX_REQUEST_BYTES, size));
+        String.format(
+            Locale.ROOT,
+            "a request is limited to %d bytes, but %s",
+            WireSize.MAX_REQUEST_BYTES,
+            size));
   }
 
   private static String reason(JacksonException e) {

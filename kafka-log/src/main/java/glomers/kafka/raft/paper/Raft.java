@@ -204,7 +204,7 @@ public final class Raft {
     String known = leaderId().orElse(leader);
     if (!known.equals(leader)) {
       throw new IllegalStateException(
-          "%s and %s both lead in term %d".formatted(leader, known, currentTerm));
+          leader + " and " + known + " both lead in term " + currentTerm);
     }
     role = new Follower(Optional.of(leader));
     electionTimer.reset();

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -62,7 +63,7 @@ public final class AnomalyList {
    */
   public Details add(AnomalyType type, String words, Object... values) {
     Details details = new Details();
-    Supplier<String> sentence = () -> words.formatted(values);
+    Supplier<String> sentence = () -> String.format(Locale.ROOT, words, values);
     add(type, () -> new Anomaly(type, sentence.get(), details.operations).about(details.subject));
     return details;
   }

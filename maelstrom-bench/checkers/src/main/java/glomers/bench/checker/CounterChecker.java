@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -100,14 +101,18 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
           if (sum.isEmpty() || !acceptable.mayContain(sum.getAsLong())) {
             AnomalyType type = read.finalRound() == 1 ? WRONG_SUM : LATER_WRONG_SUM;
             String ending =
-                "%s ended with %s%s"
-                    .formatted(read.node(), Excerpt.of(read.output()), acceptable.insteadOf(sum));
+                String.format(
+                    Locale.ROOT,
+                    "%s ended with %s%s",
+                    read.node(),
+                    Excerpt.of(read.output()),
+                    acceptable.insteadOf(sum));
             anomalies.add(type, () -> wrongSum(type, read, ending, earliest));
           } else if (!acceptable.contains(sum.getAsLong())) {
             String words =
                 "%d additions have an unknown outcome, which leaves too many possible sums to check the final value %s at %s";
             anomalies.addUndecided(
-                words.formatted(indeterminate.size(), read.output(), read.node()),
+                String.format(Locale.ROOT, words, indeterminate.size(), read.output(), read.node()),
                 Rule.MAELSTROM); // Maelstrom's search would not finish either
           }
         });
@@ -144,8 +149,11 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     return Json.whole(add.input())
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "%s received a request to add %s, which is not an integer"
-                    .formatted(add.node(), add.input())));
+                String.format(
+                    Locale.ROOT,
+                    "%s received a request to add %s, which is not an integer",
+                    add.node(),
+                    add.input())));
   }
 
   /**
@@ -257,8 +265,13 @@ public record CounterChecker(List<String> nodes, boolean mayDecrease, Deaths exc
     private static ImpossibleRead of(Operation read, String flaw) {
       return new ImpossibleRead(
           read,
-          "%s read %s at %s, %s"
-              .formatted(read.node(), Excerpt.of(read.output()), read.ended(), flaw));
+          String.format(
+              Locale.ROOT,
+              "%s read %s at %s, %s",
+              read.node(),
+              Excerpt.of(read.output()),
+              read.ended(),
+              flaw));
     }
   }
 }

@@ -3,6 +3,7 @@ package glomers.bench.checker;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Excerpt;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -23,7 +24,9 @@ public final class EchoChecker implements Checker {
         anomalies.add(
             WRONG_ECHO,
             () ->
-                text.formatted(
+                String.format(
+                    Locale.ROOT,
+                    text,
                     echo.node(),
                     Excerpt.differing(echo.output(), echo.input()),
                     Excerpt.differing(echo.input(), echo.output()),
@@ -33,7 +36,9 @@ public final class EchoChecker implements Checker {
         String text = "%s did not echo %s: %s";
         anomalies.add(
             NO_ECHO,
-            () -> text.formatted(echo.node(), Excerpt.of(echo.input()), echo.failure()),
+            () ->
+                String.format(
+                    Locale.ROOT, text, echo.node(), Excerpt.of(echo.input()), echo.failure()),
             echo);
       }
     }

@@ -1,6 +1,7 @@
 package glomers.bench.checker;
 
 import glomers.bench.history.Operation;
+import java.util.Locale;
 
 /**
  * Warns about a reply that has {@code null} instead of a list. Go encodes a nil slice this way, and
@@ -20,7 +21,12 @@ public final class NullLists {
     findings.addWarning(
         "null-for-list",
         () ->
-            "%s returned %s instead of a list (%s). Maelstrom accepts that. In Go, write %s"
-                .formatted(operation.node(), field, operation.legend(), fix));
+            String.format(
+                Locale.ROOT,
+                "%s returned %s instead of a list (%s). Maelstrom accepts that. In Go, write %s",
+                operation.node(),
+                field,
+                operation.legend(),
+                fix));
   }
 }

@@ -2,6 +2,7 @@ package glomers.bench.checker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -69,9 +70,11 @@ final class ReachableSums {
     if (value.isEmpty() || value.getAsLong() < least || value.getAsLong() > greatest) {
       return " instead of a sum from " + least + " to " + greatest;
     }
-    return ", which no combination of the additions produces (the nearest possible sums are %d and %d)"
-        .formatted(
-            ranges.floorEntry(value.getAsLong()).getValue(), ranges.higherKey(value.getAsLong()));
+    return String.format(
+        Locale.ROOT,
+        ", which no combination of the additions produces (the nearest possible sums are %d and %d)",
+        ranges.floorEntry(value.getAsLong()).getValue(),
+        ranges.higherKey(value.getAsLong()));
   }
 
   private String words() {

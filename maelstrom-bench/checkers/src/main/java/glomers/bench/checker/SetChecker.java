@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -244,8 +245,9 @@ public record SetChecker(
     private void read(Operation read) {
       lastReads.put(read.node(), read);
       if (read.output().isNull()) {
-        String field = "\"%s\": null".formatted(addition.field);
-        String fix = "%1$s := []int{}, not var %1$s []int".formatted(addition.field);
+        String field = String.format(Locale.ROOT, "\"%s\": null", addition.field);
+        String fix =
+            String.format(Locale.ROOT, "%1$s := []int{}, not var %1$s []int", addition.field);
         NullLists.warn(anomalies, read, field, fix);
       }
       read.output().forEach(value -> checkValue(value, read));
@@ -356,8 +358,14 @@ public record SetChecker(
           added.isOk() ? "acknowledged it at " + added.ended() : "received it at " + added.began();
       String lacking = isInLastReads ? read.node() + " still lacks" : "no node has";
       String words =
-          "value %s is lost: %s %s, but %s it at %s"
-              .formatted(value, added.node(), given, lacking, read.began());
+          String.format(
+              Locale.ROOT,
+              "value %s is lost: %s %s, but %s it at %s",
+              value,
+              added.node(),
+              given,
+              lacking,
+              read.began());
       return fromFirstImpossibleRead(
               new Anomaly(LOST, words, List.of(added, read)), List.of(element))
           .about(Subject.ofValue(value));
@@ -377,12 +385,13 @@ public record SetChecker(
           .map(element -> {
             Operation first = element.firstImpossibleRead;
             String words =
-                "%s; %s's read at %s already lacked %s, although that node had acknowledged or returned it earlier"
-                    .formatted(
-                        anomaly.description(),
-                        first.node(),
-                        first.began(),
-                        element.addition.input());
+                String.format(
+                    Locale.ROOT,
+                    "%s; %s's read at %s already lacked %s, although that node had acknowledged or returned it earlier",
+                    anomaly.description(),
+                    first.node(),
+                    first.began(),
+                    element.addition.input());
             List<Operation> operations = new ArrayList<>(anomaly.operations());
             operations.addFirst(first);
             return new Anomaly(anomaly.kind(), words, operations);
@@ -411,7 +420,8 @@ public record SetChecker(
       String values =
           PlainText.join(named.stream(), ", ") + (missing.size() > named.size() ? ", …" : "");
       String words =
-          "%s still lacks %s at %s: %s".formatted(read.node(), count, read.began(), values);
+          String.format(
+              Locale.ROOT, "%s still lacks %s at %s: %s", read.node(), count, read.began(), values);
       anomalies.add(
           INCOMPLETE_NODE,
           () ->

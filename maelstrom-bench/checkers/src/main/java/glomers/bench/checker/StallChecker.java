@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -148,7 +149,9 @@ public record StallChecker(
             + (stall.period().nodes().size() == 1 ? "was up" : "were connected");
     return new Anomaly(
         STALLED,
-        words.formatted(
+        String.format(
+            Locale.ROOT,
+            words,
             unanswered.stream().findFirst().map(Operation::name).orElse(stall.function()),
             time,
             PlainText.list(List.copyOf(stall.period().nodes()), MAX_NODES_NAMED)),

@@ -1,6 +1,7 @@
 package glomers.bench.json;
 
 import glomers.bench.text.PlainText;
+import java.util.Locale;
 import tools.jackson.core.SerializableString;
 import tools.jackson.core.io.CharacterEscapes;
 import tools.jackson.core.io.SerializedString;
@@ -43,6 +44,8 @@ final class Escapes extends CharacterEscapes {
       return null;
     }
     return new SerializedString(
-        isForPeople ? String.valueOf((char) PlainText.shown(c)) : String.format("\\u%04X", c));
+        isForPeople
+            ? String.valueOf((char) PlainText.shown(c))
+            : String.format(Locale.ROOT, "\\u%04X", c));
   }
 }

@@ -61,8 +61,8 @@ public final class Main implements Runnable {
 
   /** Runs the bench, and exits with the same status codes as Maelstrom. */
   public static void main(String[] arguments) {
-    Locale.setDefault(Locale.ROOT); // format numbers identically in all locales
-    PrintWriter err = new PrintWriter(System.err, true);
+    Locale.setDefault(Locale.ROOT); // for libraries, the compiler and simulated Java nodes
+    PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
     MemoryShortage.endsTheProcess(STATUS_BROKEN, err);
     try {
       System.exit(run(List.of(arguments), Terminal.standard(), err));
@@ -122,15 +122,16 @@ public final class Main implements Runnable {
           names.getFirst(), command, names.stream().skip(1).toArray(String[]::new));
     }
 
-    String version = ResourceBundle.getBundle("glomers.bench.cli.version").getString("version");
+    String version =
+        ResourceBundle.getBundle("glomers.bench.cli.version", Locale.ROOT).getString("version");
     program.getCommandSpec().version("maelstrom-bench " + version);
     program
         .getSubcommands()
         .values()
         .forEach(command -> OptionHelp.install(command, arguments.contains(OptionHelp.FULL)));
     return program
-        .setOut(new PrintWriter(terminal.out(), true))
-        .setResourceBundle(ResourceBundle.getBundle("glomers.bench.cli.help"))
+        .setOut(new PrintWriter(terminal.out(), true, terminal.out().charset()))
+        .setResourceBundle(ResourceBundle.getBundle("glomers.bench.cli.help", Locale.ROOT))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOverwrittenOptionsAllowed(true) // the last value wins, as in Maelstrom
         .setExecutionStrategy(parsed -> {
@@ -173,8 +174,12 @@ public final class Main implements Runnable {
       List<String> values = option.originalStringValues();
       if (!option.isMultiValue() && values.stream().distinct().count() > 1) {
         terminal.println(
-            "%s is given more than once (%s). Using the last value, %s."
-                .formatted(option.longestName(), String.join(", ", values), values.getLast()));
+            String.format(
+                Locale.ROOT,
+                "%s is given more than once (%s). Using the last value, %s.",
+                option.longestName(),
+                String.join(", ", values),
+                values.getLast()));
       }
     }
   }

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import java.io.PrintWriter;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -18,9 +19,12 @@ final class MemoryShortage {
   private static final long MEBIBYTES = Runtime.getRuntime().maxMemory() / MEBIBYTE;
 
   private static final String SENTENCE =
-      ("maelstrom-bench ran out of its %,d MiB of memory. Lower --rate, --time-limit or"
-              + " --concurrency, or set GLOMERS_JVM_OPTIONS=-Xmx%dm.")
-          .formatted(MEBIBYTES, 2 * MEBIBYTES);
+      String.format(
+          Locale.ROOT,
+          "maelstrom-bench ran out of its %,d MiB of memory. Lower --rate, --time-limit or"
+              + " --concurrency, or set GLOMERS_JVM_OPTIONS=-Xmx%dm.",
+          MEBIBYTES,
+          2 * MEBIBYTES);
 
   private static final AtomicBoolean IS_REPORTED = new AtomicBoolean();
 

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import glomers.bench.cli.course.CourseCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -53,7 +54,10 @@ final class OptionHelp {
     for (int number = 1; texts.containsKey("group." + number); number++) {
       String[] group = texts.getString("group." + number).split(": ");
       List<OptionSpec> options = take(rest, group[1]);
-      groups.append(options.isEmpty() ? "" : "%n%s:%n%s".formatted(group[0], list(help, options)));
+      groups.append(
+          options.isEmpty()
+              ? ""
+              : String.format(Locale.ROOT, "%n%s:%n%s", group[0], list(help, options)));
     }
     return list(help, rest) + groups;
   }

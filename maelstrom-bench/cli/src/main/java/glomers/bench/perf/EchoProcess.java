@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -73,7 +74,7 @@ final class EchoProcess implements AutoCloseable {
   static byte[] requests(int count) {
     StringBuilder lines = new StringBuilder(count * 100);
     for (int i = 1; i <= count; i++) {
-      lines.append(REQUEST.formatted(i, i % 128));
+      lines.append(String.format(Locale.ROOT, REQUEST, i, i % 128));
     }
     return lines.toString().getBytes(StandardCharsets.UTF_8);
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -59,7 +60,11 @@ public final class Measurements {
     List<String> lines = new ArrayList<>();
     table(nodes + " started at once, time until all replied to init:", starts, "%8.2f s", lines);
     table("peak memory of an idle node:", megabytes, "%8.0f MB", lines);
-    table("echo requests per second (%,d requests):".formatted(messages), rates, "%,10.0f", lines);
+    table(
+        String.format(Locale.ROOT, "echo requests per second (%,d requests):", messages),
+        rates,
+        "%,10.0f",
+        lines);
     areInOrder.forEach((program, isInOrder) ->
         lines.add(
             "  "
@@ -104,7 +109,12 @@ public final class Measurements {
       double first = median(metrics.values().iterator().next());
       metrics.forEach((program, own) ->
           lines.add(
-              (format + "  %6.2f  %s").formatted(median(own), median(own) / first, program.name)));
+              String.format(
+                  Locale.ROOT,
+                  format + "  %6.2f  %s",
+                  median(own),
+                  median(own) / first,
+                  program.name)));
     }
   }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -58,7 +59,12 @@ public final class Course {
         String result = limits.areKept(metrics) ? "passed" : "not passed";
         List<String> words = limits.compare(metrics).stream().map(Metric.Row::words).toList();
         lines.add(
-            "  challenge %s  %s: %s".formatted(challenge.id(), result, String.join("; ", words)));
+            String.format(
+                Locale.ROOT,
+                "  challenge %s  %s: %s",
+                challenge.id(),
+                result,
+                String.join("; ", words)));
       }
     }
     return lines;

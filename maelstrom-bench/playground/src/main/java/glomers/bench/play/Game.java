@@ -32,6 +32,7 @@ import glomers.core.node.Promises.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -252,7 +253,9 @@ final class Game {
     if (!neverKilled().isEmpty()) {
       limits.add(neverKilled().getFirst() + " must not crash");
     } else if (maxDown < nodes().size()) {
-      limits.add("at most %d of %d nodes may be down at once".formatted(maxDown, nodes().size()));
+      limits.add(
+          String.format(
+              Locale.ROOT, "at most %d of %d nodes may be down at once", maxDown, nodes().size()));
     }
     if (promises.durability() == Durability.SURVIVORS) {
       limits.add("data held only by a crashed node may be lost");

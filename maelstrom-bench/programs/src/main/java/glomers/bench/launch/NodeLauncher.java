@@ -19,6 +19,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -123,7 +124,7 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
   /** Returns the refusal of a file that is no program that the bench can simulate. */
   public static Guest.Unsupported cannotSimulate(Path file, String reason) {
     return new Guest.Unsupported(
-        "Cannot simulate %s: %s".formatted(file, reason),
+        String.format(Locale.ROOT, "Cannot simulate %s: %s", file, reason),
         "It must be an executable, a script with a #! line, a jar, a source file, or WebAssembly. To run it as a process, leave out --simulate.");
   }
 }

@@ -11,6 +11,7 @@ import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Chooses between a prelude and tracing for a script, so that a simulated node changes none of the
@@ -35,7 +36,12 @@ record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOpt
         return tracedBecause(e.getMessage());
       } catch (Guest.Unsupported refusal) {
         throw new Guest.Unsupported(
-            "%s %s, and tracing it failed: %s".formatted(bin, e.getMessage(), refusal.reason()),
+            String.format(
+                Locale.ROOT,
+                "%s %s, and tracing it failed: %s",
+                bin,
+                e.getMessage(),
+                refusal.reason()),
             Guest.Unsupported.USE_PROCESSES);
       }
     }
@@ -91,8 +97,10 @@ record ScriptSimulation(Path bin, Launch launch, List<String> arguments, NodeOpt
   private ProgramSource tracedBecause(String reason) throws IOException {
     TracedProgram traced = traced();
     System.err.printf(
+        Locale.ROOT,
         "%s %s. To protect your files, the bench traces it, as with --trace. Seeds and plans from runs without tracing will differ.%n",
-        bin, reason);
+        bin,
+        reason);
     return traced;
   }
 

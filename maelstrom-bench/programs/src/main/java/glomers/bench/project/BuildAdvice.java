@@ -6,6 +6,7 @@ import glomers.bench.flag.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -69,9 +70,12 @@ record BuildAdvice(
       columns.add("-- " + ShellWords.join(arguments));
     }
     boolean isComplete = script.isPresent() || recipe.isPresent() && start.isPresent();
-    return (isComplete
+    return String.format(
+        Locale.ROOT,
+        isComplete
             ? "To build and start your program, add this line to %s:\n  %s"
-            : "Add this line to %s, with your own command in place of COMMAND:\n  %s")
-        .formatted(ChoiceFile.in(root).path(), String.join(" | ", columns));
+            : "Add this line to %s, with your own command in place of COMMAND:\n  %s",
+        ChoiceFile.in(root).path(),
+        String.join(" | ", columns));
   }
 }

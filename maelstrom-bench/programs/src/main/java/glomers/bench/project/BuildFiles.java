@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -164,14 +165,18 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
             new Recipe(
                 recipe(
                         directory,
-                        build.formatted(
-                            quote("export " + project + "Runtime/fullClasspath"), classPath))
+                        String.format(
+                            Locale.ROOT,
+                            build,
+                            quote("export " + project + "Runtime/fullClasspath"),
+                            classPath))
                     .build,
                 Optional.of(
-                    "run: java -cp \"$(tail -n 1 %s)\" %s"
-                        .formatted(
-                            path(directory.resolve(classPath)),
-                            type.toString().replace('/', '.')))));
+                    String.format(
+                        Locale.ROOT,
+                        "run: java -cp \"$(tail -n 1 %s)\" %s",
+                        path(directory.resolve(classPath)),
+                        type.toString().replace('/', '.')))));
   }
 
   /** Builds one executable, so that an unfinished program or a test cannot fail the build. */
@@ -215,8 +220,10 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
         .map(name ->
             recipe(
                 file.getParent(),
-                "cabal build exe:%1$s && cp \"$(cabal list-bin -v0 exe:%1$s)\" dist-newstyle/%1$s"
-                    .formatted(name),
+                String.format(
+                    Locale.ROOT,
+                    "cabal build exe:%1$s && cp \"$(cabal list-bin -v0 exe:%1$s)\" dist-newstyle/%1$s",
+                    name),
                 "dist-newstyle/" + name));
   }
 
@@ -316,7 +323,8 @@ record BuildFiles(Path root, Optional<Path> tested, Builder builder) {
     return Optional.ofNullable(Map.of("C", "cc", "C++", "c++ -std=c++20").get(program.kind()))
         .map(compiler ->
             new Recipe(
-                "%s -g -pthread -o %s %s".formatted(compiler, path(executable), sources),
+                String.format(
+                    Locale.ROOT, "%s -g -pthread -o %s %s", compiler, path(executable), sources),
                 Optional.of(path(executable))));
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -59,8 +60,11 @@ record ChoiceFile(Path path) {
     String challenge = entry.challenge();
     ChoiceLine.require(
         challenge.matches("[1-6]") || Course.challenges().contains(challenge),
-        "names the challenge '%s', which is not one of %s"
-            .formatted(challenge, String.join(", ", Course.challenges())));
+        String.format(
+            Locale.ROOT,
+            "names the challenge '%s', which is not one of %s",
+            challenge,
+            String.join(", ", Course.challenges())));
     ChoiceLine.require(
         entries.stream().noneMatch(other -> other.challenge().equals(challenge)),
         "repeats the challenge " + challenge);

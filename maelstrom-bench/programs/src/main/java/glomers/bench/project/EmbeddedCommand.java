@@ -1,6 +1,7 @@
 package glomers.bench.project;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,15 +38,18 @@ final class EmbeddedCommand {
    */
   private static final Pattern STRING_JOINT =
       Pattern.compile(
-          """
-          (?: . %1$s (?: (?<operand> %2$s ) %1$s )??
-            | . (?<variable> \\$ [\\w{}]+ )
-            | (?<=\\s) . \\s*
-            | . \\s* (?= f? . \\s )
-          ) f? (?<quote> ["'] )
-          """
-              .replaceAll("\\s", "")
-              .formatted(CONCATENATION, OPERAND));
+          String.format(
+              Locale.ROOT,
+              """
+              (?: . %1$s (?: (?<operand> %2$s ) %1$s )??
+                | . (?<variable> \\$ [\\w{}]+ )
+                | (?<=\\s) . \\s*
+                | . \\s* (?= f? . \\s )
+              ) f? (?<quote> ["'] )
+              """
+                  .replaceAll("\\s", ""),
+              CONCATENATION,
+              OPERAND));
 
   /** Matches the gap between two spans of code, if it precedes an option or an option's value. */
   private static final Pattern SPAN_JOINT =

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -91,8 +92,10 @@ final class GoLockstepBuild {
       }
       Guest.Unsupported refusal =
           refusal(
-              "it does not build with the bench's changes to Go (%s)"
-                  .formatted(String.join(" ", e.getMessage().lines().limit(3).toList())));
+              String.format(
+                  Locale.ROOT,
+                  "it does not build with the bench's changes to Go (%s)",
+                  String.join(" ", e.getMessage().lines().limit(3).toList())));
       throw toolchain
           .changeToTestedRelease()
           .filter(_ -> e instanceof GoOverlay.Mismatch)
@@ -105,13 +108,18 @@ final class GoLockstepBuild {
     List<String> sentences = new ArrayList<>(toolchain.notice().stream().toList());
     if (toolchain.isNewerThanSupported()) {
       sentences.add(
-          "The bench has not been tested with %s. If a node fails inside Go's runtime, run it as processes."
-              .formatted(toolchain.version()));
+          String.format(
+              Locale.ROOT,
+              "The bench has not been tested with %s. If a node fails inside Go's runtime, run it as processes.",
+              toolchain.version()));
     }
     if (!compiled.lostAbilities.isEmpty()) {
       sentences.add(
-          "With %s, the bench cannot %s."
-              .formatted(toolchain.version(), String.join(", or ", compiled.lostAbilities)));
+          String.format(
+              Locale.ROOT,
+              "With %s, the bench cannot %s.",
+              toolchain.version(),
+              String.join(", or ", compiled.lostAbilities)));
     }
     return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
   }
@@ -158,7 +166,8 @@ final class GoLockstepBuild {
   }
 
   private Guest.Unsupported refusal(String reason) {
-    return new Guest.Unsupported("Cannot simulate %s in lockstep: %s".formatted(name, reason));
+    return new Guest.Unsupported(
+        String.format(Locale.ROOT, "Cannot simulate %s in lockstep: %s", name, reason));
   }
 
   /** Reports the program's own errors, without the bench's changes to Go. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -70,7 +71,8 @@ record GoToolchain(
     }
     if (minor() < FIRST_SWITCHING_MINOR) {
       throw refusal(
-          "install %s from %s".formatted(GoOverlay.NEWEST_RELEASE, GoProgram.INSTALLATION));
+          String.format(
+              Locale.ROOT, "install %s from %s", GoOverlay.NEWEST_RELEASE, GoProgram.INSTALLATION));
     }
     String ofModule = requiredByModule(go);
     String ofWorkspace = requiredByWorkspace(go);
@@ -84,18 +86,24 @@ record GoToolchain(
     lowering(ofModule, "go.mod").ifPresent(changes::add);
     lowering(ofWorkspace, "go.work").ifPresent(changes::add);
     if (!Set.of("auto", "local+auto").contains(setting)) {
-      changes.add("set GOTOOLCHAIN=%s in place of \"%s\"".formatted(wanted, setting));
+      changes.add(
+          String.format(Locale.ROOT, "set GOTOOLCHAIN=%s in place of \"%s\"", wanted, setting));
     }
     if (!changes.isEmpty()) {
       throw refusal(String.join(", and ", changes));
     }
     String notice =
-        "The bench cannot simulate %s, so it builds with GOTOOLCHAIN=%s."
-            .formatted(version, wanted);
+        String.format(
+            Locale.ROOT,
+            "The bench cannot simulate %s, so it builds with GOTOOLCHAIN=%s.",
+            version,
+            wanted);
     Guest.Unsupported unavailable =
         refusal(
-            "download a supported release when you are online, with \"GOTOOLCHAIN=%s go version\""
-                .formatted(wanted));
+            String.format(
+                Locale.ROOT,
+                "download a supported release when you are online, with \"GOTOOLCHAIN=%s go version\"",
+                wanted));
     try {
       return Optional.of(query(go, Map.of("GOTOOLCHAIN", wanted), Optional.of(notice)))
           .filter(GoToolchain::isSupported)
@@ -135,8 +143,12 @@ record GoToolchain(
   /** Describes the change to a file that requires too new a release. */
   private static Optional<String> lowering(String required, String file) {
     return Optional.of(
-            "change \"go %s\" to \"go 1.%d.0\" in %s if the program uses nothing newer"
-                .formatted(required, GoOverlay.NEWEST_MINOR, file))
+            String.format(
+                Locale.ROOT,
+                "change \"go %s\" to \"go 1.%d.0\" in %s if the program uses nothing newer",
+                required,
+                GoOverlay.NEWEST_MINOR,
+                file))
         .filter(_ -> number(required, 1) > GoOverlay.NEWEST_MINOR);
   }
 
@@ -170,8 +182,12 @@ record GoToolchain(
 
   private Guest.Unsupported refusal(String change) {
     return Guest.Unsupported.withRemedy(
-        "that needs Go 1.%d to 1.%d, and this is %s"
-            .formatted(GoOverlay.OLDEST_MINOR, GoOverlay.NEWEST_MINOR, version),
+        String.format(
+            Locale.ROOT,
+            "that needs Go 1.%d to 1.%d, and this is %s",
+            GoOverlay.OLDEST_MINOR,
+            GoOverlay.NEWEST_MINOR,
+            version),
         change);
   }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +45,8 @@ final class LauncherLine {
                   : Files.isExecutable(source)
                       ? "--simulate cannot use a launcher"
                       : "the file is not executable; run chmod +x";
-          return " (its first line uses the launcher %s, but %s)".formatted(launcher, reason);
+          return String.format(
+              Locale.ROOT, " (its first line uses the launcher %s, but %s)", launcher, reason);
         })
         .orElse("");
   }

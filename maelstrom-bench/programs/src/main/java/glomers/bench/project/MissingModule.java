@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import glomers.bench.node.LogLine;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,8 @@ public enum MissingModule {
         Matcher error = language.error.matcher(line.text());
         if (error.find()) {
           return Optional.of(
-              "The module %s is missing. %s".formatted(error.group(1), language.remedy));
+              String.format(
+                  Locale.ROOT, "The module %s is missing. %s", error.group(1), language.remedy));
         }
       }
     }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -141,7 +142,9 @@ public final class NamedFile {
         arguments.isEmpty()
             ? ". Put the program's arguments at the end, after '--'"
             : ", and end the command with '-- " + arguments + "'",
-        index == 0 ? "" : script.formatted(Path.of(words.getFirst()).getFileName()));
+        index == 0
+            ? ""
+            : String.format(Locale.ROOT, script, Path.of(words.getFirst()).getFileName()));
   }
 
   /** Throws a {@link LaunchException} unless the file can be executed. */

@@ -352,8 +352,12 @@ public final class Project {
   }
 
   private String describe(Choice choice) {
-    return "%s (%s, %s)"
-        .formatted(display(choice.program().path()), choice.program().kind(), choice.reason());
+    return String.format(
+        Locale.ROOT,
+        "%s (%s, %s)",
+        display(choice.program().path()),
+        choice.program().kind(),
+        choice.reason());
   }
 
   private List<Candidate> candidatesIn(Path directory) {

@@ -1,11 +1,13 @@
 package glomers.bench.project;
 
+import java.util.Locale;
+
 /** A program cannot be found or built. The message says why, and what to do next. */
 public final class ProjectException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   ProjectException(String format, Object... values) {
-    super(format.formatted(values));
+    super(String.format(Locale.ROOT, format, values));
   }
 
   static void require(boolean condition, String format, Object... values) {

@@ -21,6 +21,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -236,8 +237,11 @@ public final class Runtimes implements Policy.Fallback {
     skipTo(Target.PROCESSES);
     ProgramSource processes = start();
     notices.accept(
-        "%s, so the nodes run as processes, which can change your files; %s."
-            .formatted(reason, advice));
+        String.format(
+            Locale.ROOT,
+            "%s, so the nodes run as processes, which can change your files; %s.",
+            reason,
+            advice));
     return processes;
   }
 

@@ -4,6 +4,7 @@ import glomers.bench.launch.BuiltProgram;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,8 +42,10 @@ public final class Staleness {
     changedSinceBuild(bin, builder)
         .ifPresent(source ->
             System.err.printf(
+                Locale.ROOT,
                 "%s is older than %s. To rebuild it, check its challenge again: maelstrom-bench CHALLENGE%n",
-                bin, source));
+                bin,
+                source));
   }
 
   /** Returns a source file that has changed since the bench built an executable. */

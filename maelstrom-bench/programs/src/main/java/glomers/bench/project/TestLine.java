@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -203,7 +204,7 @@ record TestLine(
 
   /** Returns the phrase that cites this command as the reason for a choice. */
   String asReason(Path root) {
-    return "tested in %s:%d".formatted(root.relativize(file), number);
+    return String.format(Locale.ROOT, "tested in %s:%d", root.relativize(file), number);
   }
 
   /** Returns the script that {@code --bin} names, if it exists. */

@@ -33,7 +33,7 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
   private static final int MAX_SENTENCE_CHARS = 600;
 
   private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("', 'uuuu-MM-dd' at 'HH:mm");
+      DateTimeFormatter.ofPattern("', 'uuuu-MM-dd' at 'HH:mm", Locale.ROOT);
 
   public static Overview of(FinishedRun run) throws IOException {
     List<Metric.Row> metrics =
@@ -111,9 +111,12 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
         metrics.stream()
             .filter(figure -> !figure.isKept())
             .map(figure ->
-                "%s is %s, limit %s"
-                    .formatted(
-                        figure.name().toLowerCase(Locale.ROOT), figure.value(), figure.limit()))
+                String.format(
+                    Locale.ROOT,
+                    "%s is %s, limit %s",
+                    figure.name().toLowerCase(Locale.ROOT),
+                    figure.value(),
+                    figure.limit()))
             .collect(Collectors.joining("; "));
     if (!missed.isEmpty()) {
       return "Valid, but over limit: " + missed + ".";

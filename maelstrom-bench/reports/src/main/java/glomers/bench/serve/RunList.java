@@ -30,7 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The index page of a store, with one row per run. Thread-safe. */
 final class RunList {
 
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
   private final Path store;
 
@@ -115,22 +116,23 @@ final class RunList {
             .thenComparing(Run::folder);
     return StorePage.of(
         "Runs",
-        """
-        <p>%d %s. Click a column to sort.</p>
-        <div class="wide"><table class="runs">
-        <thead><tr>%s</tr></thead>
-        <tbody>
-        %s</tbody></table></div>
-        <p>Latencies are those of successful operations. Stable latencies are from a value&#39;s \
-        acknowledgement to the last read without it. Maelstrom reports only stable latencies.</p>\
-        """
-            .formatted(
-                runs.size(),
-                runs.size() == 1 ? "run" : "runs",
-                COLUMNS.keySet().stream()
-                    .map(name -> heading(name, name.equals(sorted), isDescending))
-                    .collect(Collectors.joining()),
-                runs.stream().sorted(order).map(RunList::row).collect(Collectors.joining())));
+        String.format(
+            Locale.ROOT,
+            """
+            <p>%d %s. Click a column to sort.</p>
+            <div class="wide"><table class="runs">
+            <thead><tr>%s</tr></thead>
+            <tbody>
+            %s</tbody></table></div>
+            <p>Latencies are those of successful operations. Stable latencies are from a value&#39;s \
+            acknowledgement to the last read without it. Maelstrom reports only stable latencies.</p>\
+            """,
+            runs.size(),
+            runs.size() == 1 ? "run" : "runs",
+            COLUMNS.keySet().stream()
+                .map(name -> heading(name, name.equals(sorted), isDescending))
+                .collect(Collectors.joining()),
+            runs.stream().sorted(order).map(RunList::row).collect(Collectors.joining())));
   }
 
   private Run run(Path folder) {
@@ -143,32 +145,34 @@ final class RunList {
   /** Returns a column heading that links to sorting by that column, or to reversing the order. */
   private static String heading(String name, boolean isSorted, boolean isDescending) {
     String order = isDescending ? "descending" : "ascending";
-    return "<th scope=\"col\"%s><a href=\"/?sort=%s%s\">%s</a>%s</th>"
-        .formatted(
-            isSorted ? " aria-sort=\"" + order + "\"" : "",
-            name,
-            isSorted && !isDescending ? "&amp;order=desc" : "",
-            TITLES.getOrDefault(name, name),
-            isSorted ? isDescending ? " ▾" : " ▴" : "");
+    return String.format(
+        Locale.ROOT,
+        "<th scope=\"col\"%s><a href=\"/?sort=%s%s\">%s</a>%s</th>",
+        isSorted ? " aria-sort=\"" + order + "\"" : "",
+        name,
+        isSorted && !isDescending ? "&amp;order=desc" : "",
+        TITLES.getOrDefault(name, name),
+        isSorted ? isDescending ? " ▾" : " ▴" : "");
   }
 
   private static String row(Run run) {
     String verdict = run.validity.map(Validity::word).orElse("no results").toLowerCase(Locale.ROOT);
     String name = run.folder.getFileName().toString();
-    return """
-    <tr><td>%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td><td>%d</td>%s</tr>
-    """
-        .formatted(
-            Html.escape(run.workload()),
-            Html.escape(StorePage.step(run.workload())),
-            Html.escape(StorePage.step(name)),
-            Html.escape(name),
-            TIME.format(run.started.atZone(ZoneId.systemDefault())),
-            verdict.replace(' ', '-'),
-            verdict,
-            run.nodeCount,
-            Stream.of(Metric.values())
-                .map(metric -> "<td>" + metric.text(metric.of(run.metrics)) + "</td>")
-                .collect(Collectors.joining()));
+    return String.format(
+        Locale.ROOT,
+        """
+        <tr><td>%s</td><td><a href="/%s/%s/" title="%s">%s</a></td><td class="verdict %s">%s</td><td>%d</td>%s</tr>
+        """,
+        Html.escape(run.workload()),
+        Html.escape(StorePage.step(run.workload())),
+        Html.escape(StorePage.step(name)),
+        Html.escape(name),
+        TIME.format(run.started.atZone(ZoneId.systemDefault())),
+        verdict.replace(' ', '-'),
+        verdict,
+        run.nodeCount,
+        Stream.of(Metric.values())
+            .map(metric -> "<td>" + metric.text(metric.of(run.metrics)) + "</td>")
+            .collect(Collectors.joining()));
   }
 }

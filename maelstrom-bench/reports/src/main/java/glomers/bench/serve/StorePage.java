@@ -3,6 +3,7 @@ package glomers.bench.serve;
 import glomers.bench.page.Html;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /** The layout of the server's own pages, which contain no scripts. */
 final class StorePage {
@@ -27,8 +28,10 @@ final class StorePage {
 
   /** Allows the page's own style sheet and nothing else. */
   static final String POLICY =
-      "default-src 'none'; style-src %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
-          .formatted(Html.hash(STYLE));
+      String.format(
+          Locale.ROOT,
+          "default-src 'none'; style-src %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+          Html.hash(STYLE));
 
   private StorePage() {}
 
@@ -39,21 +42,26 @@ final class StorePage {
 
   /** Returns a complete page. The title is plain text, and the body is HTML. */
   static String of(String title, String body) {
-    return """
-    <!DOCTYPE html>
-    <html lang="en">
-    <head>
-    <meta charset="utf-8">
-    <meta name="viewport" content="width=device-width, initial-scale=1">
-    <title>%s</title>
-    <style>%s</style>
-    </head>
-    <body>
-    <h1>%s</h1>
-    %s
-    </body>
-    </html>
-    """
-        .formatted(Html.escape(title), STYLE, Html.escape(title), body);
+    return String.format(
+        Locale.ROOT,
+        """
+        <!DOCTYPE html>
+        <html lang="en">
+        <head>
+        <meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <title>%s</title>
+        <style>%s</style>
+        </head>
+        <body>
+        <h1>%s</h1>
+        %s
+        </body>
+        </html>
+        """,
+        Html.escape(title),
+        STYLE,
+        Html.escape(title),
+        body);
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -259,24 +260,34 @@ public final class StoreServer implements AutoCloseable {
     }
     boolean isRun = Files.isDirectory(folder.resolve("node-logs"), LinkOption.NOFOLLOW_LINKS);
     String hint =
-        "<p>This run has no report yet. To generate it, run: <code>%s</code></p>\n"
-            .formatted(Html.escape(report.apply(folder)));
+        String.format(
+            Locale.ROOT,
+            "<p>This run has no report yet. To generate it, run: <code>%s</code></p>\n",
+            Html.escape(report.apply(folder)));
     return StorePage.of(
         root.relativize(folder).toString(),
-        """
-        <p><a href="/">All runs</a></p>
-        %s<div class="wide"><table>
-        %s</table></div>\
-        """
-            .formatted(isRun ? hint : "", rows));
+        String.format(
+            Locale.ROOT,
+            """
+            <p><a href="/">All runs</a></p>
+            %s<div class="wide"><table>
+            %s</table></div>\
+            """,
+            isRun ? hint : "",
+            rows));
   }
 
   private static String row(Path child) {
     String name = child.getFileName().toString();
     String slash = Files.isDirectory(child) ? "/" : "";
-    String size = slash.isEmpty() ? "%,d bytes".formatted(child.toFile().length()) : "";
-    return "<tr><td><a href=\"./%s\">%s</a></td><td class=\"number\">%s</td></tr>\n"
-        .formatted(Html.escape(StorePage.step(name)) + slash, Html.escape(name) + slash, size);
+    String size =
+        slash.isEmpty() ? String.format(Locale.ROOT, "%,d bytes", child.toFile().length()) : "";
+    return String.format(
+        Locale.ROOT,
+        "<tr><td><a href=\"./%s\">%s</a></td><td class=\"number\">%s</td></tr>\n",
+        Html.escape(StorePage.step(name)) + slash,
+        Html.escape(name) + slash,
+        size);
   }
 
   private void redirect(HttpExchange exchange, Path folder) throws IOException {

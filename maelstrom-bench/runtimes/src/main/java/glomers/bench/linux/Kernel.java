@@ -14,6 +14,7 @@ import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * The system calls that the bench itself makes. A call that fails returns a negated {@link Errno}.
@@ -98,7 +99,8 @@ final class Kernel {
   static long require(long result, String action) {
     if (result < 0) {
       throw new Guest.Unsupported(
-          "The system did not let the bench %s (errno %d)".formatted(action, -result),
+          String.format(
+              Locale.ROOT, "The system did not let the bench %s (errno %d)", action, -result),
           TracedProgram.ALTERNATIVES);
     }
     return result;

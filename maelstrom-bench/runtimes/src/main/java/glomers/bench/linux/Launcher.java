@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -109,8 +110,10 @@ final class Launcher {
       kernel.call(Syscall.KILL, pid, Signals.SIGKILL, 0);
       kernel.await(pid);
       throw new Guest.Unsupported(
-          "The system does not let the bench trace its child processes with ptrace (errno %d)"
-              .formatted(-attached),
+          String.format(
+              Locale.ROOT,
+              "The system does not let the bench trace its child processes with ptrace (errno %d)",
+              -attached),
           whyTracingIsDenied() + " " + TracedProgram.ALTERNATIVES);
     }
     streams.stopBlocking();

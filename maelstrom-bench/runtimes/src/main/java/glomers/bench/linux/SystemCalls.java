@@ -1,6 +1,7 @@
 package glomers.bench.linux;
 
 import glomers.bench.node.Guest;
+import java.util.Locale;
 
 /**
  * Dispatches the system call that a thread has entered. A handler sets the result itself, makes the
@@ -37,8 +38,12 @@ final class SystemCalls {
     }
     if (call == null || !handle(thread, call)) {
       throw new Guest.Unsupported(
-          "%s made the system call %s%s, which the bench does not simulate"
-              .formatted(node.name(), Syscall.nameOf(number), detail(thread)),
+          String.format(
+              Locale.ROOT,
+              "%s made the system call %s%s, which the bench does not simulate",
+              node.name(),
+              Syscall.nameOf(number),
+              detail(thread)),
           Guest.Unsupported.USE_PROCESSES);
     }
     return true;

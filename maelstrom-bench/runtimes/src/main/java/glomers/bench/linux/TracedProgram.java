@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -108,8 +109,11 @@ public final class TracedProgram implements ProgramSource {
                   ? "The bench's dev container provides Linux; see docs/native.md. "
                   : "";
       throw new Guest.Unsupported(
-          "Simulating this program needs Linux on x86-64 or arm64, and this is %s on %s"
-              .formatted(system, processor),
+          String.format(
+              Locale.ROOT,
+              "Simulating this program needs Linux on x86-64 or arm64, and this is %s on %s",
+              system,
+              processor),
           linux + ALTERNATIVES);
     }
   }
@@ -150,8 +154,10 @@ public final class TracedProgram implements ProgramSource {
     } else if (policy != PreemptionPolicy.NEVER
         && executables.values().stream().allMatch(each -> each.lines().isEmpty())) {
       notices.add(
-          "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races."
-                  .formatted(launch.file().getFileName())
+          String.format(
+                  Locale.ROOT,
+                  "No source lines were found in %s, so the bench preempts threads only at system calls, and may miss races.",
+                  launch.file().getFileName())
               + " If it is written in C, C++ or Rust, build it with debug information and without remapped paths.");
     }
     return notices.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", notices));

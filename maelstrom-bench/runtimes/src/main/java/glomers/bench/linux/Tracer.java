@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -243,8 +244,11 @@ final class Tracer {
     }
     if (number != Syscall.WRITE.number) {
       throw new Guest.Unsupported(
-          "%s blocked in the system call %s, which the bench does not simulate"
-              .formatted(node.name(), Syscall.nameOf(number)),
+          String.format(
+              Locale.ROOT,
+              "%s blocked in the system call %s, which the bench does not simulate",
+              node.name(),
+              Syscall.nameOf(number)),
           Guest.Unsupported.USE_PROCESSES);
     }
     if (++fullPipes > MAX_FULL_PIPES) {
@@ -274,8 +278,12 @@ final class Tracer {
       throw new Guest.Breakdown("hung" + where + " and was stopped");
     }
     throw new Guest.Unsupported(
-        "%s computed%s for %d s without a system call"
-            .formatted(node.name(), where, MAX_COMPUTE_MILLIS / 1_000),
+        String.format(
+            Locale.ROOT,
+            "%s computed%s for %d s without a system call",
+            node.name(),
+            where,
+            MAX_COMPUTE_MILLIS / 1_000),
         "Either the loop never ends, or it waits for another thread while it changes its own variables,"
             + " which the bench cannot interrupt repeatably."
             + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");

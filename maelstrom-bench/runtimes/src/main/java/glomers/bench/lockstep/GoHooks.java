@@ -1,6 +1,7 @@
 package glomers.bench.lockstep;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -60,7 +61,9 @@ final class GoHooks {
           atStartOf("runtime", "runExitHooks", "lockstepFlush()"),
           atStartOf("runtime", "syscall_Exit", "lockstepRecordExit(); lockstepFlush()"),
           atStartOf(
-              "runtime", "timeSleep", "lockstepRecordSleep(); if ns <= 0 { %s }".formatted(POLL)),
+              "runtime",
+              "timeSleep",
+              String.format(Locale.ROOT, "lockstepRecordSleep(); if ns <= 0 { %s }", POLL)),
           // These system calls have different signatures on different platforms.
           replace(
               "syscall",
@@ -92,7 +95,9 @@ final class GoHooks {
               atStartOf("runtime", "selectnbsend", POLL),
               atStartOf("runtime", "selectnbrecv", POLL),
               atStartOf(
-                  "runtime", "selectgo", "if block { %s } else { %s }".formatted(YIELD, POLL))),
+                  "runtime",
+                  "selectgo",
+                  String.format(Locale.ROOT, "if block { %s } else { %s }", YIELD, POLL))),
           new Feature(
               "preempt at mutexes",
               atStartOf("sync", "Mutex.Lock", YIELD),

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -130,7 +131,11 @@ public final class GoOverlay {
       if (!insert(hook, files)) {
         Edit edit = hook.edits().getFirst();
         throw new Mismatch(
-            "nothing in the package %s matches %s".formatted(edit.inPackage(), edit.pattern()));
+            String.format(
+                Locale.ROOT,
+                "nothing in the package %s matches %s",
+                edit.inPackage(),
+                edit.pattern()));
       }
     }
     List<String> lostAbilities = new ArrayList<>();

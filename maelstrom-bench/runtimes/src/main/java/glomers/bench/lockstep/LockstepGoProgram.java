@@ -16,6 +16,7 @@ import java.lang.ref.Cleaner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -93,7 +94,8 @@ public final class LockstepGoProgram implements ProgramSource {
             return new NodeServer(launch, arguments, ENVIRONMENT, folder, own, true);
           } catch (IOException e) {
             throw new Guest.Unsupported(
-                "Cannot start the nodes of %s: %s".formatted(launch.file(), e.getMessage()),
+                String.format(
+                    Locale.ROOT, "Cannot start the nodes of %s: %s", launch.file(), e.getMessage()),
                 Guest.Unsupported.ALTERNATIVES);
           }
         });

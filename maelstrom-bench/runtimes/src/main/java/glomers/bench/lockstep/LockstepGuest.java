@@ -21,6 +21,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -178,8 +179,12 @@ final class LockstepGuest extends StreamGuest {
             world
                 .output()
                 .refusedCall(
-                    "Cannot simulate %s with the prelude: %s needs %s"
-                        .formatted(program, world.output().name(), readText(length)));
+                    String.format(
+                        Locale.ROOT,
+                        "Cannot simulate %s with the prelude: %s needs %s",
+                        program,
+                        world.output().name(),
+                        readText(length)));
         case 'i' -> hasPolled = true;
         case 'b' -> answersQueries = true;
         case 'w' -> {
@@ -194,8 +199,12 @@ final class LockstepGuest extends StreamGuest {
         case 'l' -> answer(pauseNanos(readText(length)));
         case 'r' ->
             throw new Unsupported(
-                "Cannot simulate %s in lockstep: %s %s"
-                    .formatted(program, world.output().name(), readText(length)),
+                String.format(
+                    Locale.ROOT,
+                    "Cannot simulate %s in lockstep: %s %s",
+                    program,
+                    world.output().name(),
+                    readText(length)),
                 Unsupported.ALTERNATIVES);
         default -> {
           int status = in.readInt();
@@ -267,8 +276,11 @@ final class LockstepGuest extends StreamGuest {
     }
     if (WAITING_THREAD.matcher(trace).find()) {
       throw new Unsupported(
-          "A thread of %s ran%s for 5 s without blocking, in a busy wait or an endless loop"
-              .formatted(world.output().name(), place(trace)),
+          String.format(
+              Locale.ROOT,
+              "A thread of %s ran%s for 5 s without blocking, in a busy wait or an endless loop",
+              world.output().name(),
+              place(trace)),
           "The bench cannot interrupt it repeatably."
               + " Make the loop block or sleep, check a challenge with --processes, or test without --simulate.");
     }

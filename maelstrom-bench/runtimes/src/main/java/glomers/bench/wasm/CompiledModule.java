@@ -3,6 +3,7 @@ package glomers.bench.wasm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.function.Function;
 import run.endive.compiler.InterpreterFallback;
 import run.endive.compiler.MachineFactoryCompiler;
@@ -110,8 +111,11 @@ record CompiledModule(
     int maxPages = memoryMegabytes * PAGES_PER_MEGABYTE;
     if (wanted.initialPages() > maxPages) {
       throw new IllegalArgumentException(
-          "the module needs %d MB of memory, but --node-memory is %d"
-              .formatted(Math.ceilDiv(wanted.initialPages(), PAGES_PER_MEGABYTE), memoryMegabytes));
+          String.format(
+              Locale.ROOT,
+              "the module needs %d MB of memory, but --node-memory is %d",
+              Math.ceilDiv(wanted.initialPages(), PAGES_PER_MEGABYTE),
+              memoryMegabytes));
     }
     int pages = Math.min(wanted.maximumPages(), maxPages);
     var compiled =

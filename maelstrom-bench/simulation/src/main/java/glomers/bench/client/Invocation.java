@@ -1,5 +1,6 @@
 package glomers.bench.client;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -25,14 +26,21 @@ public record Invocation(String function, JsonNode input) {
     ValueShape shape = inputs.get(function);
     if (shape == null) {
       return Optional.of(
-          "ask: unknown operation '%s'; known: %s"
-              .formatted(function, String.join(", ", new TreeSet<>(inputs.keySet()))));
+          String.format(
+              Locale.ROOT,
+              "ask: unknown operation '%s'; known: %s",
+              function,
+              String.join(", ", new TreeSet<>(inputs.keySet()))));
     }
     if (shape.isMet().test(input)) {
       return Optional.empty();
     }
     return Optional.of(
-        "with is %s, but %s takes %s"
-            .formatted(input.isNull() ? "missing or null" : input, function, shape.description()));
+        String.format(
+            Locale.ROOT,
+            "with is %s, but %s takes %s",
+            input.isNull() ? "missing or null" : input,
+            function,
+            shape.description()));
   }
 }

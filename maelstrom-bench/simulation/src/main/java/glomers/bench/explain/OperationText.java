@@ -11,6 +11,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.text.PlainText;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ final class OperationText {
     return switch (operation.function()) {
       case "txn" -> {
         JsonNode accesses = operation.isOk() ? output : input;
-        yield "T%d: ".formatted(operation.index())
+        yield String.format(Locale.ROOT, "T%d: ", operation.index())
             + some(
                 accesses.valueStream(),
                 access -> bare(access.path(1)),
@@ -58,7 +59,11 @@ final class OperationText {
             + end(operation, "");
       }
       case "send" ->
-          "send %s to %s".formatted(brief(input.path("msg")), log(bare(input.path("key"))))
+          String.format(
+                  Locale.ROOT,
+                  "send %s to %s",
+                  brief(input.path("msg")),
+                  log(bare(input.path("key"))))
               + end(operation, ", acknowledged at offset " + output.path("offset"));
       case "poll" -> poll(operation);
       case "assign" ->

@@ -63,6 +63,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -472,8 +473,13 @@ public final class Seeds {
     Path folder = Path.of("target", "simulated", name, seed);
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s  %s, seed %s of %s"
-            .formatted(run.verdict().words(), options.workload(), seed, range()));
+        String.format(
+            Locale.ROOT,
+            "%s  %s, seed %s of %s",
+            run.verdict().words(),
+            options.workload(),
+            seed,
+            range()));
     Optional<Shrunk> shrunk = failure.shrink(Shrinker.Progress.NONE);
     lines.addAll(
         shrunk

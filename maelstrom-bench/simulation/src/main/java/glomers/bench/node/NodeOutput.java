@@ -9,6 +9,7 @@ import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.text.Seconds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -238,7 +239,7 @@ public final class NodeOutput {
 
   private String quote(String what, byte[] line) {
     String shown = OutputLines.shown(new String(line, StandardCharsets.UTF_8), MAX_SHOWN_CHARS);
-    return "%s %s.\n  The line, at %s: %s".formatted(name, what, now(), shown);
+    return String.format(Locale.ROOT, "%s %s.\n  The line, at %s: %s", name, what, now(), shown);
   }
 
   /** Returns whether an unterminated line contains a complete message. Thread-safe. */

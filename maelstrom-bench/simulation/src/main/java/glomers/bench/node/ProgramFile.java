@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -58,8 +59,11 @@ public final class ProgramFile {
   static Optional<String> obstacle(Path program, byte[] start, String here) {
     if (new String(start, StandardCharsets.ISO_8859_1).startsWith("PK\003\004")) {
       return Optional.of(
-          "%s is a jar, which cannot run by itself. Set --bin to a script like this instead:\n  #!/bin/sh\n  exec java -jar %s \"$@\""
-              .formatted(program, program.toAbsolutePath().normalize()));
+          String.format(
+              Locale.ROOT,
+              "%s is a jar, which cannot run by itself. Set --bin to a script like this instead:\n  #!/bin/sh\n  exec java -jar %s \"$@\"",
+              program,
+              program.toAbsolutePath().normalize()));
     }
     if (isText(start)) {
       return obstacleOfScript(program, new String(start, StandardCharsets.UTF_8))
@@ -69,8 +73,13 @@ public final class ProgramFile {
     return target.equals(here) || COMPATIBLE.contains(target + " on " + here)
         ? Optional.empty()
         : Optional.of(
-            "%s is built for %s, but this machine is %s. Rebuild it for this machine (in Go, with GOOS=%s)."
-                .formatted(program, target, here, here.replace("/", " GOARCH=")));
+            String.format(
+                Locale.ROOT,
+                "%s is built for %s, but this machine is %s. Rebuild it for this machine (in Go, with GOOS=%s).",
+                program,
+                target,
+                here,
+                here.replace("/", " GOARCH=")));
   }
 
   // ------------------------------------------------------------------------------------- programs

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -463,7 +464,7 @@ public final class PlanFile {
 
   private static void require(boolean condition, String flaw, Object... parts) {
     if (!condition) {
-      throw new PlanFormatException(flaw.formatted(parts));
+      throw new PlanFormatException(String.format(Locale.ROOT, flaw, parts));
     }
   }
 }

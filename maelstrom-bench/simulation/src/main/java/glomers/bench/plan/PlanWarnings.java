@@ -10,6 +10,7 @@ import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -53,26 +54,39 @@ final class PlanWarnings {
       JsonNode decision = decisions.get(index);
       if (Set.of("about", "number", "isCopy").containsAll(decision.propertyNames())) {
         warnings.add(
-            "decisions[%s] lacks a field such as isLost, so it has no effect".formatted(index));
+            String.format(
+                Locale.ROOT,
+                "decisions[%s] lacks a field such as isLost, so it has no effect",
+                index));
       }
       for (String key : decision.propertyNames()) {
         if (key.endsWith("Millis") && decision.get(key).isBoolean()) {
           warnings.add(
-              "decisions[%s].%s is %s, but should be a number"
-                  .formatted(index, key, decision.get(key)));
+              String.format(
+                  Locale.ROOT,
+                  "decisions[%s].%s is %s, but should be a number",
+                  index,
+                  key,
+                  decision.get(key)));
         }
       }
       String subject = decision.path("about").asString("");
       if (subject.contains(">") && decision.path("number").asLong(0) < 0) {
         warnings.add(
-            "decisions[%s].number is negative, so the decision has no effect; messages are numbered from 0"
-                .formatted(index));
+            String.format(
+                Locale.ROOT,
+                "decisions[%s].number is negative, so the decision has no effect; messages are numbered from 0",
+                index));
       }
       for (String node : nodesIn(subject)) {
         if (named.add(node)) {
           warnings.add(
-              "decisions[%s].about: unknown node '%s', so the decision has no effect; known: %s"
-                  .formatted(index, node, String.join(", ", options.nodes())));
+              String.format(
+                  Locale.ROOT,
+                  "decisions[%s].about: unknown node '%s', so the decision has no effect; known: %s",
+                  index,
+                  node,
+                  String.join(", ", options.nodes())));
         }
       }
     }
@@ -82,7 +96,9 @@ final class PlanWarnings {
       String path, JsonNode given, JsonNode known, List<String> warnings) {
     for (String key : known.propertyNames()) {
       if (!given.has(key) && !known.get(key).isNull()) {
-        warnings.add("%s.%s is missing, so it counts as %s".formatted(path, key, known.get(key)));
+        warnings.add(
+            String.format(
+                Locale.ROOT, "%s.%s is missing, so it counts as %s", path, key, known.get(key)));
       }
     }
     for (String key : given.propertyNames()) {
@@ -90,8 +106,12 @@ final class PlanWarnings {
         compareKeys(path + "." + key, given.get(key), known.get(key), warnings);
       } else {
         warnings.add(
-            "%s.%s: unknown key, which has no effect; known: %s"
-                .formatted(path, key, String.join(", ", known.propertyNames())));
+            String.format(
+                Locale.ROOT,
+                "%s.%s: unknown key, which has no effect; known: %s",
+                path,
+                key,
+                String.join(", ", known.propertyNames())));
       }
     }
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -257,7 +258,12 @@ final class Cluster {
       case RpcClient.Result.Refused(int code, String text, _) ->
           " refused " + type + " with error " + code + ": " + text + ".";
       case RpcClient.Result.TimedOut(String stray) ->
-          " did not reply to %s within %s%s.".formatted(type, Seconds.of(timeoutNanos), stray);
+          String.format(
+              Locale.ROOT,
+              " did not reply to %s within %s%s.",
+              type,
+              Seconds.of(timeoutNanos),
+              stray);
     };
   }
 }

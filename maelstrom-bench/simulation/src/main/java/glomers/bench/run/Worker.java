@@ -15,6 +15,7 @@ import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -96,9 +97,13 @@ final class Worker {
         throw e;
       }
       throw new PlanFormatException(
-          "At %s, client %d cannot perform the plan's operation '%s' with the input %s. Correct its \"ask\" or \"with\", or remove it."
-              .formatted(
-                  Seconds.of(run.elapsedNanos()), id, invocation.function(), invocation.input()),
+          String.format(
+              Locale.ROOT,
+              "At %s, client %d cannot perform the plan's operation '%s' with the input %s. Correct its \"ask\" or \"with\", or remove it.",
+              Seconds.of(run.elapsedNanos()),
+              id,
+              invocation.function(),
+              invocation.input()),
           e);
     }
   }

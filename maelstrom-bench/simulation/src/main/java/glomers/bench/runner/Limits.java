@@ -7,6 +7,7 @@ import glomers.bench.flag.Flags;
 import glomers.bench.verdict.RunMetrics;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -69,6 +70,6 @@ public record Limits(
   public static String grouped(double limit) {
     int decimals =
         Double.isFinite(limit) ? BigDecimal.valueOf(limit).stripTrailingZeros().scale() : 0;
-    return ("%,." + Math.max(0, decimals) + "f").formatted(limit);
+    return String.format(Locale.ROOT, "%,." + Math.max(0, decimals) + "f", limit);
   }
 }

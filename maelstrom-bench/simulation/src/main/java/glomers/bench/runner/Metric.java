@@ -72,13 +72,19 @@ public enum Metric {
 
     /** Formats the metric with its limit. */
     public String words() {
-      return "%s %s, %s%s"
-          .formatted(name.toLowerCase(Locale.ROOT), value, isKept ? "" : "NOT ", limit);
+      return String.format(
+          Locale.ROOT,
+          "%s %s, %s%s",
+          name.toLowerCase(Locale.ROOT),
+          value,
+          isKept ? "" : "NOT ",
+          limit);
     }
 
     @Override
     public String toString() {
-      return "%-24s %10s  %-15s %s".formatted(name, value, limit, isKept ? "kept" : "MISSED");
+      return String.format(
+          Locale.ROOT, "%-24s %10s  %-15s %s", name, value, limit, isKept ? "kept" : "MISSED");
     }
   }
 

@@ -9,6 +9,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.node.Invariants;
 import glomers.bench.text.Seconds;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Turns invariant reports that contradict each other into anomalies. */
@@ -32,10 +33,11 @@ record InvariantChecker(List<Invariants.Conflict> conflicts) implements Checker 
   }
 
   private static String describe(Invariants.Report report) {
-    return "%s according to %s at %s"
-        .formatted(
-            JsonSummary.cut(report.value(), MAX_CHARS),
-            report.node(),
-            Seconds.of(report.timeNanos()));
+    return String.format(
+        Locale.ROOT,
+        "%s according to %s at %s",
+        JsonSummary.cut(report.value(), MAX_CHARS),
+        report.node(),
+        Seconds.of(report.timeNanos()));
   }
 }

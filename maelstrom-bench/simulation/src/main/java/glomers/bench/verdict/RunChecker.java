@@ -45,6 +45,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -211,8 +212,10 @@ public final class RunChecker {
         .findFirst()
         .ifPresent(function ->
             found.addUndecided(
-                "no %s operation succeeded, and the workload has no recoveryProbes() to retry it"
-                    .formatted(function),
+                String.format(
+                    Locale.ROOT,
+                    "no %s operation succeeded, and the workload has no recoveryProbes() to retry it",
+                    function),
                 Rule.MAELSTROM));
     return found.toVerdict(Map.of());
   }
@@ -390,8 +393,12 @@ public final class RunChecker {
     String stops = "Maelstrom would then stop reading the output of " + node + ". ";
     return switch (kind) {
       case EARLY ->
-          "%s sent %s a message before all nodes had answered init. Maelstrom may then stop reading the output of %s. Send nothing until the first request or message arrives"
-              .formatted(node, error.object(), node);
+          String.format(
+              Locale.ROOT,
+              "%s sent %s a message before all nodes had answered init. Maelstrom may then stop reading the output of %s. Send nothing until the first request or message arrives",
+              node,
+              error.object(),
+              node);
       case LATE -> {
         String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
         String advice =
@@ -408,14 +415,23 @@ public final class RunChecker {
             + advice;
       }
       case TWICE ->
-          "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves"
-              .formatted(node, stops);
+          String.format(
+              Locale.ROOT,
+              "%s replied to init or topology more than once. %sSend only one reply; some libraries answer init themselves",
+              node,
+              stops);
       case UNREAD ->
-          "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s"
-              .formatted(node, error.object());
+          String.format(
+              Locale.ROOT,
+              "%s wrote text after a message on the same line. The bench and Maelstrom both ignore that text: %s",
+              node,
+              error.object());
       case SHARED_FILE ->
-          "%s both wrote %s. Each simulated node has its own files, but real processes share them and may get a different verdict. Include the node ID in the file name"
-              .formatted(node, error.object());
+          String.format(
+              Locale.ROOT,
+              "%s both wrote %s. Each simulated node has its own files, but real processes share them and may get a different verdict. Include the node ID in the file name",
+              node,
+              error.object());
     };
   }
 

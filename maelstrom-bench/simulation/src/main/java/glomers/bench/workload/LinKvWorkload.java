@@ -13,6 +13,7 @@ import glomers.bench.json.Json;
 import glomers.bench.options.TestOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -88,8 +89,12 @@ final class LinKvWorkload implements Workload {
     }
     if (concurrency % groupSize != 0) {
       throw new IllegalArgumentException(
-          "lin-kv with %d nodes needs a multiple of %d clients, not %d"
-              .formatted(options.nodes().size(), groupSize, concurrency));
+          String.format(
+              Locale.ROOT,
+              "lin-kv with %d nodes needs a multiple of %d clients, not %d",
+              options.nodes().size(),
+              groupSize,
+              concurrency));
     }
     JsonNode key = Json.number(keys[worker / groupSize]);
     if (worker % groupSize < groupSize / 2) {

@@ -4,6 +4,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.workload.AdditionWorkload.Dialect;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -79,8 +80,11 @@ public final class Workloads {
   public static Workload create(TestOptions options) {
     if (!byName.containsKey(options.workload())) {
       throw new IllegalArgumentException(
-          "unknown workload '%s'; known: %s"
-              .formatted(options.workload(), String.join(", ", byName.keySet())));
+          String.format(
+              Locale.ROOT,
+              "unknown workload '%s'; known: %s",
+              options.workload(),
+              String.join(", ", byName.keySet())));
     }
     return byName.get(options.workload()).create().apply(options);
   }

@@ -4,6 +4,7 @@ import glomers.bench.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -200,7 +201,7 @@ public final class Edn {
     int next = next();
     if (next != close && isEnd(next)) {
       String flaw = "found %s, but expected '%s' to close the collection opened on line %d";
-      throw wrong(flaw.formatted(named(next), close, firstLine));
+      throw wrong(String.format(Locale.ROOT, flaw, named(next), close, firstLine));
     }
     return next == close && take() == close;
   }

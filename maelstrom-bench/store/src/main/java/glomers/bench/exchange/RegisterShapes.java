@@ -4,6 +4,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.text.UserText;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -34,12 +35,13 @@ final class RegisterShapes {
     for (Operation operation : nested) {
       if (hasKeys ? !hasKey(operation) : isCas(operation) && !isPair(operation.input())) {
         throw new IllegalArgumentException(
-            "ambiguous: the %s of process %d has the value %s. Expected %s."
-                .formatted(
-                    operation.function(),
-                    operation.process(),
-                    UserText.cut(operation.input().toString(), 60),
-                    expected(operation, hasKeys)));
+            String.format(
+                Locale.ROOT,
+                "ambiguous: the %s of process %d has the value %s. Expected %s.",
+                operation.function(),
+                operation.process(),
+                UserText.cut(operation.input().toString(), 60),
+                expected(operation, hasKeys)));
       }
     }
     return nested;

@@ -6,6 +6,7 @@ import glomers.bench.workload.Workloads;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -51,7 +52,8 @@ public final class Vocabulary {
               ? "Try -w " + String.join(" or -w ", fitting.keySet())
               : "No workload has these operations";
       throw new IllegalArgumentException(
-          "not a history of %s: it has %s. %s.".formatted(workload, words(counts), advice));
+          String.format(
+              Locale.ROOT, "not a history of %s: it has %s. %s.", workload, words(counts), advice));
     }
     Set<String> known = Workloads.functions(workload);
     counts.keySet().removeAll(known);

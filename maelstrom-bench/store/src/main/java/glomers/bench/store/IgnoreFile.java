@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 
 /**
  * The {@code .gitignore} of a store. It lists only what the bench writes, because a learner may
@@ -53,8 +54,10 @@ public final class IgnoreFile {
       }
     } catch (IOException e) {
       System.err.printf(
+          Locale.ROOT,
           "%s may hide your own files from Git, and the bench cannot replace it (%s). Delete it.%n",
-          file, e);
+          file,
+          e);
     }
   }
 

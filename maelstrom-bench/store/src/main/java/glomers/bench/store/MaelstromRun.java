@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -115,7 +116,7 @@ final class MaelstromRun {
 
   private static String option(String command, String name, String format) {
     Matcher matcher = Pattern.compile("(?:^| )" + name + "[ =]([^ ]+)").matcher(command);
-    return matcher.find() ? format.formatted(matcher.group(1)) : "";
+    return matcher.find() ? String.format(Locale.ROOT, format, matcher.group(1)) : "";
   }
 
   private RunVerdict verdict(ObjectNode results) {
@@ -125,7 +126,9 @@ final class MaelstromRun {
       String said = checker.getValue().path("valid?").asString("true");
       if (validity != Validity.VALID && !said.equals("true")) {
         String word = said.equals("false") ? "invalid" : "unknown";
-        String sentence = "Maelstrom's checker '%s' reports %s.".formatted(checker.getKey(), word);
+        String sentence =
+            String.format(
+                Locale.ROOT, "Maelstrom's checker '%s' reports %s.", checker.getKey(), word);
         diagnostics.add(new Diagnostic(Diagnostic.Kind.MAELSTROMS_CHECKER, sentence));
       }
     }

@@ -35,6 +35,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -74,7 +75,7 @@ public record RunFolder(Path path) {
   private static final String LOGS = "node-logs";
 
   private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS");
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS", Locale.ROOT);
   private static final Pattern NAME = Pattern.compile("(\\d{8}T\\d{6}\\.\\d{3})(Z?)(-\\d+)?");
 
   /**
@@ -86,7 +87,7 @@ public record RunFolder(Path path) {
 
     Path parent = Files.createDirectories(store.resolve(workload));
     IgnoreFile.prepare(store);
-    Path folder = createNew(parent, LocalDateTime.now().format(TIME));
+    Path folder = createNew(parent, LocalDateTime.now(ZoneId.systemDefault()).format(TIME));
     RunFolder made = at(folder);
     link(parent.resolve("latest"), folder.getFileName());
     for (String name : List.of("latest", "current")) {
@@ -297,7 +298,9 @@ public record RunFolder(Path path) {
           } catch (JacksonException | IllegalArgumentException | IndexOutOfBoundsException e) {
             if (reader.readLine() != null || hasResults()) {
               throw new IOException(
-                  "cannot read line %d of %s: %s".formatted(all.size() + 1, file, e), e);
+                  String.format(
+                      Locale.ROOT, "cannot read line %d of %s: %s", all.size() + 1, file, e),
+                  e);
             }
           }
         }

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -177,8 +178,11 @@ public class UnfinishedRun implements RunObserver {
           ProcessHandle.of(process).filter(ProcessHandle::isAlive).map(UnfinishedRun::start);
       if (start.equals(Optional.of(json.required("processStart").asString()))) {
         throw new IOException(
-            "The run in %s is still running (process %d). Wait for it to finish, or kill it."
-                .formatted(run.path(), process));
+            String.format(
+                Locale.ROOT,
+                "The run in %s is still running (process %d). Wait for it to finish, or kill it.",
+                run.path(),
+                process));
       }
       String sentence =
           "the bench was killed during the run, or stopped with an error. Values written just before that may appear to be lost";

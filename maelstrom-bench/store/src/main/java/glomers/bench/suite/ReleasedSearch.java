@@ -2,6 +2,7 @@ package glomers.bench.suite;
 
 import glomers.bench.verdict.Validity;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,8 +48,11 @@ public final class ReleasedSearch {
   public Optional<String> note() {
     return worst()
         .map(worst ->
-            "  - never-ok: no %s operation succeeded in any seed (%,d tried)"
-                .formatted(worst.getKey(), worst.getValue()));
+            String.format(
+                Locale.ROOT,
+                "  - never-ok: no %s operation succeeded in any seed (%,d tried)",
+                worst.getKey(),
+                worst.getValue()));
   }
 
   private Optional<Map.Entry<String, Integer>> worst() {

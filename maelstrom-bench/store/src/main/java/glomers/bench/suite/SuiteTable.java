@@ -7,6 +7,7 @@ import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
@@ -97,7 +98,7 @@ public final class SuiteTable {
           latency(metrics.medianMillis(), metrics.maxMillis(), limits),
           latency(metrics.operationMedianMillis(), metrics.operationMaxMillis(), Limits.NONE),
           text(Metric.OK.of(metrics), "%.2f %%"),
-          "%.1f s".formatted(seconds));
+          String.format(Locale.ROOT, "%.1f s", seconds));
     }
   }
 
@@ -137,9 +138,10 @@ public final class SuiteTable {
       // numeric column.
       rule += "-".repeat(width + 1) + (i < texts ? "-|" : ":|");
     }
-    List<String> lines = new ArrayList<>(List.of(format.formatted(headings.toArray()), rule));
+    List<String> lines =
+        new ArrayList<>(List.of(String.format(Locale.ROOT, format, headings.toArray()), rule));
     for (List<String> row : rows) {
-      lines.add(format.formatted(row.toArray()));
+      lines.add(String.format(Locale.ROOT, format, row.toArray()));
     }
     return lines;
   }
@@ -168,6 +170,6 @@ public final class SuiteTable {
   }
 
   private static String text(OptionalDouble value, String format) {
-    return value.isPresent() ? format.formatted(value.getAsDouble()) : "-";
+    return value.isPresent() ? String.format(Locale.ROOT, format, value.getAsDouble()) : "-";
   }
 }

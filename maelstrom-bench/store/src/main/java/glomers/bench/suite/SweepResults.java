@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -192,13 +193,14 @@ public final class SweepResults {
     boolean isOverLimit = first.isValid();
     Validity validity = line.verdict();
 
-    return "%s  %s, %s%d: %s"
-        .formatted(
-            validity.paint(isOverLimit ? "OVER LIMIT" : validity.word(), color),
-            line.test().name(),
-            count == 1 ? "seed " : "%,d seeds, first seed ".formatted(count),
-            first.seed(),
-            isOverLimit ? missedLimits(line) : first.reason());
+    return String.format(
+        Locale.ROOT,
+        "%s  %s, %s%d: %s",
+        validity.paint(isOverLimit ? "OVER LIMIT" : validity.word(), color),
+        line.test().name(),
+        count == 1 ? "seed " : String.format(Locale.ROOT, "%,d seeds, first seed ", count),
+        first.seed(),
+        isOverLimit ? missedLimits(line) : first.reason());
   }
 
   private static String missedLimits(SeedLine seed) {
@@ -240,7 +242,12 @@ public final class SweepResults {
 
   private String gap(SeedLine.Test test) {
     int present = tests.get(test).places.nextClearBit(0);
-    return "%s: %,d of %,d seeds are missing; the first is at position %,d"
-        .formatted(test.name(), missing(test), test.seeds(), present + 1);
+    return String.format(
+        Locale.ROOT,
+        "%s: %,d of %,d seeds are missing; the first is at position %,d",
+        test.name(),
+        missing(test),
+        test.seeds(),
+        present + 1);
   }
 }

@@ -6,6 +6,7 @@ import glomers.web.Worker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,8 +38,8 @@ final class HomePage {
     MOVES.put(
         "ask~n0~broadcast~1",
         "{\"act\":\"ASK\",\"node\":\"n0\",\"ask\":{\"function\":\"broadcast\",\"input\":1},\"message\":null}");
-    MOVES.put("arrive~n0:n1.0", message.formatted("ARRIVE", "n1"));
-    MOVES.put("lose~n0:n2.0", message.formatted("LOSE", "n2"));
+    MOVES.put("arrive~n0:n1.0", String.format(Locale.ROOT, message, "ARRIVE", "n1"));
+    MOVES.put("lose~n0:n2.0", String.format(Locale.ROOT, message, "LOSE", "n2"));
   }
 
   private HomePage() {}
@@ -53,7 +54,9 @@ final class HomePage {
   }
 
   private static String card(Lesson lesson) {
-    return CARD.formatted(
+    return String.format(
+        Locale.ROOT,
+        CARD,
         lesson.address(),
         lesson.progressAttribute(),
         lesson.number(),
@@ -72,7 +75,10 @@ final class HomePage {
       String address =
           "broadcast/flood/"
               + MOVES.keySet().stream().limit(choices.size()).collect(Collectors.joining("/"));
-      known.set(address, Json.parse(Worker.answer(REQUEST.formatted(String.join(",", choices)))));
+      known.set(
+          address,
+          Json.parse(
+              Worker.answer(String.format(Locale.ROOT, REQUEST, String.join(",", choices)))));
     }
     return "<script type=\"application/json\" id=\"known\">" + Html.script(known) + "</script>";
   }

@@ -2,6 +2,7 @@ package glomers.web.site;
 
 import glomers.bench.page.Html;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -95,17 +96,21 @@ record Layout(Optional<String> repositoryUrl) {
     String navigation =
         NAVIGATION.stream()
             .map(link ->
-                "<a href=\"%s\"%s>%s</a>"
-                    .formatted(
-                        root + link.address(),
-                        link.address().equals(current) ? " aria-current=\"true\"" : "",
-                        link.label()))
+                String.format(
+                    Locale.ROOT,
+                    "<a href=\"%s\"%s>%s</a>",
+                    root + link.address(),
+                    link.address().equals(current) ? " aria-current=\"true\"" : "",
+                    link.label()))
             .collect(Collectors.joining(" "));
     String repositoryLink =
         repositoryUrl
-            .map(url -> "<a href=\"%s\">Source code</a>".formatted(Html.escape(url)))
+            .map(url ->
+                String.format(Locale.ROOT, "<a href=\"%s\">Source code</a>", Html.escape(url)))
             .orElse("");
-    return PAGE.formatted(
+    return String.format(
+        Locale.ROOT,
+        PAGE,
         POLICY,
         Html.escape(title),
         root,

@@ -5,6 +5,7 @@ import glomers.bench.page.Html;
 import glomers.bench.play.Lessons;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -73,13 +74,19 @@ record Lesson(
   /** Returns a paragraph with a label and a small link to the tutorial for each part. */
   String partLinks(String label, String root) {
     if (parts.isEmpty()) {
-      return "<p class=\"parts\"><span>Beyond the course</span>\n<a class=\"button\" href=\"%stutorial.html#raft\">Build it</a></p>"
-          .formatted(root);
+      return String.format(
+          Locale.ROOT,
+          "<p class=\"parts\"><span>Beyond the course</span>\n<a class=\"button\" href=\"%stutorial.html#raft\">Build it</a></p>",
+          root);
     }
     return parts.stream()
         .map(part ->
-            "<a class=\"button part\" href=\"%stutorial.html#%s\" data-challenges=\"%2$s\" title=\"%s\">%2$s</a>"
-                .formatted(root, part.id(), Html.escape(part.title())))
+            String.format(
+                Locale.ROOT,
+                "<a class=\"button part\" href=\"%stutorial.html#%s\" data-challenges=\"%2$s\" title=\"%s\">%2$s</a>",
+                root,
+                part.id(),
+                Html.escape(part.title())))
         .collect(
             Collectors.joining("\n", "<p class=\"parts\"><span>" + label + "</span>\n", "</p>"));
   }

@@ -4,6 +4,7 @@ import glomers.bench.course.Challenge;
 import glomers.bench.page.Html;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -87,7 +88,9 @@ final class LessonPage {
         Markdown.toHtml(document, links)
             .replaceFirst("<figure ", "<figure id=\"try-it\" ")
             .replaceFirst("<div class=\"exercise\"", "$0 id=\"write-it\"");
-    return PAGE.formatted(
+    return String.format(
+        Locale.ROOT,
+        PAGE,
         outline(html),
         lesson.number(),
         course.size(),
@@ -161,9 +164,12 @@ final class LessonPage {
     String name = Html.escape(path.substring(path.lastIndexOf('/') + 1));
     fold(
         code,
-        "Show our code <span>%s</span>".formatted(name),
-        "<p><a href=\"%s\">Read all of %s</a></p>\n"
-            .formatted(links.apply(path).orElseThrow(), name));
+        String.format(Locale.ROOT, "Show our code <span>%s</span>", name),
+        String.format(
+            Locale.ROOT,
+            "<p><a href=\"%s\">Read all of %s</a></p>\n",
+            links.apply(path).orElseThrow(),
+            name));
   }
 
   /** Collapses a code block, together with each following paragraph that has a fold comment. */
@@ -182,10 +188,13 @@ final class LessonPage {
         lesson.parts().stream()
             .filter(part -> wanted.contains(part.id()))
             .map(part ->
-                "<a class=\"button main\" href=\"%stutorial.html#%s\" data-challenges=\"%2$s\">Solve challenge %2$s</a>"
-                    .formatted(root, part.id()))
+                String.format(
+                    Locale.ROOT,
+                    "<a class=\"button main\" href=\"%stutorial.html#%s\" data-challenges=\"%2$s\">Solve challenge %2$s</a>",
+                    root,
+                    part.id()))
             .collect(Collectors.joining("\n"));
-    return html(EXERCISE.formatted(root, buttons));
+    return html(String.format(Locale.ROOT, EXERCISE, root, buttons));
   }
 
   /** Returns the list items of all lessons, with the sections of this lesson. */
@@ -193,14 +202,15 @@ final class LessonPage {
     String sections = Markdown.sectionLinks(html);
     return course.stream()
         .map(other ->
-            "<li><a href=\"%s\" %s%s><span class=\"ordinal\">%d</span> %s</a>%s</li>\n"
-                .formatted(
-                    root + other.address(),
-                    other.progressAttribute(),
-                    other.equals(lesson) ? " aria-current=\"page\"" : "",
-                    other.number(),
-                    Html.escape(other.title()),
-                    other.equals(lesson) ? sections : ""))
+            String.format(
+                Locale.ROOT,
+                "<li><a href=\"%s\" %s%s><span class=\"ordinal\">%d</span> %s</a>%s</li>\n",
+                root + other.address(),
+                other.progressAttribute(),
+                other.equals(lesson) ? " aria-current=\"page\"" : "",
+                other.number(),
+                Html.escape(other.title()),
+                other.equals(lesson) ? sections : ""))
         .collect(Collectors.joining());
   }
 
@@ -209,12 +219,13 @@ final class LessonPage {
         .filter(other -> Math.abs(other.number() - lesson.number()) == 1)
         .map(other -> {
           boolean isNext = other.number() > lesson.number();
-          return "<a rel=\"%s\" href=\"%s\"><span>%s lesson</span> %s</a>"
-              .formatted(
-                  isNext ? "next" : "prev",
-                  root + other.address(),
-                  isNext ? "Next" : "Previous",
-                  Html.escape(other.title()));
+          return String.format(
+              Locale.ROOT,
+              "<a rel=\"%s\" href=\"%s\"><span>%s lesson</span> %s</a>",
+              isNext ? "next" : "prev",
+              root + other.address(),
+              isNext ? "Next" : "Previous",
+              Html.escape(other.title()));
         })
         .collect(Collectors.joining("\n"));
   }

@@ -4,6 +4,7 @@ import glomers.bench.page.Html;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -85,16 +86,17 @@ final class Manual {
                 .collect(
                     Collectors.joining(
                         "", "<p>" + Html.escape(group) + "</p>\n<ol>\n", "</ol>\n"))));
-    return PAGE.formatted(contents, html);
+    return String.format(Locale.ROOT, PAGE, contents, html);
   }
 
   private static String item(Entry entry, String address, String html) {
     boolean isCurrent = entry.address().equals(address);
-    return "<li><a href=\"%s\"%s>%s</a>%s</li>\n"
-        .formatted(
-            Layout.rootOf(address) + entry.address(),
-            isCurrent ? " aria-current=\"page\"" : "",
-            Html.escape(entry.title()),
-            isCurrent ? Markdown.sectionLinks(html) : "");
+    return String.format(
+        Locale.ROOT,
+        "<li><a href=\"%s\"%s>%s</a>%s</li>\n",
+        Layout.rootOf(address) + entry.address(),
+        isCurrent ? " aria-current=\"page\"" : "",
+        Html.escape(entry.title()),
+        isCurrent ? Markdown.sectionLinks(html) : "");
   }
 }

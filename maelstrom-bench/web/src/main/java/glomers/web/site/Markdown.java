@@ -2,6 +2,7 @@ package glomers.web.site;
 
 import glomers.bench.page.Html;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -119,16 +120,24 @@ final class Markdown implements NodeRenderer {
         .matcher(block.getLiteral())
         .replaceAll(found ->
             Matcher.quoteReplacement(
-                "%s=\"%s\"".formatted(found.group(1), links.apply(found.group(2)).orElse(""))));
+                String.format(
+                    Locale.ROOT,
+                    "%s=\"%s\"",
+                    found.group(1),
+                    links.apply(found.group(2)).orElse(""))));
   }
 
   /** Renders a code block as plain text, which {@code highlight.mjs} highlights afterwards. */
   static String code(String language, String text) {
     // Blocks without a language are diagrams. They scroll, so the keyboard must reach them.
     return language.isEmpty()
-        ? "<pre tabindex=\"0\"><code>%s</code></pre>\n".formatted(Html.escape(text))
-        : "<pre><code class=\"language-%s\">%s</code></pre>\n"
-            .formatted(language, Html.escape(text));
+        ? String.format(
+            Locale.ROOT, "<pre tabindex=\"0\"><code>%s</code></pre>\n", Html.escape(text))
+        : String.format(
+            Locale.ROOT,
+            "<pre><code class=\"language-%s\">%s</code></pre>\n",
+            language,
+            Html.escape(text));
   }
 
   /** Renders a {@code play} comment as a live cluster, and any other comment as nothing. */
@@ -139,8 +148,11 @@ final class Markdown implements NodeRenderer {
             .orElse("");
     return comment(comment, "play: ")
         .map(run ->
-            "<figure class=\"cluster\" data-run=\"%s\">%s</figure>\n"
-                .formatted(Html.escape(run), caption))
+            String.format(
+                Locale.ROOT,
+                "<figure class=\"cluster\" data-run=\"%s\">%s</figure>\n",
+                Html.escape(run),
+                caption))
         .orElse("");
   }
 
@@ -157,8 +169,11 @@ final class Markdown implements NodeRenderer {
         .matcher(html)
         .results()
         .map(section ->
-            "<li><a href=\"#%s\">%s</a></li>\n"
-                .formatted(section.group(1), section.group(2).replaceAll("</?a\\b[^>]*>", "")))
+            String.format(
+                Locale.ROOT,
+                "<li><a href=\"#%s\">%s</a></li>\n",
+                section.group(1),
+                section.group(2).replaceAll("</?a\\b[^>]*>", "")))
         .collect(Collectors.joining("", "<ul>\n", "</ul>"));
   }
 

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -53,8 +54,11 @@ final class Notices {
   }
 
   private static String section(String name, List<String> texts) {
-    return "<details class=\"fold\"><summary>%s</summary><pre>%s</pre></details>\n"
-        .formatted(name, Html.escape(String.join("\n\n", texts)));
+    return String.format(
+        Locale.ROOT,
+        "<details class=\"fold\"><summary>%s</summary><pre>%s</pre></details>\n",
+        name,
+        Html.escape(String.join("\n\n", texts)));
   }
 
   /** Reads the matching files of the jar that contains a class. Many jars use the same names. */

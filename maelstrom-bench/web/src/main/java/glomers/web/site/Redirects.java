@@ -4,6 +4,7 @@ import glomers.bench.page.Html;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -91,7 +92,7 @@ final class Redirects {
       String target = target(address, existing);
       if (address.endsWith(".html")) {
         String link = Html.escape(Layout.rootOf(address) + target);
-        site.write(address, PAGE.formatted(link, Html.hash(SCRIPT), SCRIPT));
+        site.write(address, String.format(Locale.ROOT, PAGE, link, Html.hash(SCRIPT), SCRIPT));
       } else if (!target.endsWith(".html")) {
         // An image cannot redirect, so it is published twice.
         site.copy(site.path().resolve(target), address);

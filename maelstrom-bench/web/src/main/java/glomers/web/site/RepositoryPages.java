@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -145,8 +146,11 @@ final class RepositoryPages {
   private String sourcePage(Path file, String html) {
     String name = file.getFileName().toString();
     String heading =
-        "<p class=\"eyebrow\">%s</p>\n<h1>%s</h1>\n"
-            .formatted(Html.escape(pathOf(file.getParent())), Html.escape(name));
+        String.format(
+            Locale.ROOT,
+            "<p class=\"eyebrow\">%s</p>\n<h1>%s</h1>\n",
+            Html.escape(pathOf(file.getParent())),
+            Html.escape(name));
     return layout.textPage(Layout.Type.SOURCE, address(file), name, heading + html);
   }
 
@@ -156,8 +160,11 @@ final class RepositoryPages {
           .filter(RepositoryPages::isPublishable)
           .sorted()
           .map(file ->
-              "<li><a href=\"%s\">%s</a></li>\n"
-                  .formatted(root + publish(file), Html.escape(file.getFileName().toString())))
+              String.format(
+                  Locale.ROOT,
+                  "<li><a href=\"%s\">%s</a></li>\n",
+                  root + publish(file),
+                  Html.escape(file.getFileName().toString())))
           .collect(Collectors.joining("", "<ul>\n", "</ul>\n"));
     }
   }

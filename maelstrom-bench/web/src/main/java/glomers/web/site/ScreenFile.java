@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -169,7 +170,8 @@ record ScreenFile(
 
   IllegalArgumentException error(String problem) {
     return new IllegalArgumentException(
-        "%s %s The Javadoc of ScreenFile describes the format.".formatted(path, problem));
+        String.format(
+            Locale.ROOT, "%s %s The Javadoc of ScreenFile describes the format.", path, problem));
   }
 
   List<String> values(String setting) {

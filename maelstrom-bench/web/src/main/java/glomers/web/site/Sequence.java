@@ -4,6 +4,7 @@ import glomers.bench.page.Html;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,12 +33,16 @@ final class Sequence {
     text.lines().skip(1).map(String::strip).filter(line -> !line.isEmpty()).forEach(sequence::add);
     int count = sequence.participants.size();
     StringBuilder html =
-        new StringBuilder("<div class=\"sequence\" style=\"--count: %d\">\n".formatted(count));
+        new StringBuilder(
+            String.format(Locale.ROOT, "<div class=\"sequence\" style=\"--count: %d\">\n", count));
     int index = 0;
     for (String name : sequence.participants.values()) {
       html.append(
-          "<b style=\"grid-column: %d / span 2\">%s</b>\n"
-              .formatted(2 * index++ + 1, Html.escape(name)));
+          String.format(
+              Locale.ROOT,
+              "<b style=\"grid-column: %d / span 2\">%s</b>\n",
+              2 * index++ + 1,
+              Html.escape(name)));
     }
     sequence.rows.forEach(html::append);
     return html.append("</div>\n").toString();
@@ -72,7 +77,12 @@ final class Sequence {
 
   private void row(String style, int from, int to, String label) {
     rows.add(
-        "<span class=\"%s\" style=\"grid-column: %d / %d\">%s</span>\n"
-            .formatted(style, from, to, Html.escape(label)));
+        String.format(
+            Locale.ROOT,
+            "<span class=\"%s\" style=\"grid-column: %d / %d\">%s</span>\n",
+            style,
+            from,
+            to,
+            Html.escape(label)));
   }
 }

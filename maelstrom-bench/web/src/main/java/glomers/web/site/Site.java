@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -132,16 +133,18 @@ public final class Site {
   static String installation(Optional<String> repositoryUrl) {
     return repositoryUrl
         .map(url ->
-            """
-            Clone [this project's repository](%1$s), and install the bench:
+            String.format(
+                Locale.ROOT,
+                """
+                Clone [this project's repository](%1$s), and install the bench:
 
-            ```sh
-            git clone %1$s.git gossip-glomers
-            cd gossip-glomers
-            make install
-            ```\
-            """
-                .formatted(url))
+                ```sh
+                git clone %1$s.git gossip-glomers
+                cd gossip-glomers
+                make install
+                ```\
+                """,
+                url))
         .orElse(
             """
             Install the bench from the checkout of [this project](README.md) in which you built this site:
@@ -219,7 +222,7 @@ public final class Site {
     String body = resource(TUTORIAL + "tutorial.html");
     write("tutorial.html", layout.page(Layout.Type.TUTORIAL, "tutorial.html", "Tutorial", body));
     String frame = resource(WRITE + "frame.js");
-    write("sandbox.html", SANDBOX.formatted(Html.hash(frame), frame));
+    write("sandbox.html", String.format(Locale.ROOT, SANDBOX, Html.hash(frame), frame));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,13 +81,14 @@ final class Tutorial {
   static String script(List<Screen> screens) {
     return screens.stream()
         .map(screen ->
-            "{ ...%s, check: %s },\n"
-                .formatted(
-                    Json.line(screen.data()),
-                    screen
-                        .check()
-                        .map(body -> "async (cluster) => {\n" + body + "}")
-                        .orElse("undefined")))
+            String.format(
+                Locale.ROOT,
+                "{ ...%s, check: %s },\n",
+                Json.line(screen.data()),
+                screen
+                    .check()
+                    .map(body -> "async (cluster) => {\n" + body + "}")
+                    .orElse("undefined")))
         .collect(Collectors.joining("", "const SCREENS = [\n", "];\n"));
   }
 

@@ -7,6 +7,7 @@ import glomers.core.runtime.wire.BodyFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
@@ -38,9 +39,13 @@ public final class ArchiveFile<B extends PeerMessage> implements Archive<B> {
     byte[] line = file.read(address.position(), address.length());
     if (!ChecksummedLine.isIntact(line, new CRC32())) {
       String text =
-          ("cannot use %s: the block at byte %d is missing or corrupt. Restore its %d bytes from a"
-                  + " backup, or see 'Recovering from damage' in maelstrom-core's README")
-              .formatted(file, address.position(), address.length());
+          String.format(
+              Locale.ROOT,
+              "cannot use %s: the block at byte %d is missing or corrupt. Restore its %d bytes from a"
+                  + " backup, or see 'Recovering from damage' in maelstrom-core's README",
+              file,
+              address.position(),
+              address.length());
       throw new UncheckedIOException(text, new IOException(text));
     }
     return bodies.bind(line, 0, ChecksummedLine.contentLength(line), type);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -104,7 +105,7 @@ final class DiskBlockFile implements BlockFile {
       long size = Files.exists(file) ? Files.size(file) : 0;
       if (size < position) {
         String text = "cannot use %s: it has %d bytes, but the journal refers to %d";
-        text = text.formatted(file, size, position);
+        text = String.format(Locale.ROOT, text, file, size, position);
         throw new UncheckedIOException(text, new IOException(text));
       }
       if (size > position) {

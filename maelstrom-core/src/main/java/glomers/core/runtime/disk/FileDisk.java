@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -106,9 +107,13 @@ public final class FileDisk implements Disk {
     boolean isEmptied = !Files.exists(temporaryFile()) && file.toFile().length() == 0;
     if ((isMissing || isEmptied) && archiveFile.toFile().length() > 0) {
       String text =
-          ("cannot use %s: it holds data, but its journal %s is %s. Restore the journal, or move"
-                  + " the archive aside too if the node may start without its data")
-              .formatted(archiveFile, file.getFileName(), isMissing ? "missing" : "empty");
+          String.format(
+              Locale.ROOT,
+              "cannot use %s: it holds data, but its journal %s is %s. Restore the journal, or move"
+                  + " the archive aside too if the node may start without its data",
+              archiveFile,
+              file.getFileName(),
+              isMissing ? "missing" : "empty");
       throw new UncheckedIOException(text, new IOException(text));
     }
   }

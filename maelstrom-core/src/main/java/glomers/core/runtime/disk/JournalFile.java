@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -113,7 +114,7 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     throw unusable(
         line.startsWith(FORMAT) && !List.of("1", "2").contains(version)
             ? "it was written by a newer release, in format " + version
-            : "it begins with '%.80s' instead of '%s'".formatted(line, header));
+            : String.format(Locale.ROOT, "it begins with '%.80s' instead of '%s'", line, header));
   }
 
   /** Replays the records up to the first corrupt line, and truncates the file there. */
@@ -154,8 +155,11 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     }
     if (truncatedBytes > 0) {
       log.accept(
-          "truncated an incomplete write at the end of %s (%d bytes)"
-              .formatted(disk, truncatedBytes));
+          String.format(
+              Locale.ROOT,
+              "truncated an incomplete write at the end of %s (%d bytes)",
+              disk,
+              truncatedBytes));
     }
   }
 
@@ -167,12 +171,13 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
       throw e;
     } catch (RuntimeException e) {
       throw unusable(
-          ("this program cannot replay line %d. If another program wrote the file, give each program its"
-                  + " own %s folder; otherwise keep the file and report a bug (%s)")
-              .formatted(
-                  lineNumber,
-                  Journal.OPTION,
-                  e instanceof NullPointerException ? "a field is missing" : e));
+          String.format(
+              Locale.ROOT,
+              "this program cannot replay line %d. If another program wrote the file, give each program its"
+                  + " own %s folder; otherwise keep the file and report a bug (%s)",
+              lineNumber,
+              Journal.OPTION,
+              e instanceof NullPointerException ? "a field is missing" : e));
     }
   }
 
@@ -185,7 +190,10 @@ public final class JournalFile<R extends PeerMessage> implements Journal<R> {
     Class<? extends R> type = typesByName.get(name);
     if (type == null) {
       throw unusable(
-          "it contains '%.80s' records, which this program does not define".formatted(name));
+          String.format(
+              Locale.ROOT,
+              "it contains '%.80s' records, which this program does not define",
+              name));
     }
     return bodies.bind(line, start, ChecksummedLine.contentLength(line) - start, type);
   }

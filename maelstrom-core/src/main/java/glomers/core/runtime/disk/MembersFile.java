@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -39,8 +40,11 @@ public final class MembersFile {
       }
       if (read(file).isEmpty() && hasData(folder, self)) {
         log.accept(
-            "assuming that the journal belongs to the cluster %s. If it does not, stop the nodes, and delete the .members files in %s"
-                .formatted(members, folder));
+            String.format(
+                Locale.ROOT,
+                "assuming that the journal belongs to the cluster %s. If it does not, stop the nodes, and delete the .members files in %s",
+                members,
+                folder));
       }
       if (!read(file).equals(members)) {
         Path temporary = folder.resolve(file.getFileName() + ".new");
@@ -60,14 +64,15 @@ public final class MembersFile {
     List<String> recorded = read(file);
     if (!recorded.isEmpty() && !Set.copyOf(recorded).equals(Set.copyOf(members))) {
       String text =
-          ("cannot use %s: %s says that its data belongs to the cluster %s, but init lists %s. The data is"
-                  + " unchanged. Start the original nodes, or give this cluster another %s folder")
-              .formatted(
-                  file.toAbsolutePath().getParent(),
-                  file.getFileName(),
-                  recorded,
-                  members,
-                  Journal.OPTION);
+          String.format(
+              Locale.ROOT,
+              "cannot use %s: %s says that its data belongs to the cluster %s, but init lists %s. The data is"
+                  + " unchanged. Start the original nodes, or give this cluster another %s folder",
+              file.toAbsolutePath().getParent(),
+              file.getFileName(),
+              recorded,
+              members,
+              Journal.OPTION);
       throw new UncheckedIOException(text, new IOException(text));
     }
   }

@@ -3,6 +3,7 @@ package glomers.core.runtime.wire;
 import glomers.core.message.Body;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Finds the records of a family of messages, and their names on the wire. */
@@ -65,8 +66,12 @@ public final class MessageTypes {
         Class<?> other = typesByName.put(name, member);
         if (other != null && other != member) {
           throw new IllegalArgumentException(
-              "`%s` and `%s` are both named \"%s\"; rename your message type"
-                  .formatted(member.getSimpleName(), other.getSimpleName(), name));
+              String.format(
+                  Locale.ROOT,
+                  "`%s` and `%s` are both named \"%s\"; rename your message type",
+                  member.getSimpleName(),
+                  other.getSimpleName(),
+                  name));
         }
       }
     }

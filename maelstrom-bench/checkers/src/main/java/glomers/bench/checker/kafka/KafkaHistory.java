@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -103,7 +104,7 @@ final class KafkaHistory {
       String key = answer.getKey();
       KeyLog log = log(key);
       if (answer.getValue().isNull()) {
-        String field = "\"msgs\": {\"%s\": null}".formatted(key);
+        String field = String.format(Locale.ROOT, "\"msgs\": {\"%s\": null}", key);
         NullLists.warn(anomalies, poll, field, "msgs[key] = [][2]int{}, not a nil slice");
       } else if (!answer.getValue().isEmpty()) {
         JsonNode position = positions.path(key);

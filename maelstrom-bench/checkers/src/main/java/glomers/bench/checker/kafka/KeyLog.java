@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -134,8 +135,11 @@ final class KeyLog {
     Message message = new Message(value, Optional.of(send), offset);
     if (byValue.putIfAbsent(value, message) != null) {
       throw new IllegalArgumentException(
-          "messages must be unique within a key, but %s was sent twice to \"%s\"."
-              .formatted(value, key));
+          String.format(
+              Locale.ROOT,
+              "messages must be unique within a key, but %s was sent twice to \"%s\".",
+              value,
+              key));
     }
     messages.add(message);
     offset.ifPresent(known -> place(message, known, send));

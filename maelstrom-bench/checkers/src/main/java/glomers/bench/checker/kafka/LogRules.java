@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -97,7 +98,10 @@ final class LogRules {
       List<Operation> evidence,
       Object... arguments) {
     anomalies.add(
-        kind.type, at, () -> log.anomaly(kind, about, kind.words.formatted(arguments), evidence));
+        kind.type,
+        at,
+        () ->
+            log.anomaly(kind, about, String.format(Locale.ROOT, kind.words, arguments), evidence));
   }
 
   /**
@@ -118,7 +122,7 @@ final class LogRules {
               return log.anomaly(
                   kind,
                   rivals.stream().map(Entry::message).toList(),
-                  kind.words.formatted(part.apply(entry), differences),
+                  String.format(Locale.ROOT, kind.words, part.apply(entry), differences),
                   rivals.stream().map(log.sightings::get).toList());
             });
       }
@@ -173,7 +177,9 @@ final class LogRules {
    */
   private Anomaly lostWrite(Message message, long highestPolled, Operation reader) {
     long offset = message.acknowledged.getAsLong();
-    String words = LogAnomaly.LOST_WRITE.words.formatted(message.value, offset, highestPolled);
+    String words =
+        String.format(
+            Locale.ROOT, LogAnomaly.LOST_WRITE.words, message.value, offset, highestPolled);
     List<Operation> operations = new ArrayList<>(List.of(message.send.orElseThrow(), reader));
     Operation first =
         log.batches.stream()
@@ -182,7 +188,12 @@ final class LogRules {
             .map(Batch::poll)
             .orElse(reader);
     if (first.completedNanos() < reader.completedNanos()) {
-      words += "; %s's poll at %s was the first to miss it".formatted(first.node(), first.began());
+      words +=
+          String.format(
+              Locale.ROOT,
+              "; %s's poll at %s was the first to miss it",
+              first.node(),
+              first.began());
       operations.addFirst(first);
     }
     return log.anomaly(LogAnomaly.LOST_WRITE, List.of(message), words, operations);
@@ -277,9 +288,12 @@ final class LogRules {
           message.earliestReader.ifPresent(evidence::add);
           int others = skipped.size() - 1;
           String words =
-              skip.words.formatted(reported, next, poll.process())
-                  + ", skipping message %s at offset %d"
-                      .formatted(message.value, skipped.firstKey())
+              String.format(Locale.ROOT, skip.words, reported, next, poll.process())
+                  + String.format(
+                      Locale.ROOT,
+                      ", skipping message %s at offset %d",
+                      message.value,
+                      skipped.firstKey())
                   + (others == 0 ? "" : " and " + others + " more");
           return log.anomaly(skip, List.of(message), words, evidence);
         });

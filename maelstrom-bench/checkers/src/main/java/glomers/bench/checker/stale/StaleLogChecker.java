@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,8 +147,15 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
         String keys =
             key(send) + (lacked.size() == 1 ? "" : " and " + (lacked.size() - 1) + " more keys");
         String lack =
-            "returned nothing from offset %d of key %s, although %s had acknowledged message %s with offset %d at %s"
-                .formatted(position, keys, send.node(), message, offset(send), send.ended());
+            String.format(
+                Locale.ROOT,
+                "returned nothing from offset %d of key %s, although %s had acknowledged message %s with offset %d at %s",
+                position,
+                keys,
+                send.node(),
+                message,
+                offset(send),
+                send.ended());
         found.add(
             period.side(), poll, lack, lacked, Subject.ofVersion(Json.text(key(send)), message));
       }
@@ -273,14 +281,15 @@ public record StaleLogChecker(Freshness freshness) implements Checker {
         long lowest = lowestOffset(key, assign, commit);
         String later = lowest == commit.offset ? "" : ", and no later commit was below " + lowest;
         String lack =
-            "returned committed offset %d for key %s, although %s had acknowledged a commit of offset %d at %s%s"
-                .formatted(
-                    reported.path(key).asLong(0),
-                    key,
-                    commit.poll.node(),
-                    commit.offset,
-                    commit.poll.ended(),
-                    later);
+            String.format(
+                Locale.ROOT,
+                "returned committed offset %d for key %s, although %s had acknowledged a commit of offset %d at %s%s",
+                reported.path(key).asLong(0),
+                key,
+                commit.poll.node(),
+                commit.offset,
+                commit.poll.ended(),
+                later);
         List<Operation> polls = ignored.stream().map(each -> latest.get(each).poll).toList();
         found.add(period.side(), assign, lack, polls, Subject.ofKey(Json.text(key)));
       }

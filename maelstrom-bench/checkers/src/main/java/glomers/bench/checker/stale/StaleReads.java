@@ -12,6 +12,7 @@ import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -71,13 +72,22 @@ public final class StaleReads {
             : PlainText.list(List.copyOf(side.nodes()), MAX_NODES_NAMED) + " had been connected";
     String name = read.function().equals("txn") ? "transaction T" + read.index() : read.name();
     String words =
-        "%s's %s at %s %s; %s since %s"
-            .formatted(
-                read.node(), name, read.began(), first.lack(), nodes, Seconds.of(side.fromNanos()));
+        String.format(
+            Locale.ROOT,
+            "%s's %s at %s %s; %s since %s",
+            read.node(),
+            name,
+            read.began(),
+            first.lack(),
+            nodes,
+            Seconds.of(side.fromNanos()));
     if (reads.size() > 1) {
       words +=
-          "; stale reads continued until %s (%d more)"
-              .formatted(reads.getLast().read().ended(), reads.size() - 1);
+          String.format(
+              Locale.ROOT,
+              "; stale reads continued until %s (%d more)",
+              reads.getLast().read().ended(),
+              reads.size() - 1);
     }
     List<Operation> evidence = Stream.concat(first.lacked().stream(), Stream.of(read)).toList();
     return new Anomaly(TYPE, words, evidence).about(first.subject().at(read.node()));

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -298,6 +299,10 @@ public enum ConsistencyModel {
     }
     List<String> known = Arrays.stream(values()).map(ConsistencyModel::modelName).toList();
     throw new IllegalArgumentException(
-        "unknown consistency model \"%s\"; known: %s".formatted(name, String.join(", ", known)));
+        String.format(
+            Locale.ROOT,
+            "unknown consistency model \"%s\"; known: %s",
+            name,
+            String.join(", ", known)));
   }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -134,11 +135,12 @@ final class Convergence {
   }
 
   private static String finalRead(Access read, Access other) {
-    return "%s ended with %s (T%d)"
-        .formatted(
-            read.operation.node(),
-            Excerpt.differing(read.value, other.value),
-            read.operation.index());
+    return String.format(
+        Locale.ROOT,
+        "%s ended with %s (T%d)",
+        read.operation.node(),
+        Excerpt.differing(read.value, other.value),
+        read.operation.index());
   }
 
   /** Returns the writes that a final read lacks. For a register, any non-null value is accepted. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -152,12 +153,19 @@ final class Counterexample {
               .filter(key -> other.written(key).isPresent())
               .findFirst();
       if (shared.isPresent() && misses(one, other) && misses(other, one)) {
-        return "%s and %s both wrote key %s, but neither saw the other's writes"
-            .formatted(one, other, shared.get());
+        return String.format(
+            Locale.ROOT,
+            "%s and %s both wrote key %s, but neither saw the other's writes",
+            one,
+            other,
+            shared.get());
       }
     }
-    return "no execution that satisfies %s can explain the reads of %s"
-        .formatted(model.modelName(), PlainText.list(found, TxnTable.MAX_LINES));
+    return String.format(
+        Locale.ROOT,
+        "no execution that satisfies %s can explain the reads of %s",
+        model.modelName(),
+        PlainText.list(found, TxnTable.MAX_LINES));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -86,16 +87,18 @@ final class CycleSummary {
         && other.witness() != edge.witness()
         && other.later().key == edge.later().key) {
       return List.of(
-          "%s and %s both had to see two writes to key %s, but disagree on which is newer: %1$s read %4$s's value, and %2$s read %5$s's"
-              .formatted(
-                  at(edge.witness()),
-                  at(other.witness()),
-                  edge.later().key,
-                  at(edge.to()),
-                  at(other.to())));
+          String.format(
+              Locale.ROOT,
+              "%s and %s both had to see two writes to key %s, but disagree on which is newer: %1$s read %4$s's value, and %2$s read %5$s's",
+              at(edge.witness()),
+              at(other.witness()),
+              edge.later().key,
+              at(edge.to()),
+              at(other.to())));
     }
     List<String> sentences = new ArrayList<>();
-    String older = "; it read %s's value, which must be older".formatted(at(edge.to()));
+    String older =
+        String.format(Locale.ROOT, "; it read %s's value, which must be older", at(edge.to()));
     for (String miss : misses(at(edge.witness()), edge.earlier(), causes.apply(edge))) {
       sentences.add(miss + older + " (inferred order: " + clauses(rest(edge)) + ")");
       sentences.add(miss + older + " in the order inferred from the other transactions");
@@ -109,8 +112,11 @@ final class CycleSummary {
     if (!history.isOfLists && !read.isInitial()) {
       older =
           edge.later().replaced.contains(read)
-              ? "; it read the value that %s overwrote".formatted(at(edge.to()))
-              : "; it read %s's value, which is older in the inferred order".formatted(read.author);
+              ? String.format(Locale.ROOT, "; it read the value that %s overwrote", at(edge.to()))
+              : String.format(
+                  Locale.ROOT,
+                  "; it read %s's value, which is older in the inferred order",
+                  read.author);
     }
     String ending = older;
     return misses(at(edge.from()), edge.later(), rest(edge)).stream()
@@ -126,16 +132,23 @@ final class CycleSummary {
   private List<String> misses(Transaction reader, Version missed, List<Edge> path) {
     Transaction writer = missed.author;
     String miss = didNotSee(reader, missed);
-    String brief = "%s, although %s comes first in the inferred order".formatted(miss, writer);
+    String brief =
+        String.format(
+            Locale.ROOT, "%s, although %s comes first in the inferred order", miss, writer);
     if (path.size() == 1 && path.getFirst().kind() == Kind.WR) {
       Version seen = path.getFirst().later();
-      String partly = "%s saw %s's %s".formatted(reader, writer, write(seen));
+      String partly = String.format(Locale.ROOT, "%s saw %s's %s", reader, writer, write(seen));
       if (seen == missed) {
         return List.of(partly + " in one read, but not in another");
       } else if (seen.key == missed.key || isAlsoSeen(reader, missed)) {
         return List.of(
-            "%s, but one of its reads of key %s missed %s's value %s"
-                .formatted(partly, missed.key, writer, Excerpt.of(missed.value)));
+            String.format(
+                Locale.ROOT,
+                "%s, but one of its reads of key %s missed %s's value %s",
+                partly,
+                missed.key,
+                writer,
+                Excerpt.of(missed.value)));
       }
       return List.of(partly + ", but not its " + write(missed));
     } else if (writer.endNanos() < reader.operation.invokedNanos() && has(path, Kind.REAL_TIME)) {
@@ -197,19 +210,25 @@ final class CycleSummary {
     Transaction to = at(edge.to());
     Version later = edge.later();
     return switch (edge.kind()) {
-      case SESSION -> "the same client ran %s before %s".formatted(from, to);
-      case REAL_TIME -> "%s ended before %s began".formatted(from, to);
-      case WR -> "%s saw %s's %s".formatted(to, from, write(later));
+      case SESSION -> String.format(Locale.ROOT, "the same client ran %s before %s", from, to);
+      case REAL_TIME -> String.format(Locale.ROOT, "%s ended before %s began", from, to);
+      case WR -> String.format(Locale.ROOT, "%s saw %s's %s", to, from, write(later));
       case RW -> didNotSee(from, later);
       case WW -> {
         if (history.isOfLists) {
           String inferred = later.place == Version.UNKNOWN ? " (inferred order)" : "";
-          yield "%s appended to key %s after %s%s".formatted(to, later.key, from, inferred);
+          yield String.format(
+              Locale.ROOT, "%s appended to key %s after %s%s", to, later.key, from, inferred);
         }
         yield edge.isInferred()
-            ? "%s read key %s from %s instead of %s"
-                .formatted(at(edge.witness()), later.key, to, from)
-            : "%s read and overwrote %s's %s".formatted(to, from, write(later));
+            ? String.format(
+                Locale.ROOT,
+                "%s read key %s from %s instead of %s",
+                at(edge.witness()),
+                later.key,
+                to,
+                from)
+            : String.format(Locale.ROOT, "%s read and overwrote %s's %s", to, from, write(later));
       }
     };
   }
@@ -217,7 +236,7 @@ final class CycleSummary {
   private String didNotSee(Transaction reader, Version missed) {
     String words =
         isAlsoSeen(reader, missed) ? "one of %s's reads missed %s's %s" : "%s did not see %s's %s";
-    return words.formatted(reader, missed.author, write(missed));
+    return String.format(Locale.ROOT, words, reader, missed.author, write(missed));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -125,7 +126,8 @@ final class DependencyCycles {
         known.add(type);
       } else if (graph.gaveUp()) {
         String reason = "the search for cycles among %d transactions hit its limit";
-        findings.addUndecided(findings.brokenBy(type), reason.formatted(nodes.size()));
+        findings.addUndecided(
+            findings.brokenBy(type), String.format(Locale.ROOT, reason, nodes.size()));
       }
     }
   }
@@ -162,8 +164,12 @@ final class DependencyCycles {
             .anyMatch(step -> step.value.size() == next.place);
     if (isInOrder && next.writer != Version.NOBODY && next.author != updater) {
       String text =
-          "%s and then appended to it, but %s's append of %s came in between"
-              .formatted(explainer.read(updater, read), next.author, Excerpt.of(next.value));
+          String.format(
+              Locale.ROOT,
+              "%s and then appended to it, but %s's append of %s came in between",
+              explainer.read(updater, read),
+              next.author,
+              Excerpt.of(next.value));
       findings.add("G-cursor", next.subject(), text, updater, next.author, key.longestReader);
     }
   }

@@ -8,6 +8,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -144,11 +145,12 @@ final class ElleInference {
     findings.add(
         "cyclic-versions",
         Subject.ofVersions(key, values),
-        "%s each overwrote a value of key %s that another of them wrote, so none can come first"
-            .formatted(
-                PlainText.list(
-                    versions.stream().map(version -> version.author).toList(), TxnTable.MAX_LINES),
-                versions.getFirst().key),
+        String.format(
+            Locale.ROOT,
+            "%s each overwrote a value of key %s that another of them wrote, so none can come first",
+            PlainText.list(
+                versions.stream().map(version -> version.author).toList(), TxnTable.MAX_LINES),
+            versions.getFirst().key),
         versions.stream().map(version -> version.author).toArray(Transaction[]::new));
   }
 }

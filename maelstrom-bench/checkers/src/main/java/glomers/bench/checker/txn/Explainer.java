@@ -13,6 +13,7 @@ import glomers.bench.json.Excerpt;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -94,16 +95,16 @@ record Explainer(TxnHistory history, Graph graph) {
     }
     return cycle("lost-update", cycle)
         .describedAs(
-            "%s %s read key %s as %s and then %s it, so %s update"
-                .formatted(
-                    PlainText.list(
-                        rivals.stream().map(rival -> rival.author).toList(),
-                        TxnTable.MAX_LINES - 1),
-                    rivals.size() == 2 ? "both" : "all",
-                    read.key,
-                    valueRead(rivals.getFirst().author, read),
-                    history.isOfLists ? "appended to" : "wrote",
-                    rivals.size() == 2 ? "neither saw the other's" : "none saw another's"));
+            String.format(
+                Locale.ROOT,
+                "%s %s read key %s as %s and then %s it, so %s update",
+                PlainText.list(
+                    rivals.stream().map(rival -> rival.author).toList(), TxnTable.MAX_LINES - 1),
+                rivals.size() == 2 ? "both" : "all",
+                read.key,
+                valueRead(rivals.getFirst().author, read),
+                history.isOfLists ? "appended to" : "wrote",
+                rivals.size() == 2 ? "neither saw the other's" : "none saw another's"));
   }
 
   private static Stream<Item> items(List<Edge> edges) {
@@ -119,22 +120,33 @@ record Explainer(TxnHistory history, Graph graph) {
     Version later = edge.later();
     boolean isList = history.isOfLists;
     return switch (edge.kind()) {
-      case SESSION -> "c%d ran %s and then %s".formatted(from.operation.process(), from, to);
-      case REAL_TIME -> "%s ended before %s began".formatted(from, to);
+      case SESSION ->
+          String.format(Locale.ROOT, "c%d ran %s and then %s", from.operation.process(), from, to);
+      case REAL_TIME -> String.format(Locale.ROOT, "%s ended before %s began", from, to);
       case WR -> {
         String list = isList ? " as " + valueRead(to, later) : "";
-        yield "%s, which %s read%s".formatted(wrote(later), to, list);
+        yield String.format(Locale.ROOT, "%s, which %s read%s", wrote(later), to, list);
       }
       case RW ->
-          (isList
+          String.format(
+              Locale.ROOT,
+              isList
                   ? "%s, so it precedes %s, which appended %s%s"
-                  : "%s, so it precedes %s, which wrote %s%s")
-              .formatted(read(from, edge.earlier()), to, later.value, proof(later));
+                  : "%s, so it precedes %s, which wrote %s%s",
+              read(from, edge.earlier()),
+              to,
+              later.value,
+              proof(later));
       case WW ->
-          (isList
+          String.format(
+              Locale.ROOT,
+              isList
                   ? "%s, which precedes %s's append of %s%s"
-                  : "%s, which %s read and then overwrote with %s%s")
-              .formatted(wrote(edge.earlier()), to, later.value, proof(later));
+                  : "%s, which %s read and then overwrote with %s%s",
+              wrote(edge.earlier()),
+              to,
+              later.value,
+              proof(later));
     };
   }
 
@@ -158,29 +170,33 @@ record Explainer(TxnHistory history, Graph graph) {
   private String whyInferred(Edge edge, List<Edge> causes) {
     Transaction writer = at(edge.from());
     String path = join(causes.stream().map(e -> " -" + relation(e) + "-> " + at(e.to())), "");
-    String cause = "%s precedes it in the inferred order (%s%s)".formatted(writer, writer, path);
+    String cause =
+        String.format(
+            Locale.ROOT, "%s precedes it in the inferred order (%s%s)", writer, writer, path);
     if (causes.size() == 1 && causes.getFirst().kind() == Kind.WR) {
       cause = "it also read one of " + writer + "'s writes";
     } else if (causes.size() == 1 && causes.getFirst().kind() == Kind.SESSION) {
       cause = "the same client had run " + writer;
     }
-    return "%s, which must precede %s's value %s, because %s read %s although %s"
-        .formatted(
-            wrote(edge.earlier()),
-            at(edge.to()),
-            edge.later().value,
-            at(edge.witness()),
-            edge.later().value,
-            cause);
+    return String.format(
+        Locale.ROOT,
+        "%s, which must precede %s's value %s, because %s read %s although %s",
+        wrote(edge.earlier()),
+        at(edge.to()),
+        edge.later().value,
+        at(edge.witness()),
+        edge.later().value,
+        cause);
   }
 
   private String wrote(Version version) {
     String words = history.isOfLists ? "%s appended %3$s to key %2$s" : "%s wrote key %s = %s";
-    return words.formatted(version.author, version.key.name, version.value);
+    return String.format(Locale.ROOT, words, version.author, version.key.name, version.value);
   }
 
   String read(Transaction reader, Version version) {
-    return "%s read key %s as %s".formatted(reader, version.key, valueRead(reader, version));
+    return String.format(
+        Locale.ROOT, "%s read key %s as %s", reader, version.key, valueRead(reader, version));
   }
 
   /**
@@ -202,14 +218,18 @@ record Explainer(TxnHistory history, Graph graph) {
       return "";
     } else if (version.place == Version.UNKNOWN) {
       String words = " (the longest list, read by %s, is %s)";
-      return words.formatted(key.longestReader, Excerpt.of(key.longest));
+      return String.format(Locale.ROOT, words, key.longestReader, Excerpt.of(key.longest));
     }
     int first = Math.max(0, version.place - 2);
     int end = Math.min(version.place + 2, key.order.size());
     String around = join(key.order.subList(first, end).stream().map(each -> each.value), ",");
-    return " (%s read [%s%s%s])"
-        .formatted(
-            key.longestReader, first > 0 ? "…," : "", around, end < key.order.size() ? ",…" : "");
+    return String.format(
+        Locale.ROOT,
+        " (%s read [%s%s%s])",
+        key.longestReader,
+        first > 0 ? "…," : "",
+        around,
+        end < key.order.size() ? ",…" : "");
   }
 
   private static String relation(Edge edge) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -45,8 +46,12 @@ final class ReadAnomalies {
     Operation operation = transaction.operation;
     if (transaction.hasMalformedRequest) {
       String text =
-          "%s acknowledged %s, although the request is not a valid transaction: %s"
-              .formatted(operation.node(), transaction, Excerpt.of(operation.input()));
+          String.format(
+              Locale.ROOT,
+              "%s acknowledged %s, although the request is not a valid transaction: %s",
+              operation.node(),
+              transaction,
+              Excerpt.of(operation.input()));
       findings.add("malformed-transaction", Subject.NONE, text, transaction);
     }
     if (transaction.hasMalformedReply) {
@@ -60,18 +65,20 @@ final class ReadAnomalies {
     JsonNode request = transaction.operation.input();
     JsonNode reply = transaction.operation.output();
     if (!reply.isArray() || reply.size() != request.size()) {
-      return "%s requested %s, but the reply was %s"
-          .formatted(
-              transaction,
-              JsonSummary.cut(request.toString(), MAX_JSON_CHARS),
-              JsonSummary.cut(reply.toString(), MAX_JSON_CHARS));
+      return String.format(
+          Locale.ROOT,
+          "%s requested %s, but the reply was %s",
+          transaction,
+          JsonSummary.cut(request.toString(), MAX_JSON_CHARS),
+          JsonSummary.cut(reply.toString(), MAX_JSON_CHARS));
     }
     int index = transaction.firstMismatch(history.isOfLists);
-    return "%s requested the micro-operation %s, but the reply has %s in its place"
-        .formatted(
-            transaction,
-            JsonSummary.cut(request.path(index).toString(), MAX_JSON_CHARS),
-            JsonSummary.cut(reply.path(index).toString(), MAX_JSON_CHARS));
+    return String.format(
+        Locale.ROOT,
+        "%s requested the micro-operation %s, but the reply has %s in its place",
+        transaction,
+        JsonSummary.cut(request.path(index).toString(), MAX_JSON_CHARS),
+        JsonSummary.cut(reply.path(index).toString(), MAX_JSON_CHARS));
   }
 
   private void checkLongestList(Key key) {
@@ -84,13 +91,14 @@ final class ReadAnomalies {
       } else if (aborted != null && version.author != null && version.author.operation.isOk()) {
         // T0 appends 1 to x and aborts. T1 appends 2. T2 reads x = [1, 2].
         String text =
-            "%s aborted, but key %s kept its element %s, and %s appended %s after it"
-                .formatted(
-                    aborted.author,
-                    key,
-                    Excerpt.of(aborted.value),
-                    version.author,
-                    Excerpt.of(version.value));
+            String.format(
+                Locale.ROOT,
+                "%s aborted, but key %s kept its element %s, and %s appended %s after it",
+                aborted.author,
+                key,
+                Excerpt.of(aborted.value),
+                version.author,
+                Excerpt.of(version.value));
         Subject both = Subject.ofVersions(key.name, List.of(aborted.value, version.value));
         findings.add("dirty-update", both, text, aborted.author, version.author, longest.reader);
         aborted = null;
@@ -138,7 +146,9 @@ final class ReadAnomalies {
           // The version of Elle that Maelstrom uses treats null as an unknown value.
           known.value.isNull() ? AnomalyType.ours(type) : AnomalyType.ofMaelstrom(type),
           Subject.ofVersion(read.key.name, read.value),
-          text.formatted(
+          String.format(
+              Locale.ROOT,
+              text,
               read.reader,
               read.key,
               Excerpt.differing(known.value, read.value),
@@ -170,16 +180,17 @@ final class ReadAnomalies {
     if (!found.containsAll(appended)) {
       // T0 appends 1 to x and then reads x = [].
       String text =
-          "%s appended %s to key %s, but then read %s, which lacks that element"
-              .formatted(
-                  read.reader,
-                  Excerpt.of(
-                      appended.stream()
-                          .filter(element -> !found.contains(element))
-                          .findFirst()
-                          .orElseThrow()),
-                  read.key,
-                  Excerpt.of(read.value));
+          String.format(
+              Locale.ROOT,
+              "%s appended %s to key %s, but then read %s, which lacks that element",
+              read.reader,
+              Excerpt.of(
+                  appended.stream()
+                      .filter(element -> !found.contains(element))
+                      .findFirst()
+                      .orElseThrow()),
+              read.key,
+              Excerpt.of(read.value));
       findings.add("lost-own-append", Subject.ofKey(key), text, read.reader);
     }
     // T0 reads x = [1], appends 2 and then reads x = [1, 3, 2]. The version of Elle that Maelstrom
@@ -187,14 +198,18 @@ final class ReadAnomalies {
     JsonNode own = Json.array().addAll(expected);
     String text =
         wasRead
-            ? "%s read key %s as %s, but its own earlier operations imply %s"
-                .formatted(
-                    read.reader,
-                    read.key,
-                    Excerpt.differing(read.value, own),
-                    Excerpt.differing(own, read.value))
-            : "%s, which does not end with the elements %s that it had appended"
-                .formatted(words(read, read.value.size()), Excerpt.of(own));
+            ? String.format(
+                Locale.ROOT,
+                "%s read key %s as %s, but its own earlier operations imply %s",
+                read.reader,
+                read.key,
+                Excerpt.differing(read.value, own),
+                Excerpt.differing(own, read.value))
+            : String.format(
+                Locale.ROOT,
+                "%s, which does not end with the elements %s that it had appended",
+                words(read, read.value.size()),
+                Excerpt.of(own));
     boolean wasNull = appended.isEmpty() && before.getLast().value.isNull();
     findings.add(
         wasNull ? AnomalyType.ours("unrepeatable-read") : AnomalyType.ofMaelstrom("internal"),
@@ -230,8 +245,11 @@ final class ReadAnomalies {
       // T0 appends 1 to x. T1 reads x = [1, 1].
       JsonNode element = again.getFirst();
       String text =
-          "%s, which contains %s more than once"
-              .formatted(words(read, indexOf(read, element)), Excerpt.of(element));
+          String.format(
+              Locale.ROOT,
+              "%s, which contains %s more than once",
+              words(read, indexOf(read, element)),
+              Excerpt.of(element));
       findings.add("duplicate-elements", Subject.ofVersion(key.name, element), text, read.reader);
     }
     return versions;
@@ -241,13 +259,14 @@ final class ReadAnomalies {
   private static Anomaly incompatible(Read read) {
     Key key = read.key;
     String text =
-        "%s read key %s as %s, but %s read it as %s, so they disagree on the order of appends"
-            .formatted(
-                read.reader,
-                key,
-                Excerpt.differing(read.value, key.longest),
-                key.longestReader,
-                Excerpt.differing(key.longest, read.value));
+        String.format(
+            Locale.ROOT,
+            "%s read key %s as %s, but %s read it as %s, so they disagree on the order of appends",
+            read.reader,
+            key,
+            Excerpt.differing(read.value, key.longest),
+            key.longestReader,
+            Excerpt.differing(key.longest, read.value));
     return new Anomaly(
             AnomalyType.ofMaelstrom("incompatible-order"),
             text,
@@ -305,7 +324,7 @@ final class ReadAnomalies {
     String text =
         words(read, indexOf(read, version.value))
             + ", but "
-            + flaw.formatted(Excerpt.of(version.value));
+            + String.format(Locale.ROOT, flaw, Excerpt.of(version.value));
     findings.add(type, version.subject(), text, shown);
   }
 
@@ -315,7 +334,11 @@ final class ReadAnomalies {
 
   /** Describes a read. A long list is abbreviated to the elements around the index. */
   private static String words(Read read, int index) {
-    return "%s read key %s as %s"
-        .formatted(read.reader, read.key, Excerpt.around(read.value, index));
+    return String.format(
+        Locale.ROOT,
+        "%s read key %s as %s",
+        read.reader,
+        read.key,
+        Excerpt.around(read.value, index));
   }
 }

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -94,8 +95,13 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
 
   private static String acknowledged(Version version) {
     Operation writer = version.author.operation;
-    return "%s had acknowledged %s's write of %s at %s"
-        .formatted(writer.node(), version.author, Excerpt.of(version.value), writer.ended());
+    return String.format(
+        Locale.ROOT,
+        "%s had acknowledged %s's write of %s at %s",
+        writer.node(),
+        version.author,
+        Excerpt.of(version.value),
+        writer.ended());
   }
 
   /** The state of checking one history. */
@@ -197,7 +203,11 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       if (read.isInitial()) {
         Version lacked = Collections.max(due, Comparator.comparing(version -> version.number));
         String lack =
-            "found no value for key %s, although %s".formatted(read.key, acknowledged(lacked));
+            String.format(
+                Locale.ROOT,
+                "found no value for key %s, although %s",
+                read.key,
+                acknowledged(lacked));
         staleReads.add(new StaleRead(witness, lack, List.of(lacked)));
       }
       committed(read)
@@ -232,8 +242,12 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       Version read = story.getFirst();
       Version lacked = story.getLast();
       String lack =
-          "read key %s as %s, although %s (newer in the inferred order)"
-              .formatted(read.key, Excerpt.of(read.value), acknowledged(lacked));
+          String.format(
+              Locale.ROOT,
+              "read key %s as %s, although %s (newer in the inferred order)",
+              read.key,
+              Excerpt.of(read.value),
+              acknowledged(lacked));
       return new StaleRead(witnesses.get(edge(lacked, read, Kind.WR)), lack, story);
     }
 
@@ -249,19 +263,25 @@ public record StaleRegisterChecker(Freshness freshness) implements Checker {
       List<String> reads =
           cycle.stream().filter(witnesses::containsKey).map(this::describeRead).toList();
       String words =
-          "at least one of these reads of key %s is stale, whichever write is newest: %s"
-              .formatted(
-                  Excerpt.of(key),
-                  PlainText.join(reads.stream().limit(MAX_READS_NAMED), "; ")
-                      + (reads.size() > MAX_READS_NAMED ? "; …" : ""));
+          String.format(
+              Locale.ROOT,
+              "at least one of these reads of key %s is stale, whichever write is newest: %s",
+              Excerpt.of(key),
+              PlainText.join(reads.stream().limit(MAX_READS_NAMED), "; ")
+                  + (reads.size() > MAX_READS_NAMED ? "; …" : ""));
       List<JsonNode> values = cycle.stream().map(edge -> edge.earlier().value).toList();
       return new Anomaly(StaleReads.TYPE, words, story).about(Subject.ofVersions(key, values));
     }
 
     private String describeRead(Edge edge) {
       Operation read = witnesses.get(edge).read;
-      return "T%d at %s returned %s's value instead of %s's"
-          .formatted(read.index(), read.node(), edge.later().author, edge.earlier().author);
+      return String.format(
+          Locale.ROOT,
+          "T%d at %s returned %s's value instead of %s's",
+          read.index(),
+          read.node(),
+          edge.later().author,
+          edge.earlier().author);
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -91,8 +92,13 @@ final class TxnHistory {
       Key key = key(step.key);
       if (step.isWrite && key.versions.containsKey(step.value)) {
         throw new IllegalArgumentException(
-            "values must be unique within a key, but %s %s %s to key %s again"
-                .formatted(transaction, isOfLists ? "appends" : "writes", step.value, key.name));
+            String.format(
+                Locale.ROOT,
+                "values must be unique within a key, but %s %s %s to key %s again",
+                transaction,
+                isOfLists ? "appends" : "writes",
+                step.value,
+                key.name));
       } else if (step.isWrite) {
         Version version = addVersion(key, step.value, transaction);
         version.writer = version.isAborted() ? Version.NOBODY : transaction.id;

@@ -1,6 +1,7 @@
 package glomers.bench.cli.options;
 
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -19,7 +20,8 @@ public final class ParseErrors {
             ? unmatched.getSuggestions()
             : List.of();
     String guess = similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
-    return "%s.%s All options: %s --help-all".formatted(sentence(e), guess, command);
+    return String.format(
+        Locale.ROOT, "%s.%s All options: %s --help-all", sentence(e), guess, command);
   }
 
   /** Rewrites picocli's error message for end users. */

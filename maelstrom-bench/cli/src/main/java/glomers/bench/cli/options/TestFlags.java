@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -330,8 +331,10 @@ public final class TestFlags {
       require(!name.isBlank(), "A node's name is empty. Is there an extra comma?");
       require(
           name.matches("[A-Za-z0-9_:-][A-Za-z0-9_.:-]*"),
-          "'%s' is not a valid node name. Use letters, digits and _ . : - and do not begin with a dot."
-              .formatted(name));
+          String.format(
+              Locale.ROOT,
+              "'%s' is not a valid node name. Use letters, digits and _ . : - and do not begin with a dot.",
+              name));
       require(
           !name.startsWith("c"),
           "A node's name must not begin with c, which is reserved for clients.");

@@ -14,6 +14,7 @@ import glomers.bench.store.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -40,8 +41,12 @@ public final class RunFiles implements RunArchive {
     String title =
         takenAway.isEmpty()
             ? title(options)
-            : "%s, %s, seed %d (shrunk)"
-                .formatted(options.workload(), RunReport.nodes(options.nodes()), options.seed());
+            : String.format(
+                Locale.ROOT,
+                "%s, %s, seed %d (shrunk)",
+                options.workload(),
+                RunReport.nodes(options.nodes()),
+                options.seed());
     return keep(folder, title, command, run, plan, takenAway);
   }
 

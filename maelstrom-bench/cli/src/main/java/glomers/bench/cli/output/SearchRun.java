@@ -24,6 +24,7 @@ import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.Validity;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -104,9 +105,12 @@ public record SearchRun(
         test -> TestedProgram.of(runtimes.launcher(test.program())));
     output.countKinds(mode);
     output.announce(
-        "random configurations of %s, starting at seed %d%s"
-            .formatted(
-                space.workload(), firstSeed, isCounted ? "" : ", for up to " + maxSeconds + " s"),
+        String.format(
+            Locale.ROOT,
+            "random configurations of %s, starting at seed %d%s",
+            space.workload(),
+            firstSeed,
+            isCounted ? "" : ", for up to " + maxSeconds + " s"),
         policy.shard());
     space.program().diagnostic().ifPresent(terminal::println);
     boolean stopsAtFailure = !keepsGoing && !isCounted && !sharding.areGiven();
@@ -145,13 +149,14 @@ public record SearchRun(
 
   /** Returns a name that all shards of this search share. */
   private String name(SearchSpace space, long firstSeed, String count) {
-    return "swarm %s --seed %d%s --mode %s -- %s"
-        .formatted(
-            String.join(" ", space.given().words()),
-            firstSeed,
-            count,
-            PlainText.label(mode),
-            String.join(" ", space.givenArguments()));
+    return String.format(
+        Locale.ROOT,
+        "swarm %s --seed %d%s --mode %s -- %s",
+        String.join(" ", space.given().words()),
+        firstSeed,
+        count,
+        PlainText.label(mode),
+        String.join(" ", space.givenArguments()));
   }
 
   /** Validates the given options, and returns the options that are fixed for every seed. */

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -93,20 +94,25 @@ public final class SweepOutput implements Runner.Listener {
 
   /** Describes how many runs of each kind have an outcome, as in {@code 950 deep, 4 broad}. */
   String countsByKind() {
-    return "%,d deep, %,d broad".formatted(deepSeeds, seeds - deepSeeds);
+    return String.format(Locale.ROOT, "%,d deep, %,d broad", deepSeeds, seeds - deepSeeds);
   }
 
   public void announce(String what, Shard shard) {
     terminal.println(
-        "Simulating %s, on %s%s"
-            .formatted(what, PlainText.count(SeedPool.cores(), "core"), shard.diagnostic()));
+        String.format(
+            Locale.ROOT,
+            "Simulating %s, on %s%s",
+            what,
+            PlainText.count(SeedPool.cores(), "core"),
+            shard.diagnostic()));
   }
 
   public void announce(String what, long firstSeed, int count, Shard shard) {
     String seeds =
         count == 1
             ? "seed " + firstSeed
-            : "%d seeds, %d to %d".formatted(count, firstSeed, firstSeed + count - 1);
+            : String.format(
+                Locale.ROOT, "%d seeds, %d to %d", count, firstSeed, firstSeed + count - 1);
     announce(what + " with " + seeds, shard);
   }
 
@@ -189,7 +195,7 @@ public final class SweepOutput implements Runner.Listener {
    * @param diagnostic text to print after the counts
    */
   public void printVerdict(Result result, Optional<RuleSet> otherRules, String diagnostic) {
-    String suffix = "%s, in %.1f s".formatted(diagnostic, seconds());
+    String suffix = String.format(Locale.ROOT, "%s, in %.1f s", diagnostic, seconds());
     results
         .verdict(result.validity(), result.tally(), otherRules, suffix, terminal.hasColor())
         .forEach(terminal::println);
@@ -208,8 +214,10 @@ public final class SweepOutput implements Runner.Listener {
       long seed = failure.outcome().seed();
       if (result.isShrinkTimeUp()) {
         terminal.println(
-            "No time was left to shrink seed %d. To shrink it, run its command above."
-                .formatted(seed));
+            String.format(
+                Locale.ROOT,
+                "No time was left to shrink seed %d. To shrink it, run its command above.",
+                seed));
         continue;
       }
       RunRecord run = failure.run().orElseThrow().record();

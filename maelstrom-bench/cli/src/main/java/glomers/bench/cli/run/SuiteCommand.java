@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -117,7 +118,12 @@ public final class SuiteCommand extends Subcommand {
     var output =
         new SweepOutput(
             terminal,
-            "suite %08x --seed %d --runs %d".formatted(scenarios.hashCode(), firstSeed, seeds));
+            String.format(
+                Locale.ROOT,
+                "suite %08x --seed %d --runs %d",
+                scenarios.hashCode(),
+                firstSeed,
+                seeds));
     List<Series> all = new ArrayList<>();
     for (Subject subject : subjects) {
       Scenario scenario = subject.scenario;

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -73,8 +74,9 @@ public final class MergeCommand extends Subcommand {
       print("%,d duplicate seeds were counted only once", results.repeated());
     }
     String suffix =
-        (missing == 0 ? "" : ", %,d missing".formatted(missing))
-            + ", in %,d file%s".formatted(files.size(), files.size() == 1 ? "" : "s");
+        (missing == 0 ? "" : String.format(Locale.ROOT, ", %,d missing", missing))
+            + String.format(
+                Locale.ROOT, ", in %,d file%s", files.size(), files.size() == 1 ? "" : "s");
     print(results.verdict(validity, tally, Optional.empty(), suffix, terminal.hasColor()));
     released.note().ifPresent(terminal::println);
     return exitStatusOfMany(validity);

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -150,7 +151,9 @@ public final class PlayCommand extends Subcommand {
       kept.put("Open the report", "/" + store.relativize(folder.path()) + "/");
       kept.put("Reproduce it", command);
       if (program.bin().toString().matches(".*[.](java|jar)")) {
-        kept.put("As a JUnit test", JUNIT_TEST.formatted(Path.of(saved).toAbsolutePath()));
+        kept.put(
+            "As a JUnit test",
+            String.format(Locale.ROOT, JUNIT_TEST, Path.of(saved).toAbsolutePath()));
       }
       return kept;
     } catch (IOException e) {

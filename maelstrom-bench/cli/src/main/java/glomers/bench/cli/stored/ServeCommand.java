@@ -15,6 +15,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -77,10 +78,20 @@ public final class ServeCommand extends Subcommand {
     } catch (BindException e) {
       throw new UsageException(
           port != 0 && port < FIRST_FREE_PORT || !OWN_HOSTS.contains(host)
-              ? "Cannot use port %d of %s: %s. Set %s to %d or higher, and --host to an address of this machine."
-                  .formatted(port, host, e.getMessage(), option, FIRST_FREE_PORT)
-              : "Port %d is in use. Choose another, for example %s%d."
-                  .formatted(port, PORT_OPTION, port == MAX_PORT ? MAX_PORT - 1 : port + 1));
+              ? String.format(
+                  Locale.ROOT,
+                  "Cannot use port %d of %s: %s. Set %s to %d or higher, and --host to an address of this machine.",
+                  port,
+                  host,
+                  e.getMessage(),
+                  option,
+                  FIRST_FREE_PORT)
+              : String.format(
+                  Locale.ROOT,
+                  "Port %d is in use. Choose another, for example %s%d.",
+                  port,
+                  PORT_OPTION,
+                  port == MAX_PORT ? MAX_PORT - 1 : port + 1));
     } catch (IOException e) {
       throw new UsageException("Cannot serve " + store + ": " + e + ".");
     } catch (InterruptedException e) {
