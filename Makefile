@@ -25,10 +25,10 @@ export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_
 JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
 MVN := JAVA_HOME=$(call quoted,$(JDK)) mvn --batch-mode --no-transfer-progress --threads 2
 
-# Runs Maven and prints only its progress and errors. The first build downloads dependencies, which takes minutes.
+# Runs Maven and prints only its progress, its errors and the compiler's warnings.
 build-with = @$(MVN) $(1) | { status=1; while read -r line; do case "$$line" in \
 	*' Building '*']') echo "  $${line\#* Building }" ;; \
-	'[ERROR]'*) echo "$$line" >&2 ;; \
+	'[ERROR]'* | '[WARNING]'*.java:*) echo "$$line" >&2 ;; \
 	*'BUILD SUCCESS') status=0 ;; \
 	esac; done; exit $$status; }
 
@@ -40,9 +40,12 @@ RELEASE_URL := https://github.com/jepsen-io/maelstrom/releases/download/$(RELEAS
 RELEASE_SHA256 := 301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548e5799
 
 # The test tool that runs a scenario, in order of preference: the program named by MAELSTROM, the downloaded Maelstrom,
-# Maelstrom on the PATH, and the bench. Only the bench supports --simulate.
-HARNESS := $(or $(MAELSTROM),$(if $(findstring --simulate,$(ARGS)),$(BENCH)),$(wildcard maelstrom/maelstrom),$(call on-path,maelstrom),$(BENCH))
-HARNESS_NAME := $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $(HARNESS))
+# Maelstrom on the PATH, and the bench. A scenario that simulates or kills nodes needs the bench, because Maelstrom's
+# releases can do neither. A target that is not a scenario, such as all, needs the bench if any scenario does.
+INSTALLED_MAELSTROM := $(or $(wildcard maelstrom/maelstrom),$(call on-path,maelstrom))
+needs-bench = $(findstring --simulate,$(ARGS))$(if $($@.module),$(call has-disk,$@),$(DISK))
+HARNESS = $(or $(MAELSTROM),$(if $(needs-bench),$(BENCH)),$(INSTALLED_MAELSTROM),$(BENCH))
+HARNESS_NAME = $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $(HARNESS))
 
 # ---------------------------------------------------------------------------------------- scenarios
 
@@ -107,7 +110,7 @@ $(if $(call limits,$@),$(call if-it-left-a-run,$(BENCH) limits store/latest $(ca
 endef
 
 .PHONY: $(SCENARIOS)
-$(foreach s,$(SCENARIOS),$(eval $(s): target/built-$($(s).module)))
+$(foreach s,$(SCENARIOS),$(eval $(s): target/built-bench target/built-$($(s).module)))
 
 # FILE names the reader's own node, which replaces our solution. The bench compiles and simulates it, so an edit needs
 # no Maven build, and a check takes seconds. One check covers all scenarios of a challenge. If MAELSTROM is set too,
@@ -219,7 +222,7 @@ help: ## Show this help
 	@echo
 	@echo "Build and test:"
 	@echo "  make build      Build all programs (scenarios build what they need automatically)"
-	@echo "  make test       Run the quick tests and check the formatting"
+	@echo "  make test       Run the unit tests, and check the formatting and the compiler warnings"
 	@echo "  make format     Format the source code"
 	@echo "  make site       Build the lessons and the playground as a static website in $(SITE)"
 	@echo "  make bundle     Build a standalone archive of the bench that needs no installed Java"
@@ -245,33 +248,44 @@ help: ## Show this help
 	@echo "  MODULE=<directory>    Limit make test to one module, such as MODULE=kafka-log"
 
 find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot find $(HARNESS). Set MAELSTROM to the path of\
- Maelstrom's script, unset it to use the test bench, or download Maelstrom with: make maelstrom" >&2; exit 1; }
+ Maelstrom's script, unset it to use the test bench, or download Maelstrom with: make maelstrom" >&2; exit 1; }; \
+	sh .mvn/scripts/need-gnuplot.sh $(call quoted,$(HARNESS))
 
 need-jdk:
 	@sh .mvn/scripts/need-jdk.sh
 
 MODULES := $(sort $(foreach s,$(SCENARIOS),$($(s).module)))
 
-# Directories are listed too, because deleting a file changes only its directory. The playground includes the lessons.
-SOURCES := pom.xml .mvn/scripts/train.sh $(COURSE) $(filter-out practice/%,$(wildcard */pom.xml */*/pom.xml)) $(MODULES:%=%/README.md) kafka-log/raft.md \
-	$(shell find . \( -path ./maelstrom-bench/web -o -path ./practice -o -name target \) -prune -o -path './*/src/main*' -print)
+# Lists the POMs and main sources below the given folders. Directories are listed too, because deleting a file changes only
+# its directory.
+sources-in = $(shell find $(1) \( -path maelstrom-bench/web -o -path '*/src/test' -o -name target \) -prune \
+	-o \( -path '*/src/main*' -o -name pom.xml \) -print)
+CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(call sources-in,maelstrom-core)
+# The playground includes the lessons.
+BENCH_SOURCES := $(CORE_SOURCES) $(call sources-in,maelstrom-bench) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
+BUILT_MODULES := $(MODULES:%=target/built-%)
 
-# Other Maven builds replace the bench's jar without renewing its ahead-of-time cache.
-target/built: $(SOURCES) $(wildcard $(BENCH)) | need-jdk
+# Only this complete build trains the bench's ahead-of-time cache, so it runs again if another build replaced the bench's jar.
+target/built: $(BENCH_SOURCES) $(wildcard $(BENCH)) | need-jdk
 	@echo "Building all programs. This takes about a minute, or up to three minutes the first time."
 	$(call build-with,package -DskipTests)
-	@mkdir -p target && touch $(MODULES:%=target/built-%) $@
+	@mkdir -p target && touch target/built-bench $(BUILT_MODULES) $@
 
-# Builds only what one scenario needs: its program and the bench, in parallel.
-target/built-%: $(SOURCES) | need-jdk
-	@echo "Building $* and the bench. This takes about 30 seconds, or up to two minutes the first time."
-	$(call build-with,package -Dmaven.test.skip --projects $*$(comma)maelstrom-bench/cli --also-make)
+target/built-bench: $(BENCH_SOURCES) | need-jdk
+	@echo "Building the bench. This takes about 30 seconds, or up to two minutes the first time."
+	$(call build-with,package -Dmaven.test.skip --projects maelstrom-bench/cli --also-make)
 	@mkdir -p target && touch $@
 
-build: target/built
+$(foreach module,$(MODULES),$(eval target/built-$(module): $$(call sources-in,$(module))))
+$(BUILT_MODULES): target/built-%: $(CORE_SOURCES) | need-jdk
+	@echo "Building $*."
+	$(call build-with,package -Dmaven.test.skip --projects $* --also-make)
+	@mkdir -p target && touch $@
+
+build: target/built $(BUILT_MODULES)
 
 PREFIX ?= $(HOME)/.local
-install: target/built
+install: build
 	@sh maelstrom-bench/cli/src/main/packaging/install.sh $(call quoted,$(PREFIX)) $(BENCH)
 
 uninstall:
@@ -280,13 +294,13 @@ uninstall:
 # MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested.
 classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
 test: need-jdk
-	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=thorough -Dsimulated.maxSeeds=1 \
-		-Dtest=$(call classes-of,$(MODULE)),spotless:check)
+	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -Dsimulated.maxSeeds=1 \
+		-Dtest=$(call classes-of,$(MODULE)),-Pstrict spotless:check forbiddenapis:check)
 
 # Limits Javadoc to the types that maelstrom-bench/docs/api.md lists.
 only-api = "-Dapi.sources=$$(paste -s -d , .mvn/api-sources.txt)"
 javadoc: need-jdk
-	$(MVN) --quiet javadoc:aggregate $(only-api)
+	$(MVN) --quiet process-test-classes -Dmaven.test.skip javadoc:aggregate-no-fork $(only-api)
 	@echo "See target/reports/apidocs/index.html"
 
 # Writes the bench's software bill of materials to maelstrom-bench/target/sbom.
@@ -344,12 +358,12 @@ SITE := maelstrom-bench/web/target/site
 site: need-jdk
 	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
 	@echo "Building the website. This takes a few minutes."
-	$(MVN) --quiet test-compile -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
+	$(MVN) --quiet process-test-classes -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
 	@echo "See $(SITE)/index.html"
 
 # BESIDE lists other echo nodes to compare, for example: make perf BESIDE='path/to/a/rust/node path/to/a/go/node'
 BESIDE :=
-perf: target/built-echo
+perf: target/built-bench target/built-echo
 	$(BENCH) perf --bin echo/target/echo.jar $(BESIDE:%=--beside %)
 
 maelstrom:
@@ -359,6 +373,7 @@ maelstrom:
 		$(if $(call on-path,sha256sum),sha256sum,shasum --algorithm 256) --check - || \
 		{ echo "The download does not match the checksum of Maelstrom $(RELEASE), so it was not unpacked." >&2; exit 1; }
 	tar --extract --bzip2 --file target/maelstrom.tar.bz2
+	@sh .mvn/scripts/need-gnuplot.sh maelstrom/maelstrom || true
 
 clean:
 	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target .mvn/javac.jsa

@@ -18,16 +18,17 @@
     <url>https://github.com/${repository}</url>
   </scm>
 
+  <!-- Maven moves only the two modules of the bench that the challenges' tests need in front of the challenges. -->
   <modules>
     <module>maelstrom-core/codecs</module>
     <module>maelstrom-core</module>
-    <module>maelstrom-bench</module>
     <module>echo</module>
     <module>unique-ids</module>
     <module>broadcast</module>
     <module>g-counter</module>
     <module>kafka-log</module>
     <module>txn-rw-register</module>
+    <module>maelstrom-bench</module>
   </modules>
 
   <properties>
@@ -39,6 +40,16 @@
     <assertj.version>3.27.7</assertj.version>
     <playwright.version>1.64.0</playwright.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <surefire.version>3.6.1</surefire.version>
+
+    <!-- The JDK that compiles and tests. The profile older-java selects another one than Maven's own. -->
+    <jdk.home>${java.home}</jdk.home>
+    <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+    <!--
+      Jars are built right after compilation, so that `mvn test` and `mvn package` give the compiler the same class path.
+      Otherwise each command would recompile everything after the other.
+    -->
+    <jar.phase>process-classes</jar.phase>
 
     <!--
       The JVM options of an executable jar, and the input that trains its ahead-of-time cache. Nodes use only the C1
@@ -53,15 +64,20 @@
       java.lang is opened because the bench schedules the virtual threads of WebAssembly nodes itself.
     -->
     <tests.jvmOptions>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xshare:auto --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</tests.jvmOptions>
+    <!-- This folder holds JUnit's settings. -->
+    <maven.test.additionalClasspath>${maven.multiModuleProjectDirectory}/.mvn/tests</maven.test.additionalClasspath>
     <!-- Further options of the test JVMs. Tools such as JaCoCo set this property. -->
     <argLine/>
     <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- How many test classes run in parallel on each core. Modules whose tests wait for processes raise this number. -->
     <tests.perCore>1</tests.perCore>
-    <!-- JUnit's tags of the tests to run, and of those to leave out; see the profiles. -->
-    <groups/>
-    <excludedGroups>thorough</excludedGroups>
+    <skipTests>false</skipTests>
+    <!-- `mvn verify -DskipUnitTests` runs only what `mvn test` leaves out. -->
+    <skipUnitTests>${skipTests}</skipUnitTests>
+
+    <!-- The remaining properties limit Surefire to unit tests. The profiles thorough and named-tests clear them. -->
+    <excludedGroups>integration</excludedGroups>
     <!-- The maximum number of seeds for an assertion that must hold for every seed. Empty means no limit. -->
     <simulated.maxSeeds>1</simulated.maxSeeds>
   </properties>
@@ -155,22 +171,18 @@
             <compilerArgs>
               <!-- "processing" would warn about every annotation that no processor claims. -->
               <arg>-Xlint:all,-processing</arg>
-              <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
+            <skipTests>${skipUnitTests}</skipTests>
             <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds} @{argLine}</argLine>
-            <!-- This folder holds JUnit's settings. -->
-            <additionalClasspathElements>
-              <element>${maven.multiModuleProjectDirectory}/.mvn/tests</element>
-            </additionalClasspathElements>
             <systemPropertyVariables>
-              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/tests/logging.properties</java.util.logging.config.file>
+              <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
               <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
             </systemPropertyVariables>
           </configuration>
@@ -182,7 +194,26 @@
           <configuration>
             <!-- Other modules depend on the test jars, so an empty one is built even with maven.test.skip. -->
             <skip>false</skip>
+            <!-- The default entries name Maven's JDK, which differs between make and mvn, and would make each jar stale. -->
+            <archive>
+              <manifest>
+                <addDefaultEntries>false</addDefaultEntries>
+              </manifest>
+            </archive>
           </configuration>
+          <executions>
+            <execution>
+              <?m2e ignore?>
+              <id>default-jar</id>
+              <phase>${jar.phase}</phase>
+            </execution>
+            <!-- A module that shares its test classes adds the goal test-jar to this execution. -->
+            <execution>
+              <?m2e ignore?>
+              <id>test-jar</id>
+              <phase>process-test-classes</phase>
+            </execution>
+          </executions>
         </plugin>
         <!--
           An executable program is a fat jar that begins with a launcher script, and has an ahead-of-time cache beside it.
@@ -322,26 +353,53 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-          <executions>
-            <execution>
-              <id>find-jdk-25</id>
-              <goals>
-                <goal>select-jdk-toolchain</goal>
-              </goals>
-              <configuration>
-                <version>[25,)</version>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
+      <!--
+        `mvn verify` runs the integration tests, and the seeded unit tests with all their seeds. Tags select them instead of
+        class names, so that one class can have tests of both tiers.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <skipTests>${skipTests}</skipTests>
+          <includes>
+            <include>**/*Test.java</include>
+          </includes>
+          <groups>integration | seeded</groups>
+          <!-- Overrides the property that Surefire reads. This expression matches only tests without a tag. -->
+          <excludedGroups>none()</excludedGroups>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <argLine>${tests.jvmOptions} @{argLine}</argLine>
+          <systemPropertyVariables>
+            <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
+            <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
+          </systemPropertyVariables>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- `make test` and CI reject calls that depend on the default locale, charset or time zone. This needs Maven on JDK 25. -->
+      <plugin>
+        <groupId>de.thetaphi</groupId>
+        <artifactId>forbiddenapis</artifactId>
+        <version>3.11</version>
+        <configuration>
+          <bundledSignatures>
+            <bundledSignature>jdk-unsafe</bundledSignature>
+          </bundledSignatures>
+        </configuration>
+      </plugin>
       <!--
         `make format` and `make test`. The formatter is built on the compiler of the JDK that Maven runs
         on, so that must be one that knows the language: make sees to it, and plain mvn leaves it out.
@@ -366,10 +424,10 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <inherited>false</inherited>
         <executions>
           <execution>
             <id>remove-stale-output</id>
+            <inherited>false</inherited>
             <phase>initialize</phase>
             <goals>
               <goal>exec</goal>
@@ -378,6 +436,7 @@
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/.mvn/scripts/remove-stale-output.sh</argument>
+                <argument>${maven.compiler.failOnWarning}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -393,16 +452,23 @@
       <activation>
         <jdk>(,25)</jdk>
       </activation>
+      <properties>
+        <jdk.home>${maven.multiModuleProjectDirectory}/target/jdk</jdk.home>
+        <maven.compiler.fork>true</maven.compiler.fork>
+        <maven.compiler.executable>${jdk.home}/bin/javac</maven.compiler.executable>
+        <jvm>${jdk.home}/bin/java</jvm>
+        <javadocExecutable>${jdk.home}/bin/javadoc</javadocExecutable>
+      </properties>
       <build>
         <plugins>
-          <!-- Unlike the Toolchains plugin, this script says how to install a missing JDK. -->
+          <!-- The script searches as make and the executable jars do. The Toolchains plugin would miss Homebrew and the PATH. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
             <executions>
               <execution>
-                <id>require-jdk-25</id>
+                <?m2e ignore?>
+                <id>link-jdk</id>
                 <phase>validate</phase>
                 <goals>
                   <goal>exec</goal>
@@ -410,15 +476,12 @@
                 <configuration>
                   <executable>sh</executable>
                   <arguments>
-                    <argument>${project.basedir}/.mvn/scripts/need-jdk.sh</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/.mvn/scripts/link-jdk.sh</argument>
+                    <argument>${jdk.home}</argument>
                   </arguments>
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
           </plugin>
           <!-- Each compilation starts a JVM. These options suit a short run, and let it reuse javac's loaded classes. -->
           <plugin>
@@ -438,16 +501,29 @@
         </plugins>
       </build>
     </profile>
-    <!-- `mvn test -Pthorough`: all tests with all their seeds, also those that search, measure, or start browsers, compilers and many processes. -->
+    <!-- Makes compiler warnings fatal. `make test` selects this profile, and .ci/run sets the variable for all its builds. -->
+    <profile>
+      <id>strict</id>
+      <activation>
+        <property>
+          <name>env.GLOMERS_STRICT</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <!-- `mvn test -Pthorough` runs the tests of both tiers in one pass, with all their seeds. -->
     <profile>
       <id>thorough</id>
       <properties>
         <tests.perCore>1.5</tests.perCore>
         <excludedGroups/>
         <simulated.maxSeeds/>
+        <skipITs>true</skipITs>
       </properties>
     </profile>
-    <!-- `-Dtest=SomeTest` runs all that this class has. -->
+    <!-- `-Dtest=SomeTest` runs all tests of that class, in either tier. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -458,16 +534,17 @@
       <properties>
         <excludedGroups/>
         <simulated.maxSeeds/>
+        <skipITs>true</skipITs>
       </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
             <executions>
               <execution>
                 <id>check-test-names</id>
+                <inherited>false</inherited>
                 <phase>validate</phase>
                 <goals>
                   <goal>exec</goal>

@@ -1,6 +1,8 @@
 #!/bin/sh
 # Deletes the modules' compiled classes and copied resources if a source file has disappeared or a POM has changed since
 # the last build. Maven would otherwise keep the old files, and put them into the jars. Run it in the workspace's root.
+#
+# Usage:  remove-stale-output.sh [true]        true means that this build fails on a compiler warning
 set -eu
 export LC_ALL=C
 
@@ -12,7 +14,10 @@ for pom in pom.xml ./*/pom.xml maelstrom-*/*/pom.xml; do
   sources=${pom%pom.xml}src
   # Editors and Python create and delete files of their own.
   [ ! -d "$sources" ] || find "$sources" -type f ! -name '.*.sw?' ! -name '*~' ! -name '*.pyc'
-done | sort > "$inputs.new"
+done > "$inputs.new"
+# A strict build lacks this line. It therefore compiles the output of any other build again, and sees the warnings.
+[ "${1-}" = true ] || echo 'warnings are allowed' >> "$inputs.new"
+sort -o "$inputs.new" "$inputs.new"
 
 if [ ! -f "$inputs" ] || [ -n "$(comm -23 "$inputs" "$inputs.new")" ]; then
   for output in ./*/target maelstrom-*/*/target; do

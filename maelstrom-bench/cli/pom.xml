@@ -29,6 +29,9 @@
     <!-- Many wait for processes. -->
     <tests.perCore>3</tests.perCore>
     <program.training>none</program.training>
+    <!-- No module depends on this one, and its jar includes a license that is unpacked only for packaging. -->
+    <jar.phase>package</jar.phase>
+    <skippedTests.phase>post-integration-test</skippedTests.phase>
   </properties>
 
   <dependencies>
@@ -279,19 +282,16 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <!-- Lists the tests that were skipped because a tool is missing. This module is tested last. -->
-    <profile>
-      <id>thorough</id>
       <build>
         <plugins>
+          <!-- Lists the tests that were skipped because a tool is missing. This module is tested last. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>list-skipped-tests</id>
-                <phase>test</phase>
+                <phase>${skippedTests.phase}</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
@@ -307,6 +307,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <skippedTests.phase>test</skippedTests.phase>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -107,6 +107,13 @@
         </dependency>
         <dependency>
           <groupId>glomers</groupId>
+          <artifactId>broadcast</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
           <artifactId>g-counter</artifactId>
           <version>${project.version}</version>
           <scope>test</scope>

@@ -105,19 +105,6 @@
 
   <build>
     <plugins>
-      <!-- The executions below need a selected toolchain, even if it is Maven's own JDK. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>find-jdk-25</id>
-            <configuration>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- TeaVM's annotations refer to IDE annotations that are not on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -204,7 +191,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.home}/bin/java</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
@@ -222,7 +209,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.home}/bin/java</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>

@@ -24,7 +24,9 @@ find_jdk() {
     "$HOME"/.asdf/installs/java/* "$HOME"/.local/share/mise/installs/java/* \
     /Library/Java/JavaVirtualMachines/* "$HOME"/Library/Java/JavaVirtualMachines/* \
     /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk /usr/local/opt/openjdk*/libexec/openjdk.jdk \
-    /home/linuxbrew/.linuxbrew/opt/openjdk*/libexec "$GLOMERS_JDK"; do
+    /home/linuxbrew/.linuxbrew/opt/openjdk*/libexec "$GLOMERS_JDK" \
+    "$JAVA25_HOME" "$JAVA_25_HOME" "$JAVA_HOME_25_X64" "$JAVA_HOME_25_ARM64" /usr/jdk/* \
+    "$HOME"/.m2/jdks/* "$HOME"/.jbang/cache/jdks/* "$HOME"/.jabba/jdk/* "$HOME"/.jenv/versions/*; do
     # On macOS it lies deeper.
     for jdk in "$folder" "$folder/Contents/Home"; do
       if is_new_enough "$jdk" "$1"; then
@@ -32,7 +34,11 @@ find_jdk() {
       fi
     done
   done
-  return 1
+  # Maven's toolchains come last, because reading them starts a process.
+  jdk=$(sed -n 's,.*<jdkHome>\(.*\)</jdkHome>.*,\1,p' "$HOME/.m2/toolchains.xml" 2>/dev/null | while read -r folder; do
+    is_new_enough "$folder" "$1" && echo "$folder" && break
+  done)
+  [ -n "$jdk" ]
 }
 
 # Says that $1 needs a JDK, and how to get one on this system.

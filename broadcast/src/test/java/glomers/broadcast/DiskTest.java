@@ -5,10 +5,12 @@ import static glomers.bench.options.TestOptions.NemesisKind.PARTITION;
 
 import glomers.bench.junit.Seeds;
 import glomers.bench.junit.Simulated;
+import org.junit.jupiter.api.Tag;
 
 /** With a disk, all nodes may crash at once. */
 final class DiskTest {
 
+  @Tag("seeded")
   @Simulated(
       workload = "broadcast",
       nodes = 5,

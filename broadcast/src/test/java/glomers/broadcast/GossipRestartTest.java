@@ -20,9 +20,11 @@ import glomers.core.runtime.Nodes;
 import glomers.core.testing.ForwardingContext;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that {@code gossip} needs its start markers, and that the search shows this. */
+@Tag("integration")
 class GossipRestartTest {
 
   /** Gives every incarnation the same marker, so that an old vector looks current. */

@@ -9,6 +9,7 @@ import glomers.core.message.BroadcastVerbs.Read;
 import glomers.core.message.BroadcastVerbs.ReadOk;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class HubBacklogTest {
   }
 
   /** At a latency of 1,500 ms, every chunk takes longer than its timeout. */
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"n0, 100, 1", "n2, 100, 1", "n0, 1500, 2", "n2, 1500, 2"})
   void a_restarted_node_receives_each_chunk_once_or_twice_on_a_slow_network(

@@ -47,13 +47,14 @@ class HubFreshnessTest {
     graphs.forEach(graph -> assertFresh(graph, roundMillis, random.nextInt(2_000, 4_000)));
   }
 
+  @Tag("integration")
   @Test
   void a_value_reaches_all_connected_nodes_in_a_sample_of_graphs() {
     assertFresh(ConnectivityGraph.sample(20), 250);
   }
 
   /** Rounds of 500 ms are the longest for which the bound is 3 s. */
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {0, 500})
   void a_value_reaches_all_connected_nodes_in_every_graph(int roundMillis) {

@@ -157,7 +157,7 @@ class HubNodeTest {
     assertAllHave(cluster, 200);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_largest_value_reaches_all_nodes_and_survives_a_crash_of_all_nodes() {
     ScriptedCluster cluster = ScriptedCluster.of(new HubProgram(), 2, 1, "--data", "simulated");
@@ -193,6 +193,7 @@ class HubNodeTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void under_load_the_round_length_determines_the_messages_per_operation() {
     ScriptedCluster cluster = cluster(25, 1, 300);
@@ -215,7 +216,7 @@ class HubNodeTest {
     return (50 + 24 * 1_000.0 / roundMillis + 2 * 24 / 1.2) / 100;
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {260, 1_100})
   void variable_latency_costs_few_extra_messages(int roundMillis) {
@@ -231,6 +232,7 @@ class HubNodeTest {
   }
 
   /** An overloaded machine delays every message, which must not make the hub look dead. */
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {500, 1_500})
   void a_network_that_has_slowed_down_costs_few_extra_messages(int latencyMillis) {
@@ -250,6 +252,7 @@ class HubNodeTest {
   }
 
   /** The leaves suspect the hub until its first reply arrives. */
+  @Tag("integration")
   @Test
   void a_network_that_is_slow_from_the_start_at_most_doubles_the_messages() {
     List<Long> counts = new ArrayList<>();
@@ -324,7 +327,7 @@ class HubNodeTest {
     assertAllHave(cluster, 4);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {250, 950})
   void messages_per_operation_return_to_normal_after_a_partition(int roundMillis) {
@@ -406,6 +409,7 @@ class HubNodeTest {
     }
   }
 
+  @Tag("seeded")
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 25})
   void nothing_is_lost_or_invented_under_partitions_loss_and_duplication(int size) {
@@ -495,13 +499,14 @@ class HubNodeTest {
   }
 
   /** The delayed message describes the state of a node that has since restarted empty. */
+  @Tag("seeded")
   @ParameterizedTest
   @ValueSource(strings = {"from-a-dead-hub", "to-a-dead-hub", "from-a-dead-leaf"})
   void a_delayed_message_from_before_a_restart_does_not_stop_replication(String plan) {
     Seeds.of(Path.of("src/test/resources/late", plan + ".json")).areValid(new HubProgram());
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {20_000, 1_000_000})
   void large_values_are_replicated_in_messages_of_bounded_length(int bytes) {

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.StringNode;
 /** A full node refuses its clients' values, and the cluster recovers from any partition. */
 final class LimitsTest {
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"list", "flood", "retry", "gossip", "star", "hub"})
   void nodes_that_all_fill_up_during_a_partition_recover(String step) {
@@ -74,6 +74,7 @@ final class LimitsTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void two_neighbors_whose_pending_calls_exceed_the_limit_acknowledge_each_other() {
     ScriptedCluster cluster = ScriptedCluster.of(step("retry"), 4, 1, "--max-memory-mib", "1");

@@ -111,7 +111,7 @@ final class StepsTest {
     assertThat(afterRestart(HUB)).containsExactly(7);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void gossip_sends_far_fewer_messages_than_retries_and_the_hub_sends_fewer_still() {
     double retry = messagesPerValue(RETRY);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class MessagesTest {
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void generated_codecs_agree_with_jackson() {
     CodecAgreement.check(QuiescentNode.Gossip.class, GCounterNode.State.class, SumNode.Sum.class);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bench passes the real step, and fails each broken variant for the expected reason. */
-@Tag("thorough")
+@Tag("integration")
 final class BrokenLogTest {
 
   private static final TestOptions FLAGS =

@@ -45,7 +45,7 @@ class CheckpointTest {
     assertThat(send.isOk()).isTrue();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_node_takes_a_checkpoint_before_the_journal_outgrows_the_memory_for_its_replay() {
     Scenario log = cluster(1);

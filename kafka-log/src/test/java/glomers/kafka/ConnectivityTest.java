@@ -28,18 +28,19 @@ class ConnectivityTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void the_guarantees_hold_on_a_sample_of_graphs() {
     ConnectivityGraph.sample(20).forEach(ConnectivityTest::check);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_guarantees_hold_on_every_graph_of_up_to_five_nodes() {
     ConnectivityGraph.all().forEach(ConnectivityTest::check);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_guarantees_hold_with_disks() {
     ConnectivityGraph.sample(100).forEach(graph -> check(graph, "--data", "simulated"));

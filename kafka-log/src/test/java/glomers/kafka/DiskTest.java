@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /** With a disk, all nodes may crash at once. */
 final class DiskTest {
 
+  @Tag("seeded")
   @Simulated(
       workload = "kafka",
       nodes = 3,
@@ -41,7 +42,7 @@ final class DiskTest {
     seeds.areValid(KafkaProgram::main);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_node_that_forgets_its_vote_allows_two_leaders_in_one_term() {
     Latency latency = new Latency(100, Latency.Distribution.EXPONENTIAL);

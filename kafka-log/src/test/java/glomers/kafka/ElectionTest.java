@@ -8,6 +8,7 @@ import glomers.bench.script.ScriptedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures how long a failover takes. The election timeout is 600 to 1,200 ms. */
@@ -38,6 +39,7 @@ class ElectionTest {
     return cluster;
   }
 
+  @Tag("seeded")
   @Test
   void simultaneous_timeouts_do_not_split_the_vote() {
     List<Duration> outages = new ArrayList<>();
@@ -50,6 +52,7 @@ class ElectionTest {
     assertThat(outages).allMatch(outage -> outage.toMillis() < 1_200 + 500);
   }
 
+  @Tag("seeded")
   @Test
   void a_candidate_that_cannot_win_does_not_block_an_election() {
     for (int seed = 0; seed < Seeds.atMost(SEEDS); seed++) {
@@ -67,6 +70,7 @@ class ElectionTest {
     }
   }
 
+  @Tag("seeded")
   @Test
   void a_candidate_that_receives_no_messages_does_not_block_an_election() {
     for (int seed = 0; seed < Seeds.atMost(SEEDS); seed++) {

@@ -13,6 +13,7 @@ import glomers.kafka.raft.server.RaftServer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class InterruptedAdmissionTest {
     assertThat(recoveries).isBetween(1, MESSAGES);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {4, 5})
   void a_larger_cluster_survives_a_restart_of_the_leader_after_any_message(int nodes) {
@@ -49,6 +51,7 @@ class InterruptedAdmissionTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"", "n3", "n4"})
   void five_nodes_survive_two_crashes_once_any_survivor_knows_of_the_commit(String lastLink) {

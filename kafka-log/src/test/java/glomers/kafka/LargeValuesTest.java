@@ -34,7 +34,7 @@ class LargeValuesTest {
 
   private int sent;
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"2, 20_000, 900", "5, 20_000, 200", "3, 1_000_000, 10"})
   void a_restarted_node_catches_up_in_messages_within_the_size_limit(
@@ -60,7 +60,7 @@ class LargeValuesTest {
         .isEqualTo(read(log, "n0", valueChars));
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"20_000, 300", "1_000_000, 10"})
   void a_partitioned_node_catches_up_despite_message_loss(String chars, String count) {
@@ -76,7 +76,7 @@ class LargeValuesTest {
     assertThat(read(log, "n2", valueChars)).hasSize(values);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void committed_offsets_of_very_many_keys_reach_the_others_and_a_restarted_node() {
     Scenario log = Scenario.of(3);
@@ -96,7 +96,7 @@ class LargeValuesTest {
     assertThat(committed(log, "n2", names)).isEqualTo(offsets);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_largest_message_reaches_all_nodes_and_survives_a_crash_of_all_nodes() {
     Scenario log =
@@ -127,7 +127,7 @@ class LargeValuesTest {
     assertThat(read(log, "n0", 20_000)).hasSize(200);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_busy_key_does_not_starve_other_keys_in_polls() {
     Scenario log = Scenario.of(1);

@@ -17,6 +17,7 @@ import glomers.kafka.LeaderNode.Replicate;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -63,10 +64,13 @@ final class LeaderNodeTest implements Platform {
     leader.runTimers();
     Message<?> batch = sent.getLast();
     String json =
-        """
-        {"src":"n1","dest":"n0","body":{"type":"replicate_ok","in_reply_to":%d,"logSize":%d}}\
-        """
-            .formatted(batch.msgId().getAsLong(), logSize);
+        String.format(
+            Locale.ROOT,
+            """
+            {"src":"n1","dest":"n0","body":{"type":"replicate_ok","in_reply_to":%d,"logSize":%d}}\
+            """,
+            batch.msgId().getAsLong(),
+            logSize);
     byte[] line = json.getBytes(StandardCharsets.UTF_8);
     leader.receive(new MessageCodec().decode(line, 0, line.length));
     return (Replicate) batch.body();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.IntNode;
 
 /** Measures a load like that of challenge 5c: 1,000 operations a second, two clients per node. */
+@Tag("integration")
 class LoadTest {
 
   private static final Duration STEP = Duration.ofNanos(100_000);
@@ -41,7 +42,6 @@ class LoadTest {
     assertThat(median).isLessThan(Duration.ofMillis(8));
   }
 
-  @Tag("thorough")
   @Test
   void three_nodes_need_about_one_and_a_half_messages_per_write() {
     assertThat(messagesPerOperation(3)).isLessThan(1.6);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.StringNode;
 
 /** Tests a log that outgrows the journal and the memory limit. */
-@Tag("thorough")
+@Tag("integration")
 class LongRunTest {
 
   /** About a hundred values of this size trigger a journal compaction. */

@@ -8,6 +8,7 @@ import glomers.kafka.raft.RaftMessage.ExpectDelay;
 import glomers.kafka.raft.RaftMessage.PreVoteRequest;
 import glomers.kafka.topics.Command.NoOp;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks when the leader n0 sends entries to n1, and how a follower replies. */
@@ -77,6 +78,7 @@ class ReplicationTest {
         .containsExactly(2L, 2L);
   }
 
+  @Tag("integration")
   @Test
   void a_huge_batch_suspends_the_election_timers_of_the_leader_and_its_followers() {
     peers.write(8 * MEGABYTE);

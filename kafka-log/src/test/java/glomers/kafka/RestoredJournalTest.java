@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +52,8 @@ class RestoredJournalTest {
   private String runAndSend(int from, int to) {
     StringBuilder input = new StringBuilder(line("'type':'init','node_id':'n0','node_ids':['n0']"));
     for (int i = from; i < to; i++) {
-      input.append(line("'type':'send','msg_id':%d,'key':'k','msg':%<d".formatted(i)));
+      input.append(
+          line(String.format(Locale.ROOT, "'type':'send','msg_id':%d,'key':'k','msg':%<d", i)));
     }
     var log = new ByteArrayOutputStream();
     new StdioRuntime(

@@ -61,7 +61,7 @@ class SlowNetworkTest {
     assertThat(termsWithLeader).hasSize(1);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {2, 4, 8})
   void a_large_value_does_not_depose_the_leader(int mebibytes) {

@@ -8,6 +8,7 @@ import glomers.core.node.Promises;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.StringNode;
 
@@ -33,6 +34,7 @@ class SplitBatchTest {
     log.cluster().takeTrace();
   }
 
+  @Tag("integration")
   @Test
   void a_restarted_node_catches_up_within_the_recovery_time_in_small_messages() {
     log.cluster().latency(LATENCY);

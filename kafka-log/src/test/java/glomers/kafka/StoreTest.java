@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replicated log can drive any state machine, here a key-value store. */
-@Tag("thorough")
+@Tag("integration")
 final class StoreTest {
 
   private static final NodeProgram<?, ?> STORE = ReplicatedStore.on(KafkaProgram.raft());

@@ -9,7 +9,7 @@ import glomers.bench.junit.Simulated;
 import org.junit.jupiter.api.Tag;
 
 /** Under all faults at once, acknowledged messages are kept exactly once and writes succeed. */
-@Tag("thorough")
+@Tag("integration")
 final class StormTest {
 
   @Simulated(

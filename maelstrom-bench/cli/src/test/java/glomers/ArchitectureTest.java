@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * packages are acyclic. The test is in this module because it has the whole workspace on its class
  * path.
  */
+@Tag("integration")
 class ArchitectureTest {
 
   private static final JavaClasses CLASSES =

@@ -3,10 +3,12 @@ package glomers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the script that makes Maven reject a misspelled {@code -Dtest}. */
+@Tag("integration")
 final class CheckTestNamesTest {
 
   @ParameterizedTest

@@ -85,7 +85,7 @@ final class GuaranteesTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("steps")
   void the_search_finds_a_bug_in_each_naive_step_and_in_no_other(Solution solution)
@@ -112,7 +112,7 @@ final class GuaranteesTest {
         .filter(solution -> solution.program().promises(Options.parse(List.of())).tolerates(KILL));
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("toleratingCrashes")
   void an_idle_cluster_recovers_from_messages_that_outlive_a_restart(Solution solution) {

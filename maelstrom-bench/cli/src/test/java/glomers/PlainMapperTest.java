@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -28,6 +29,7 @@ import tools.jackson.databind.node.IntNode;
  * Jackson's default settings, and that such a mapper and the generated codecs read each other's
  * output.
  */
+@Tag("integration")
 final class PlainMapperTest {
 
   static final List<Class<? extends Body>> RECORDS =

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the API that {@code docs/api.md} lists. SigTest compares it with the signatures of the
  * latest release, which are in {@code released/api}.
  */
-@Tag("thorough")
+@Tag("integration")
 final class ReleasedApiTest {
 
   private static final Path FILES = Path.of("src/test/resources/released/api");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The bench accepts the real program, and reports the right anomaly for each broken variant. */
 final class BrokenTransactionsTest {
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_real_program_is_valid_under_all_these_conditions() {
     calm("causal-cerone").first(1).areValid(TxnProgram.deltas());
@@ -24,7 +24,7 @@ final class BrokenTransactionsTest {
     alone("strict-serializable").first(1).areValid(TxnProgram.deltas());
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_real_program_has_bounded_staleness_but_one_that_gossips_only_when_idle_does_not() {
     busy("causal-cerone").first(1).withBoundedStaleness().areValid(TxnProgram.deltas());
@@ -35,12 +35,14 @@ final class BrokenTransactionsTest {
         .containsExactly("stale-read");
   }
 
+  @Tag("integration")
   @Test
   void nodes_that_never_converge_violate_the_staleness_bound() {
     calm("causal-cerone").withBoundedStaleness().allShow("stale-read", step("one-node"));
     calm("causal-cerone").withBoundedStaleness().allShow("stale-read", new LastWriterByArrival());
   }
 
+  @Tag("integration")
   @Test
   void an_aborted_write_that_stays_visible_is_reported_as_g1a() {
     calm("read-committed").allShow("G1a", new AbortedWriteStays());
@@ -49,6 +51,7 @@ final class BrokenTransactionsTest {
         .isSubsetOf("G1a", "unanswered-final-read");
   }
 
+  @Tag("integration")
   @Test
   void applying_half_of_a_write_set_causes_fractured_reads_and_divergence() {
     calm("causal-cerone").show("fractured-read", new HalfWriteSetApplied());
@@ -56,12 +59,14 @@ final class BrokenTransactionsTest {
         .contains("fractured-read", "divergence");
   }
 
+  @Tag("integration")
   @Test
   void resolving_conflicts_by_arrival_order_causes_stale_session_reads() {
     calm("causal-cerone").show("stale-session-read", new LastWriterByArrival());
     stormWithRetries("causal-cerone").show("stale-session-read", new LastWriterByArrival());
   }
 
+  @Tag("integration")
   @Test
   void replication_out_of_causal_order_is_read_atomic_but_violates_causality() {
     assertThat(storm("causal-cerone").anomalies(new ReplicationOutOfCausalOrder()))
@@ -69,6 +74,7 @@ final class BrokenTransactionsTest {
     storm("read-atomic").first(2).areValid(new ReplicationOutOfCausalOrder());
   }
 
+  @Tag("seeded")
   @Test
   void a_lost_update_within_one_node_violates_serializability_but_not_causality() {
     storm("causal-cerone").first(2).areValid(new LostUpdateWithinNode());

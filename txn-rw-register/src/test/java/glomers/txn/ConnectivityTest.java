@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the last step's declared guarantees in partitions of every shape. */
+@Tag("integration")
 final class ConnectivityTest {
 
   private static final Promises PROMISES = TxnProgram.deltas().promises(Options.parse(List.of()));
@@ -27,7 +28,6 @@ final class ConnectivityTest {
     assertThat(ConnectivityGraph.sample(20)).allSatisfy(ConnectivityTest::checkGuarantees);
   }
 
-  @Tag("thorough")
   @Test
   void the_guarantees_hold_on_every_graph_of_up_to_five_nodes() {
     assertThat(ConnectivityGraph.all()).allSatisfy(ConnectivityTest::checkGuarantees);

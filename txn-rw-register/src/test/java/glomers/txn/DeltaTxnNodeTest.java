@@ -77,7 +77,7 @@ class DeltaTxnNodeTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_largest_transaction_survives_a_full_restart_and_a_larger_one_is_rejected() {
     ScriptedCluster cluster = cluster(2, "--data", "simulated");
@@ -171,7 +171,7 @@ class DeltaTxnNodeTest {
     assertThat(cluster.takeTrace()).as("three pulls and their deltas").hasSize(6);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void two_nodes_under_load_send_at_most_one_message_per_twenty_transactions() {
     ScriptedCluster cluster = cluster(2);
@@ -393,7 +393,7 @@ class DeltaTxnNodeTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest(name = "{1} values of {2} bytes, {3} in a transaction, messages of {0} bytes")
   @CsvSource({"1048576, 200, 20000, 10", "1048576, 4, 1000000, 4", "50000, 18, 50000, 1"})
   void no_message_exceeds_the_size_limit_by_more_than_a_single_value(

@@ -24,6 +24,7 @@ class LadderTest {
 
   private static final Duration RECOVERY = Duration.ofSeconds(10);
 
+  @Tag("seeded")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -39,6 +40,7 @@ class LadderTest {
     alone("strict-serializable").first(2).totallyAvailable().areValid(step(step));
   }
 
+  @Tag("seeded")
   @Test
   void nodes_without_replication_show_only_divergence_and_lost_writes() {
     calm("read-uncommitted").allShow("divergence", step("one-node"));
@@ -46,6 +48,7 @@ class LadderTest {
         .containsExactly("divergence", "lost-write");
   }
 
+  @Tag("seeded")
   @Test
   void last_writer_wins_converges_only_if_no_message_is_lost() {
     calm("read-uncommitted").first(2).areValid(step("last-writer"));
@@ -65,7 +68,7 @@ class LadderTest {
     assertThat(readTexts(cluster, "n1", "x")).containsExactly("null");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void read_uncommitted_allows_intermediate_reads_but_no_write_cycles() {
     storm("read-uncommitted").first(2).areValid(step("read-uncommitted"));
@@ -90,7 +93,7 @@ class LadderTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void read_committed_is_read_atomic_but_not_causally_consistent() {
     storm("read-committed").first(2).areValid(step("read-committed"));
@@ -111,7 +114,7 @@ class LadderTest {
     assertThat(readTexts(cluster, "n2", "y", "x")).containsExactly("2", "null");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"whole-state", "deltas"})
   void the_last_two_steps_are_causally_consistent_under_faults(String step) {

@@ -45,6 +45,7 @@ final class LargeDeltaTest {
     assertThat(answeredFetches).hasSize(8);
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "{0} nodes, {1} ms of latency")
   @CsvSource({"5, 10", "5, 100", "2, 1500", "5, 1500"})
   void a_node_that_keeps_writing_downloads_only_one_offer(int nodes, int latencyMillis) {
@@ -73,6 +74,7 @@ final class LargeDeltaTest {
     assertCatchesUp("a");
   }
 
+  @Tag("integration")
   @Test
   void an_interrupted_download_does_not_hold_back_the_small_deltas_of_another_peer() {
     cluster = ScriptedCluster.of(new SlowReplies(), 3, 1).latency(Duration.ofMillis(10));
@@ -146,7 +148,7 @@ final class LargeDeltaTest {
     assertThat(repliedBytes).isBetween(500_000L, 600_000L);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest(name = "{0} values of {1} bytes")
   @CsvSource({"2000, 5000", "2, 5000000"})
   void a_restarted_node_receives_ten_megabytes_less_than_twice(int values, int bytes) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** A transaction that would exhaust a node's memory is aborted, and has no effect. */
-@Tag("thorough")
+@Tag("integration")
 final class LimitsTest {
 
   /** Counts as 0.8 MB of memory. */

@@ -8,6 +8,7 @@ import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows which anomalies appear when lists are stored in totally available registers. */
@@ -19,11 +20,13 @@ final class ListsInRegistersTest {
         2);
   }
 
+  @Tag("seeded")
   @Test
   void on_one_node_lists_are_strict_serializable() {
     trial(1).areValid(new ListsInRegisters());
   }
 
+  @Tag("integration")
   @Test
   void on_several_nodes_updates_are_lost_but_the_replicas_converge() {
     Seeds partitioned =

@@ -97,6 +97,7 @@ final class OptimisticNodeTest {
     assertThat(slow.isOk()).isTrue();
   }
 
+  @Tag("seeded")
   @Test
   void concurrent_clients_cause_conflicts_and_the_history_stays_serializable() {
     Seeds seeds = contended().first(1);
@@ -107,6 +108,7 @@ final class OptimisticNodeTest {
     seeds.areValid(reacting("abort"));
   }
 
+  @Tag("seeded")
   @Test
   void the_bench_finds_a_lost_update_only_without_validation() {
     contended().allShow("lost-update", reacting("ignore"));
@@ -129,7 +131,7 @@ final class OptimisticNodeTest {
     assertThat(readTexts(cluster, "n0", "x")).containsExactly("2");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_cluster_is_read_committed_and_totally_available_under_faults() {
     storm("read-committed").areValid(OPTIMISTIC);

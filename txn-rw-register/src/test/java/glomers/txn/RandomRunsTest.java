@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks atomicity, causal consistency, availability and convergence under random faults. A crash
  * without a disk can undo what a client has read, so runs with kills check a weaker model.
  */
-@Tag("thorough")
+@Tag("integration")
 final class RandomRunsTest {
 
   @Simulated(

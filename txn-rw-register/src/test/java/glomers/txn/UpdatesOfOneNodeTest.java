@@ -24,7 +24,7 @@ final class UpdatesOfOneNodeTest {
   /** A read of a key that the same transaction then overwrote. */
   private record Update(String node, JsonNode key, JsonNode overwritten) {}
 
-  @Tag("thorough")
+  @Tag("integration")
   @Simulated(
       workload = "txn-rw-register",
       nodes = 3,

@@ -22,12 +22,13 @@ final class ConnectivityTest {
       new QuiescentProgram().promises(Options.parse(List.of()));
   private static final Duration STALENESS = PROMISES.staleness().orElseThrow();
 
+  @Tag("integration")
   @Test
   void the_guarantees_hold_on_a_sample_of_graphs() {
     assertThat(ConnectivityGraph.sample(20)).allSatisfy(ConnectivityTest::checkGuarantees);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_guarantees_hold_on_every_graph_of_up_to_five_nodes() {
     assertThat(ConnectivityGraph.all()).allSatisfy(ConnectivityTest::checkGuarantees);

@@ -142,6 +142,7 @@ class GossipTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "5, 2", "25, 4"})
   void a_node_sends_to_at_most_the_square_root_of_its_peers_per_round(int size, int perRound) {
@@ -195,7 +196,7 @@ class GossipTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 6, 9})
   void a_healed_partition_converges_within_three_seconds_under_continuous_load(int size) {

@@ -10,6 +10,7 @@ import glomers.core.message.CounterVerbs.AddOk;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ class RandomFaultsTest {
   private static final int SEEDS = 100;
   private static final int STEPS = 120;
 
+  @Tag("seeded")
   @Test
   void every_final_read_is_exact() {
     for (long seed = 0; seed < Seeds.atMost(SEEDS); seed++) {

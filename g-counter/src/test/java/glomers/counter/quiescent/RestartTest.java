@@ -112,7 +112,7 @@ class RestartTest {
     assertThat(read(stored, "n0")).isEqualTo(5);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_snapshot_replaces_a_long_journal_and_still_recognizes_a_retry() {
     ScriptedCluster stored =

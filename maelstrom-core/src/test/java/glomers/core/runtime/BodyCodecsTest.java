@@ -165,7 +165,7 @@ class BodyCodecsTest {
   record Ordinary(long a) implements PeerMessage {}
 
   @Test
-  @Tag("thorough")
+  @Tag("integration")
   void a_compact_source_file_compiles_with_the_processor(@TempDir Path folder) throws IOException {
     Path source =
         Files.writeString(

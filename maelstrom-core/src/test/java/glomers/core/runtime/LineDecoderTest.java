@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class LineDecoderTest {
   }
 
   private static String good(int number) {
-    return GOOD.formatted(number, number);
+    return String.format(Locale.ROOT, GOOD, number, number);
   }
 
   private List<Inbound> decode(byte[] bytes) {

@@ -289,7 +289,7 @@ class MessageCodecTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"x", "\\u0001", "é"})
   void the_largest_request_is_accepted_and_one_more_byte_is_rejected_with_the_limit(

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Scanner;
 import org.junit.jupiter.api.Tag;
@@ -39,13 +40,19 @@ class StdioRuntimeTest {
       "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":0,\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";
 
   private static String echo(int msgId) {
-    return "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\",\"msg_id\":%d,\"echo\":%d}}\n"
-        .formatted(msgId, msgId);
+    return String.format(
+        Locale.ROOT,
+        "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\",\"msg_id\":%d,\"echo\":%d}}\n",
+        msgId,
+        msgId);
   }
 
   private static String reply(int msgId) {
-    return "{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"echo_ok\",\"in_reply_to\":%d,\"echo\":%d}}"
-        .formatted(msgId, msgId);
+    return String.format(
+        Locale.ROOT,
+        "{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"echo_ok\",\"in_reply_to\":%d,\"echo\":%d}}",
+        msgId,
+        msgId);
   }
 
   private static void run(InputStream in, OutputStream out) {
@@ -76,6 +83,7 @@ class StdioRuntimeTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void timers_keep_firing_after_the_input_has_ended_until_every_request_has_its_reply() {
     var program =
@@ -117,6 +125,7 @@ class StdioRuntimeTest {
     node.join();
   }
 
+  @Tag("integration")
   @Test
   void every_valid_line_among_malformed_lines_is_answered() {
     Random random = new Random(1);
@@ -221,7 +230,7 @@ class StdioRuntimeTest {
     return new ProcessBuilder(command).start();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"the loop", "another thread"})
   void a_node_that_calls_exit_terminates_with_its_own_status(String who) throws Exception {
@@ -252,7 +261,7 @@ class StdioRuntimeTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_process_that_receives_sigterm_exits_with_status_0() throws Exception {
     Process process = start(EchoProgram.class);
@@ -268,6 +277,7 @@ class StdioRuntimeTest {
     assertThat(process.exitValue()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void a_process_whose_timer_throws_exits_with_status_3_and_logs_the_cause() throws Exception {
     Process process = start(FailingProgram.class);

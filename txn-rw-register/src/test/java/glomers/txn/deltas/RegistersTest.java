@@ -47,7 +47,7 @@ final class RegistersTest {
   }
 
   /** Compares two processor times, so the machine's speed cancels out. */
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_small_delta_does_not_scan_all_registers() {
     for (int i = 0; i < 100_000; i++) {

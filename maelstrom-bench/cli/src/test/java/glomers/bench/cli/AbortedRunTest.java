@@ -59,7 +59,7 @@ final class AbortedRunTest {
     return Files.exists(file) ? Files.readAllLines(file).size() : 0;
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void report_and_check_read_the_partial_files_of_a_killed_bench()
       throws IOException, InterruptedException {

@@ -1,9 +1,9 @@
 package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import glomers.bench.program.HostTools;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,13 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which release the GitHub action downloads, on a runner without gh and sha256sum. */
+@Tag("integration")
 final class ActionDownloadTest {
 
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -35,14 +36,7 @@ final class ActionDownloadTest {
     Path programs = Files.createDirectory(folder.resolve("bin"));
     for (String name :
         List.of("bash", "curl", "grep", "gzip", "perl", "sed", "shasum", "tar", "uname")) {
-      Path program =
-          Stream.of("/bin", "/usr/bin")
-              .map(place -> Path.of(place, name))
-              .filter(Files::isExecutable)
-              .findFirst()
-              .orElse(null);
-      assumeTrue(program != null, "there is no " + name);
-      Files.createSymbolicLink(programs.resolve(name), program);
+      Files.createSymbolicLink(programs.resolve(name), HostTools.assumeInstalled(name));
     }
     Path content = Files.createDirectories(folder.resolve("release/maelstrom-bench/bin"));
     Files.writeString(content.resolve("maelstrom-bench"), "the bench");
@@ -70,7 +64,9 @@ final class ActionDownloadTest {
 
   @AfterEach
   void stop() {
-    releases.stop(0);
+    if (releases != null) {
+      releases.stop(0);
+    }
   }
 
   private String bash(Path directory, Map<String, String> environment, String command)

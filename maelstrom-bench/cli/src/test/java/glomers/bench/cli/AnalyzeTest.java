@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code analyze} gives a stored run the same verdict as the original test. */
-@Tag("thorough")
+@Tag("integration")
 final class AnalyzeTest {
 
   private static final Path PROGRAM = Path.of("src/test/resources/released/programs/GSet.java");

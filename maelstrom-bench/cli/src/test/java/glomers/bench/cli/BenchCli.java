@@ -1,5 +1,6 @@
 package glomers.bench.cli;
 
+import glomers.bench.program.CommandLines;
 import glomers.bench.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,9 +17,12 @@ import java.util.Map;
 /** Runs the bench's command line in this process, and captures its output. */
 record BenchCli(int status, String out, String err) {
 
+  /** How often a run is repeated if a slow machine made it fail. */
+  static final int MAX_RETRIES = 5;
+
   /** Runs a command line whose arguments are separated by spaces. */
   static BenchCli run(String commandLine, String... more) {
-    List<String> arguments = new ArrayList<>(List.of(commandLine.split(" ")));
+    List<String> arguments = new ArrayList<>(CommandLines.split(commandLine));
     arguments.addAll(List.of(more));
     var out = new ByteArrayOutputStream();
     var err = new StringWriter();
@@ -39,7 +43,7 @@ record BenchCli(int status, String out, String err) {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName()));
-    words.addAll(List.of(commandLine.split(" ")));
+    words.addAll(CommandLines.split(commandLine));
     Path err = Files.createTempFile("bench-", ".err");
     try {
       var builder = new ProcessBuilder(words).directory(directory.toFile());
@@ -58,9 +62,13 @@ record BenchCli(int status, String out, String err) {
    */
   static BenchCli runProcesses(String commandLine) {
     BenchCli bench = run(commandLine);
-    while (bench.status != 0 && bench.out.contains("this machine is overloaded")) {
+    for (int retry = 0; retry < MAX_RETRIES && bench.failedFromOverload(); retry++) {
       bench = run(commandLine);
     }
     return bench;
+  }
+
+  private boolean failedFromOverload() {
+    return status != 0 && out.contains("this machine is overloaded");
   }
 }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Gives the same nodes to every caller of the runner, and requires the same verdict and the same
  * smallest run. The site's {@code LearnerProgramTest} does so for the editor.
  */
+@Tag("integration")
 final class CallersTest {
 
   /** Shortens the scenario of challenge 4. */

@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,16 +60,16 @@ final class CheckTest {
 
   @Test
   void a_cas_may_be_written_as_a_flat_list_of_key_old_value_and_new_value() throws IOException {
-    assertThat(check("lin-kv", CAS_OF_A_KEY.formatted("[\"a\" 1 2]", 2)).out())
+    assertThat(check("lin-kv", String.format(Locale.ROOT, CAS_OF_A_KEY, "[\"a\" 1 2]", 2)).out())
         .contains("are read as [key from to]", "\nVALID");
-    assertThat(check("lin-kv", CAS_OF_A_KEY.formatted("[\"a\" 1 2]", 1)).out())
+    assertThat(check("lin-kv", String.format(Locale.ROOT, CAS_OF_A_KEY, "[\"a\" 1 2]", 1)).out())
         .contains("\nINVALID");
   }
 
   @Test
   void a_cas_without_a_key_is_rejected_as_ambiguous_if_other_operations_have_keys()
       throws IOException {
-    BenchCli bench = check("lin-kv", CAS_OF_A_KEY.formatted("[1 2]", 2));
+    BenchCli bench = check("lin-kv", String.format(Locale.ROOT, CAS_OF_A_KEY, "[1 2]", 2));
     assertThat(bench.status()).isEqualTo(254);
     assertThat(bench.err())
         .contains("is ambiguous: the cas of process 0 has the value [1,2]", "[key [from to]]");
@@ -86,9 +87,12 @@ final class CheckTest {
         {:type :invoke, :process 2, :f :txn, :value [[:r 7 nil]]}
         {:type :ok, :process 2, :f :txn, :value [[:r 7 1]]}
         """;
-    assertThat(check("txn-rw-register", history.formatted("info")).out()).startsWith("VALID  ");
+    assertThat(check("txn-rw-register", String.format(Locale.ROOT, history, "info")).out())
+        .startsWith("VALID  ");
     assertThat(
-            check("txn-rw-register --consistency-models read-atomic", history.formatted("ok"))
+            check(
+                    "txn-rw-register --consistency-models read-atomic",
+                    String.format(Locale.ROOT, history, "ok"))
                 .out())
         .contains("stale-session-read");
   }
@@ -118,8 +122,10 @@ final class CheckTest {
         {"type":"invoke","process":1,"f":"read","value":null}
         {"type":"ok","process":1,"f":"read","value":[%2$s]}
         """;
-    assertThat(check("g-set", history.formatted("5.0", "5")).out()).startsWith("VALID");
-    assertThat(check("g-set", history.formatted("5", "5.0")).out()).startsWith("INVALID");
+    assertThat(check("g-set", String.format(Locale.ROOT, history, "5.0", "5")).out())
+        .startsWith("VALID");
+    assertThat(check("g-set", String.format(Locale.ROOT, history, "5", "5.0")).out())
+        .startsWith("INVALID");
   }
 
   @Test
@@ -129,8 +135,8 @@ final class CheckTest {
         [{:type :invoke, :f :write, :process 0, :value 4} {:type :ok, :f :write, :process 0, :value 4}
          {:type :invoke, :f :read, :process 1, :value nil} {:type :ok, :f :read, :process 1, :value %s}]
         """;
-    assertThat(check("lin-kv", history.formatted("4")).out()).startsWith("VALID");
-    assertThat(check("lin-kv", history.formatted("3")).out())
+    assertThat(check("lin-kv", String.format(Locale.ROOT, history, "4")).out()).startsWith("VALID");
+    assertThat(check("lin-kv", String.format(Locale.ROOT, history, "3")).out())
         .startsWith("INVALID")
         .contains("the state could only be 4");
   }
@@ -193,8 +199,9 @@ final class CheckTest {
   void a_maelstrom_echo_history_may_record_the_whole_reply_body() throws IOException {
     String history =
         "0 :invoke :echo \"a\"\n0 :ok :echo {:echo \"%s\", :type \"echo_ok\", :in_reply_to 1}\n";
-    assertThat(check("echo", history.formatted("a")).out()).startsWith("VALID");
-    assertThat(check("echo", history.formatted("b")).out()).contains("wrong-echo");
+    assertThat(check("echo", String.format(Locale.ROOT, history, "a")).out()).startsWith("VALID");
+    assertThat(check("echo", String.format(Locale.ROOT, history, "b")).out())
+        .contains("wrong-echo");
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ final class CommandLineTest {
     assertThat(bench.status()).isEqualTo(254);
   }
 
+  @Tag("integration")
   @Test
   void a_missing_or_non_executable_program_is_explained() throws IOException {
     assertThat(BenchCli.run("test -w echo").err()).contains("--bin is missing");
@@ -135,6 +137,7 @@ final class CommandLineTest {
     assertThat(bench.status()).isEqualTo(254);
   }
 
+  @Tag("integration")
   @Test
   void perf_rejects_a_program_that_is_not_an_echo_node_without_a_stack_trace() throws IOException {
     BenchCli bench = BenchCli.run("perf --nodes 1 --runs 1 --messages 1 --bin " + program());
@@ -177,6 +180,7 @@ final class CommandLineTest {
     assertThat(BenchCli.run(command + "--help").status()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void a_symbolic_link_is_resolved_and_at_sign_arguments_reach_the_node_unchanged()
       throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the example nodes in maelstrom-core's README with the commands that it shows. */
-@Tag("thorough")
+@Tag("integration")
 @Order(2)
 final class CoreReadmeTest {
 

@@ -2,11 +2,9 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.course.Challenge;
-import glomers.bench.linux.TracedProgram;
-import glomers.bench.project.Repository;
+import glomers.bench.program.HostTools;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
@@ -21,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.regex.Pattern;
@@ -35,6 +34,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests {@code maelstrom-bench 3c} and the related commands in a learner's repository. */
+@Tag("integration")
 final class CourseCommandTest {
 
   private static final Map<Character, String> PROGRAMS =
@@ -50,7 +50,10 @@ final class CourseCommandTest {
 
   /** Writes a program that starts our solution of a challenge. */
   private void solve(String challenge, String file) throws IOException {
-    String program = PROGRAMS.get(challenge.charAt(0));
+    writeMain(PROGRAMS.get(challenge.charAt(0)), file);
+  }
+
+  private void writeMain(String program, String file) throws IOException {
     Files.writeString(
         repository.resolve(file),
         "void main(String[] options) { glomers.%s.main(options); }".formatted(program));
@@ -63,7 +66,7 @@ final class CourseCommandTest {
 
   @Test
   void a_broadcast_without_retries_fails_a_quick_run_and_gets_a_trace() throws IOException {
-    solve("3c", "Broadcast.java");
+    writeMain("broadcast.broken.NeverResends", "Broadcast.java");
     BenchCli bench = run("3c --simulate -- --step flood");
     assertThat(bench.out())
         .startsWith("3c Fault-tolerant broadcast: ./Broadcast.java (Java, chosen by its name)\n")
@@ -92,37 +95,40 @@ final class CourseCommandTest {
   private void writeCounter(int refusedMillis, int ignoredEvery) throws IOException {
     Files.writeString(
         repository.resolve("Counter.java"),
-        """
-        import glomers.core.message.*;
-        import glomers.core.message.CounterVerbs.*;
-        import glomers.core.message.CounterVerbs.Request;
-        import glomers.core.node.*;
-        import glomers.core.runtime.Nodes;
+        String.format(
+            Locale.ROOT,
+            """
+            import glomers.core.message.*;
+            import glomers.core.message.CounterVerbs.*;
+            import glomers.core.message.CounterVerbs.Request;
+            import glomers.core.node.*;
+            import glomers.core.runtime.Nodes;
 
-        void main(String[] options) {
-          Nodes.run(options, Request.class, context -> new Node<>() {
-            boolean isReady;
-            long sum;
-            long additions;
+            void main(String[] options) {
+              Nodes.run(options, Request.class, context -> new Node<>() {
+                boolean isReady;
+                long sum;
+                long additions;
 
-            {
-              context.after(java.time.Duration.ofMillis(%d), () -> isReady = true);
+                {
+                  context.after(java.time.Duration.ofMillis(%d), () -> isReady = true);
+                }
+
+                public void onRequest(Message<Request> request) {
+                  if (!isReady) {
+                    throw new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader yet");
+                  } else if (request.body() instanceof Add add) {
+                    sum += ++additions %% %d == 0 ? 0 : add.delta();
+                    context.reply(request, new AddOk());
+                  } else {
+                    context.reply(request, new ReadOk(sum));
+                  }
+                }
+              });
             }
-
-            public void onRequest(Message<Request> request) {
-              if (!isReady) {
-                throw new RequestFailed(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader yet");
-              } else if (request.body() instanceof Add add) {
-                sum += ++additions %% %d == 0 ? 0 : add.delta();
-                context.reply(request, new AddOk());
-              } else {
-                context.reply(request, new ReadOk(sum));
-              }
-            }
-          });
-        }
-        """
-            .formatted(refusedMillis, ignoredEvery));
+            """,
+            refusedMillis,
+            ignoredEvery));
   }
 
   @Test
@@ -138,7 +144,6 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_failure_ends_with_its_report_and_its_command_whether_or_not_it_is_shrunk()
       throws IOException {
     writeCounter(Integer.MAX_VALUE, 1);
@@ -178,9 +183,8 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_failure_is_explained_even_if_the_simulator_refuses_another_seed() throws IOException {
-    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    HostTools.assumeTracing();
     // The node exits in seed 0. In most other seeds, it first creates a named pipe.
     Path node =
         Files.writeString(
@@ -213,9 +217,8 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_node_that_lacks_a_module_gets_the_remedy() throws IOException {
-    Repository.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Files.writeString(repository.resolve("echo.py"), "import no_such_wire\nprint('echo_ok')\n");
     assertThat(run("1 --no-shrink").out())
         .contains("The module no_such_wire is missing", "PYTHONPATH");
@@ -247,12 +250,11 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_violation_of_stricter_rules_is_reported_but_fails_the_check_only_with_rules_all()
       throws IOException {
     solve("6b", "Txn.java");
     String command = "6b --simulate --time-limit 1 --no-shrink%s -- --step one-node";
-    BenchCli course = run(command.formatted(""));
+    BenchCli course = run(String.format(Locale.ROOT, command, ""));
     assertThat(course.out())
         .containsSubsequence(
             "\nVALID  6b passes",
@@ -262,11 +264,10 @@ final class CourseCommandTest {
             "c0 → n0",
             "\n  next  ");
     assertThat(course.status()).isZero();
-    assertThat(run(command.formatted(" --rules all")).status()).isEqualTo(1);
+    assertThat(run(String.format(Locale.ROOT, command, " --rules all")).status()).isEqualTo(1);
   }
 
   @Test
-  @Tag("thorough")
   void the_all_command_checks_every_solved_challenge_with_its_recorded_arguments()
       throws IOException {
     solve("1", "Echo.java");
@@ -290,9 +291,8 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_java_file_that_does_not_use_the_library_is_traced() throws IOException {
-    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    HostTools.assumeTracing();
     Files.writeString(
         repository.resolve("Echo.java"),
         "void main() { System.err.println(\"usage: node CHALLENGE\"); } // echo_ok");
@@ -303,7 +303,6 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_message_storm_has_no_verdict_and_names_the_command_that_goes_on() throws IOException {
     Files.writeString(
         repository.resolve("Echo.java"),
@@ -330,7 +329,6 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void several_clusters_of_processes_can_pass_in_parallel() throws IOException {
     // The node exits if another cluster has used its working directory.
     String script = ShellNode.echo().replace("count=0", "count=0; mkdir lock || exit 1");
@@ -344,10 +342,9 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_deep_search_runs_after_a_pass_and_injects_only_the_faults_of_the_challenge()
       throws IOException {
-    solve("3b", "Broadcast.java");
+    writeMain("broadcast.broken.NeverResends", "Broadcast.java");
     BenchCli bench = run("3b --deep --time 2 -- --step flood");
     assertThat(bench.out())
         .containsSubsequence("\nVALID  3b passes", "Searching with", "seeds valid");
@@ -355,7 +352,6 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   @Timeout(300)
   void watch_checks_again_after_a_save() throws IOException, InterruptedException {
     Files.writeString(
@@ -389,7 +385,6 @@ final class CourseCommandTest {
 
   @ParameterizedTest
   @FieldSource("glomers.bench.course.Course#ALL")
-  @Tag("thorough")
   void our_solution_passes_with_metrics_close_to_the_reference_metrics(Challenge challenge)
       throws IOException {
     solve(challenge.id(), "Node.java");
@@ -442,7 +437,6 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void bash_completes_challenges_and_their_options() throws IOException {
     Path script =
         Files.writeString(repository.resolve("completion"), BenchCli.run("completion").out());
@@ -518,7 +512,6 @@ final class CourseCommandTest {
       "printf 'TypeError: oops\\n    at handle (/srv/node.js:7:1)\\n' >&2\n";
 
   @Test
-  @Tag("thorough")
   void a_pass_shows_a_second_reply_to_init_and_the_logged_exceptions() throws IOException {
     String twice =
         "[ \"$type\" != init ] || ! sleep 0.1 || printf '{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}\\n' \"$dest\" \"$src\"\ndone\n";
@@ -531,7 +524,6 @@ final class CourseCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_failure_counts_its_exceptions_and_is_not_intermittent_unless_a_run_passed()
       throws IOException {
     Path node =
@@ -549,7 +541,6 @@ final class CourseCommandTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  @Tag("thorough")
   void our_solution_measures_the_metrics_that_are_shown_as_ours(String scenario)
       throws IOException {
     String[] columns = scenario.split(" ?\\| ?");

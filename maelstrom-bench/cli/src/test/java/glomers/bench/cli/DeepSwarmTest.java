@@ -23,7 +23,7 @@ final class DeepSwarmTest {
         + ProgramFolder.naming(TextbookRaft.class, directory);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_default_search_finds_a_bug_and_the_shrunk_run_shows_elections_and_partitions()
       throws IOException {
@@ -37,6 +37,7 @@ final class DeepSwarmTest {
         .contains("request_vote term=", "nemesis", "partition: ");
   }
 
+  @Tag("integration")
   @Test
   void a_valid_search_reports_the_injected_faults_and_the_unaffected_message_types()
       throws IOException {
@@ -60,7 +61,7 @@ final class DeepSwarmTest {
         .containsPattern("swarm -w lin-kv --bin \\S+ -- --election-millis 200");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,6 +1,6 @@
 package glomers.bench.cli;
 
-import static glomers.bench.project.Repository.assumeInstalled;
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.project.Repository;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code make maelstrom} with stubs of the tools, so that nothing is downloaded. */
-@Tag("thorough")
+@Tag("integration")
 final class DownloadTargetTest {
 
   private static final String SHA256_OF_NOTHING =

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ final class ExceededGuaranteesTest {
     assertThat(exceeded(workload, step, flags)).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void a_log_that_loses_all_its_nodes_fails_with_the_advice_to_use_a_disk(@TempDir Path folder)
       throws IOException {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The comment {@code <!-- source: PATH -->} above a Java block names the file, relative to the
  * page. Indentation and blank lines are ignored, and the line {@code // …} stands for omitted code.
  */
+@Tag("integration")
 final class ExcerptsTest {
 
   private static final Pattern JAVA_BLOCK =

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.cli.options.Programs;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.lockstep.GoOverlay;
+import glomers.bench.program.EnabledIfTracingWorks;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
@@ -22,14 +24,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands with Go sources, on Linux and with macOS imitated. */
-@Tag("thorough")
+@Tag("integration")
 final class GoCommandsTest {
 
   private static final Path EXPERIMENTS = TestPrograms.find("lockstep.go");
@@ -45,7 +45,7 @@ final class GoCommandsTest {
 
   @BeforeAll
   static void requireSupportedGo() throws IOException {
-    TestPrograms.assumeLockstepGo();
+    HostTools.assumeLockstepGo();
   }
 
   @Test
@@ -87,7 +87,7 @@ final class GoCommandsTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledIfTracingWorks
   void a_check_traces_a_program_that_lockstep_refuses() throws IOException {
     BenchCli bench =
         BenchCli.run(
@@ -103,7 +103,7 @@ final class GoCommandsTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledIfTracingWorks
   void a_suite_goes_on_if_lockstep_refuses_one_of_its_programs_during_a_run() throws IOException {
     String options = "-w unique-ids --node-count 1 --time-limit 1 --rate 20 --bin " + EXPERIMENTS;
     Path list =
@@ -153,7 +153,7 @@ final class GoCommandsTest {
     Path go =
         Files.writeString(
             tools.resolve("go"),
-            script.formatted(TestPrograms.assumeInstalled("go"), version, omittedFile));
+            script.formatted(HostTools.assumeInstalled("go"), version, omittedFile));
     assertThat(go.toFile().setExecutable(true)).isTrue();
     Map<String, String> environment = new HashMap<>(ON_A_MAC);
     environment.put("PATH", tools + ":" + System.getenv("PATH"));
@@ -205,7 +205,7 @@ final class GoCommandsTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledIfTracingWorks
   void every_command_traces_a_program_with_cgo_and_prints_a_command_that_does_so_too()
       throws IOException {
     Path project = Files.createDirectory(folder.resolve("project"));

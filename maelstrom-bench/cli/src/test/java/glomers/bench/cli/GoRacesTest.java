@@ -2,9 +2,9 @@ package glomers.bench.cli;
 
 import static glomers.bench.program.TestPrograms.lineWith;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.launch.Tracing;
+import glomers.bench.program.EnabledIfTracingWorks;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,14 +12,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the plain check finds in a Go program beyond the course's scenario. */
-@Tag("thorough")
+@Tag("integration")
 final class GoRacesTest {
 
   private static final Path NODE = TestPrograms.find("races.go");
@@ -30,8 +28,8 @@ final class GoRacesTest {
 
   @BeforeAll
   static void requireTools() throws IOException {
-    TestPrograms.assumeLockstepGo();
-    TestPrograms.assumeInstalled("cc");
+    HostTools.assumeLockstepGo();
+    HostTools.assumeInstalled("cc");
   }
 
   @Test
@@ -57,7 +55,7 @@ final class GoRacesTest {
 
   @Test
   void the_detector_also_runs_under_tracing() throws IOException {
-    assumeTrue(Tracing.isAvailable(), "programs cannot be traced here");
+    HostTools.assumeTracing();
     assertRaceWithoutLockstep("--trace");
   }
 
@@ -107,7 +105,7 @@ final class GoRacesTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledIfTracingWorks
   void a_detector_that_cannot_be_built_costs_one_line() throws Exception {
     BenchCli bench = BenchCli.inOwnJvm(folder, Map.of("CC", "no-such-compiler"), CHECK + "setup");
 
@@ -120,7 +118,7 @@ final class GoRacesTest {
 
   @Test
   void a_traced_program_has_a_coarse_clock_too() {
-    assumeTrue(Tracing.isAvailable(), "programs cannot be traced here");
+    HostTools.assumeTracing();
     assertThat(
             BenchCli.run(
                     "test -w unique-ids --simulate --trace --seed 1 --node-count 2 --time-limit 1 --rate 100 --clock-tick 1000000000 --no-shrink --bin %s --store %s -- clock"

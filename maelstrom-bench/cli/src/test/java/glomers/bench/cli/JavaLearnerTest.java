@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a check prints for Java nodes, with and without {@code maelstrom-core}. */
-@Tag("thorough")
+@Tag("integration")
 final class JavaLearnerTest {
   private static final String ON_CORE =
       """

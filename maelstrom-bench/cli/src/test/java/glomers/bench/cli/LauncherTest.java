@@ -2,15 +2,20 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.program.HostTools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the launcher script that every executable jar runs before Java starts. */
+@Tag("integration")
 final class LauncherTest {
 
   private static final Path SCRIPTS =
@@ -61,24 +66,33 @@ final class LauncherTest {
   @Test
   void the_launcher_selects_a_utf_8_locale_so_that_any_file_name_works()
       throws IOException, InterruptedException {
-    assertThat(localeAfter("LC_ALL", "C")).isEqualTo("C.UTF-8");
-    assertThat(localeAfter("LANG", "C")).isEqualTo("C.UTF-8");
-    assertThat(localeAfter("LANG", "xx_XX.UTF-8")).as("one not installed").isEqualTo("C.UTF-8");
-    assertThat(localeAfter("LC_ALL", "C.UTF-8")).isEqualTo("C.UTF-8");
+    HostTools.assumeInstalled("locale");
+    // The name of the selected locale differs between systems, but its charset does not.
+    String charset = "set_locale; locale charmap 2> /dev/null";
+    assertThat(says(charset, Map.of("LC_ALL", "C"))).isEqualTo("UTF-8");
+    assertThat(says(charset, Map.of("LANG", "C"))).isEqualTo("UTF-8");
+    assertThat(says(charset, Map.of("LANG", "xx_XX.UTF-8"))).as("not installed").isEqualTo("UTF-8");
   }
 
-  @Test
-  void macos_gets_a_locale_that_all_its_versions_support()
-      throws IOException, InterruptedException {
-    script(folder.resolve("locale"), "echo US-ASCII");
+  /** Linux and macOS have different names for ASCII, and macOS 14 has no locale C.UTF-8. */
+  @ParameterizedTest
+  @CsvSource({"ANSI_X3.4-1968, C.UTF-8", "US-ASCII, en_US.UTF-8", "UTF-8, ''"})
+  void only_an_ascii_locale_is_replaced_and_by_one_that_the_system_has(
+      String charset, String locale) throws IOException, InterruptedException {
+    script(folder.resolve("locale"), "echo " + charset);
 
-    assertThat(localeAfter("PATH", folder.toString())).isEqualTo("en_US.UTF-8");
+    assertThat(localeAfter("PATH", folder.toString())).isEqualTo(locale);
   }
 
   @Test
   void a_jdk_installed_by_another_tool_is_found() throws IOException, InterruptedException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve(".m2")).resolve("toolchains.xml"),
+        "<jdkHome>/missing</jdkHome>\n  <jdkHome>" + folder + "/my toolchain</jdkHome>\r\n");
     for (String place :
         new String[] {
+          "my toolchain",
+          ".jbang/cache/jdks/25",
           ".jdks/openjdk-25",
           ".gradle/jdks/eclipse_adoptium-25-amd64-linux.2",
           ".gradle/jdks/eclipse_adoptium-25-aarch64-os_x/jdk-25/Contents/Home",
@@ -126,7 +140,7 @@ final class LauncherTest {
             output(
                 new ProcessBuilder("bin/program.jar").directory(folder.toFile()),
                 Map.of("CDPATH", ".")))
-        .isEqualTo(folder.resolve("java/bin/java").toString());
+        .isEqualTo(folder.toRealPath().resolve("java/bin/java").toString());
   }
 
   /** The JVM exits if the AOT cache does not fit in the heap, or if two collectors are selected. */

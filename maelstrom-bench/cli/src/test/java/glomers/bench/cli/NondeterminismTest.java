@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the bench detects several kinds of nondeterministic node. */
-@Tag("thorough")
+@Tag("integration")
 final class NondeterminismTest {
 
   private static final String RANDOM_SUFFIX = "../examples/java/RandomSuffix.java";

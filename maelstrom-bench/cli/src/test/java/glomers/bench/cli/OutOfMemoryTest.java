@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the bench in a process with a very small heap. */
-@Tag("thorough")
+@Tag("integration")
 @Order(1)
 final class OutOfMemoryTest {
 
@@ -119,7 +119,8 @@ final class OutOfMemoryTest {
     assertThat(node.toFile().setExecutable(true)).isTrue();
     String command = "test -w echo --node-count 1 --time-limit 3600 --no-store --bin " + node;
     Ended ended = bench(24, command);
-    while (ended.out().contains("did not reply to init")) { // retry if the machine was too slow
+    String tooSlow = "did not reply to init";
+    for (int retry = 0; retry < BenchCli.MAX_RETRIES && ended.out().contains(tooSlow); retry++) {
       ended = bench(24, command);
     }
     assertSaysWhatToLower(ended);

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.broadcast.BroadcastProgram;
+import glomers.broadcast.broken.NeverResends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class PlanTest {
 
   @BeforeAll
   static void run_a_test_that_loses_a_value() throws IOException {
-    bin = " --bin " + ProgramFolder.naming(BroadcastProgram.class, shared.resolve("bin"));
+    bin = " --bin " + ProgramFolder.naming(NeverResends.class, shared.resolve("bin"));
     failed =
         BenchCli.run(
             "test -w broadcast --simulate --seed 1 --node-count 4 --time-limit 5 --rate 10"
@@ -65,9 +66,11 @@ final class PlanTest {
   }
 
   @Test
-  void given_node_arguments_replace_those_of_the_plan() {
+  void given_node_arguments_replace_those_of_the_plan() throws IOException {
+    Path allSteps = ProgramFolder.naming(BroadcastProgram.class, directory);
     BenchCli repaired =
-        BenchCli.run("test --no-store --plan " + smallest() + bin + " -- --step retry");
+        BenchCli.run(
+            "test --no-store --plan " + smallest() + " --bin " + allSteps + " -- --step retry");
     assertThat(repaired.status()).as(repaired.toString()).isZero();
   }
 

@@ -37,7 +37,7 @@ final class PlayTest {
     return "document.querySelector('%s').click()".formatted(selector);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_dropped_message_breaks_flooding_and_can_be_undone_and_the_saved_run_can_be_replayed()
       throws IOException, InterruptedException {
@@ -82,6 +82,7 @@ final class PlayTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void an_invalid_command_line_is_explained() {
     assertThat(BenchCli.run("play --bin " + FLOOD).err()).contains("needs a matching --workload");

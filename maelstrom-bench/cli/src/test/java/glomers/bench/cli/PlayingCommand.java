@@ -53,9 +53,7 @@ final class PlayingCommand {
   /** Runs a script on the page, waits until the page is idle, and returns the cluster's status. */
   String after(Browser browser, String script) throws InterruptedException {
     browser.evaluate(script);
-    while (browser.evaluate("run.isBusy").asBoolean()) {
-      Thread.sleep(10);
-    }
+    browser.await(() -> !browser.evaluate("run.isBusy").asBoolean());
     return browser.evaluate("document.getElementById('cluster').dataset.look").asString();
   }
 

@@ -1,6 +1,6 @@
 package glomers.bench.cli;
 
-import static glomers.bench.project.Repository.assumeInstalled;
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.project.StartScript;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the starters, and the make targets that copy and check them. */
-@Tag("thorough")
+@Tag("integration")
 final class PracticeTest {
 
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -115,7 +115,9 @@ final class PracticeTest {
   void make_practice_copies_the_missing_starters_and_keeps_the_readers_work() throws Exception {
     try (Stream<Path> entries = Files.list(ROOT)) {
       for (Path module : entries.filter(it -> Files.exists(it.resolve("pom.xml"))).toList()) {
-        Files.createSymbolicLink(folder.resolve(module.getFileName()), module);
+        if (!module.endsWith("practice")) {
+          Files.createSymbolicLink(folder.resolve(module.getFileName()), module);
+        }
       }
     }
     Files.copy(ROOT.resolve("pom.xml"), folder.resolve("pom.xml"));

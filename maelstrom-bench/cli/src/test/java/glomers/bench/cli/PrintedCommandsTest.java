@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.flag.ShellWords;
 import glomers.bench.page.Browser;
-import glomers.bench.program.TestPrograms;
+import glomers.bench.program.EnabledIfTracingWorks;
+import glomers.bench.program.HostTools;
 import glomers.txn.TxnProgram;
 import java.io.IOException;
 import java.net.URI;
@@ -20,8 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Pastes each kind of command that the bench prints into a shell, with awkward paths and arguments.
  */
-@Tag("thorough")
-@EnabledOnOs(OS.LINUX)
+@Tag("integration")
+@EnabledIfTracingWorks
 final class PrintedCommandsTest {
   private static final List<String> ARGUMENTS =
       List.of("--", "it's $HOME", "", "--peers=a,b", "@pom.xml", "--simulate", "1");
@@ -279,7 +278,7 @@ final class PrintedCommandsTest {
 
   @Test
   void the_node_that_the_playground_offers_is_played() throws Exception {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path program = ProgramFolder.naming(TxnProgram.class, directory.resolve("bin"));
     try (Browser browser = browser()) {
       browser.open(server.play(directory, program, "-w", "txn-rw-register"));

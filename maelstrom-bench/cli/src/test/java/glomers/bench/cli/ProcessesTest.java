@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("integration")
 final class ProcessesTest {
 
   @TempDir Path directory;
@@ -90,7 +91,6 @@ final class ProcessesTest {
             "duplicate-id: n\\d returned \"0\" at .* s, and n\\d returned it again at ");
   }
 
-  @Tag("thorough")
   @Test
   void a_failed_run_can_be_shrunk_later_and_its_plan_replayed() throws IOException {
     String counter = ShellNode.ids("$count");
@@ -109,7 +109,6 @@ final class ProcessesTest {
     assertThat(again.out()).contains("Testing", "duplicate-id");
   }
 
-  @Tag("thorough")
   @Test
   void a_failed_run_is_shrunk_at_once() throws IOException {
     BenchCli bench =
@@ -123,7 +122,6 @@ final class ProcessesTest {
   }
 
   /** The nodes outlive their input, and further clusters are waiting to start. */
-  @Tag("thorough")
   @Test
   void no_node_is_left_running_when_the_bench_is_terminated() throws Exception {
     Path pids = directory.resolve("pids");
@@ -167,14 +165,12 @@ final class ProcessesTest {
       "-w unique-ids --node-count 3 --concurrency 30n --rate 30 --nemesis kill"
           + " --nemesis-interval 1 --seed 1 --time-limit ";
 
-  @Tag("thorough")
   @Test
   void identifiers_that_do_not_repeat_after_a_restart_are_valid() throws IOException {
     BenchCli bench = test(ShellNode.ids("$dest-$$-$count"), KILLED + 6);
     assertThat(bench.status()).as(bench.toString()).isZero();
   }
 
-  @Tag("thorough")
   @Test
   void identifiers_that_repeat_after_a_restart_are_found_by_killing_nodes() throws IOException {
     String forgetful = ShellNode.ids("$dest-$count");
@@ -190,7 +186,6 @@ final class ProcessesTest {
             "duplicate-id: (n\\d) returned \"\\1-\\d+\" at .* s, and \\1 returned it again at ");
   }
 
-  @Tag("thorough")
   @Test
   void a_paused_process_replies_after_it_resumes() throws IOException {
     BenchCli bench =
@@ -205,7 +200,6 @@ final class ProcessesTest {
         .contains("pause n");
   }
 
-  @Tag("thorough")
   @Test
   void a_node_that_never_answers_init_aborts_the_run() throws IOException {
     String deaf = "#!/bin/sh\necho waiting for a quorum that never comes >&2\ncat > /dev/null\n";
@@ -220,7 +214,6 @@ final class ProcessesTest {
             "Its last lines on STDERR:\n      waiting for a quorum that never comes");
   }
 
-  @Tag("thorough")
   @Test
   void a_reply_with_a_malformed_in_reply_to_is_shown() throws IOException {
     BenchCli bench =
@@ -308,7 +301,6 @@ final class ProcessesTest {
         .contains("n0 printed a message over several lines", "on a single line");
   }
 
-  @Tag("thorough")
   @Test
   void output_without_a_newline_is_shown_when_init_times_out() throws IOException {
     String prompting = "#!/bin/sh\nprintf 'ready> '\ncat > /dev/null\n";
@@ -344,7 +336,6 @@ final class ProcessesTest {
     assertThat(bench.status()).as(bench.toString()).isZero();
   }
 
-  @Tag("thorough")
   @Test
   void an_endless_line_ends_the_run_as_invalid() throws IOException {
     String endless = ShellNode.echo().replace("done", "yes | tr -d '\\n'\ndone");
@@ -353,7 +344,6 @@ final class ProcessesTest {
     assertThat(bench.out()).contains("it is longer than 16777216 bytes", " s: yyyy");
   }
 
-  @Tag("thorough")
   @Test
   void the_exit_of_a_node_is_detected_while_its_stdout_stays_open() throws IOException {
     String open = "sleep 20 &\n(sleep 1; kill -9 $$) &\nwhile";

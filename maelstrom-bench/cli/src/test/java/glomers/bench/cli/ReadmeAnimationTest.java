@@ -53,7 +53,7 @@ final class ReadmeAnimationTest {
   private final PlayingCommand command = new PlayingCommand();
 
   @Test
-  @Tag("thorough")
+  @Tag("integration")
   @EnabledIfSystemProperty(named = "film", matches = ".+")
   void a_failing_run_passes_when_it_is_replayed_on_the_fixed_program()
       throws IOException, InterruptedException {
@@ -91,9 +91,9 @@ final class ReadmeAnimationTest {
       assertThat(command.after(browser, "document.querySelector('#reload').click()"))
           .isEqualTo("good");
       animation.add(browser, 250);
-      while (!browser.evaluate("run.next === undefined").asBoolean()) {
-        command.after(browser, "run.next()");
-      }
+      browser.repeatUntil(
+          () -> browser.evaluate("run.next === undefined").asBoolean(),
+          () -> command.after(browser, "run.next()"));
       animation.add(browser, 350);
     } finally {
       command.stop();

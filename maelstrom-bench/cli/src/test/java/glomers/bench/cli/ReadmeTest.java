@@ -11,6 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +29,12 @@ import picocli.CommandLine.Model.OptionSpec;
 final class ReadmeTest {
 
   private static final Path README = Path.of("../README.md");
+
+  /** The pages in this folder link to addresses of the website, which has its own tests. */
+  private static final Path WEBSITE = Path.of("../../maelstrom-bench/web");
+
+  private static final Pattern LINK =
+      Pattern.compile("]\\((?!http|[./]+/releases\\))([^)#]*)(?:#([^)]*))?\\)");
 
   @TempDir Path directory;
 
@@ -50,9 +59,7 @@ final class ReadmeTest {
   @ParameterizedTest
   @MethodSource("allPages")
   void all_links_resolve(Path page) throws IOException {
-    Matcher links =
-        Pattern.compile("]\\((?!http|[./]+/releases\\))([^)#]*)(?:#([^)]*))?\\)")
-            .matcher(Files.readString(page));
+    Matcher links = LINK.matcher(Files.readString(page));
     int count = 0;
     while (links.find()) {
       Path target = links.group(1).isEmpty() ? page : page.resolveSibling(links.group(1));
@@ -65,13 +72,21 @@ final class ReadmeTest {
     assertThat(count).isPositive();
   }
 
+  /** Returns the pages that links lead to from the main README, which omits a reader's notes. */
   static Stream<Path> allPages() throws IOException {
-    Path top = Path.of("../..");
-    Path downloaded = top.resolve("maelstrom");
-    try (Stream<Path> files =
-        Files.find(
-            top, 3, (file, _) -> file.toString().endsWith(".md") && !file.startsWith(downloaded))) {
-      return files.toList().stream();
+    Set<Path> pages = new TreeSet<>();
+    addReachable(Path.of("../../README.md"), pages);
+    return pages.stream();
+  }
+
+  private static void addReachable(Path page, Set<Path> pages) throws IOException {
+    if (page.toString().endsWith(".md")
+        && Files.exists(page)
+        && !page.startsWith(WEBSITE)
+        && pages.add(page)) {
+      for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
+        addReachable(page.resolveSibling(link.group(1)).normalize(), pages);
+      }
     }
   }
 
@@ -108,7 +123,7 @@ final class ReadmeTest {
             "adding-a-workload-or-a-checker");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_python_node_in_the_readme_passes_without_faults()
       throws IOException, InterruptedException {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lines, and the runs, plans and histories that they wrote. The files in {@code released} must
  * never change.
  */
-@Tag("thorough")
+@Tag("integration")
 @Order(2)
 final class ReleasedFilesTest {
 

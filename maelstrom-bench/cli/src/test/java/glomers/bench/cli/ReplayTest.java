@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays a run of the README's node, which counts its requests in a field. */
-@Tag("thorough")
+@Tag("integration")
 final class ReplayTest {
 
   private static final Pattern COUNT = Pattern.compile("  count = (\\d+)");

@@ -1,15 +1,15 @@
 package glomers.bench.cli;
 
-import static glomers.bench.project.Repository.assumeInstalled;
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.linux.TracedProgram;
+import glomers.bench.program.HostTools;
 import glomers.bench.project.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Starts each kind of program in every mode, and requires the same interpreter, packages and
  * arguments. Each node reports all three on STDERR and exits, so a run takes no time.
  */
-@Tag("thorough")
+@Tag("integration")
 final class SameProgramTest {
 
   /** A build tool that runs for a few seconds needs less processor time with these options. */
@@ -265,7 +265,7 @@ final class SameProgramTest {
     }
 
     private static String pom(String artifact, String content) {
-      return POM.formatted(artifact, Runtime.version().feature(), content);
+      return String.format(Locale.ROOT, POM, artifact, Runtime.version().feature(), content);
     }
 
     private static void writeModules(Repository repository, String word) {
@@ -278,7 +278,7 @@ final class SameProgramTest {
   @ParameterizedTest
   @EnumSource
   void every_mode_starts_the_same_program(Kind kind, @TempDir Path directory) throws Exception {
-    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    HostTools.assumeTracing();
     assumeInstalled(kind.tool);
     Repository repository = Repository.in(directory);
     kind.write(repository);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a check replays the program's last failures. */
+@Tag("integration")
 final class SavedFailuresTest {
 
   private static final String ALWAYS = "true";
@@ -87,7 +88,6 @@ final class SavedFailuresTest {
     assertThat(check().out()).contains("last failures 1 of 1 valid", "\nVALID");
   }
 
-  @Tag("thorough")
   @Test
   void the_failure_of_another_program_is_not_replayed() throws IOException {
     failAndFixPartly("");
@@ -95,7 +95,6 @@ final class SavedFailuresTest {
     assertThat(check("Other.java", "").out()).contains("\nVALID").doesNotContain("failure");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {" --nemesis pause", " --rate 500"})
   void a_failure_under_other_conditions_is_reported_but_does_not_count(String options)
@@ -104,7 +103,6 @@ final class SavedFailuresTest {
     assertThat(check().out()).contains("\nVALID", "still fails, but does not count");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"check.json", "shrunk/plan.json"})
   void a_damaged_file_is_skipped_with_a_note(String file) throws IOException {
@@ -115,7 +113,6 @@ final class SavedFailuresTest {
     }
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"", " else context.reply(request, new AddOk());"})
   void a_node_that_stops_serving_reads_is_not_sent_on_to_the_next_challenge(String otherwise)
@@ -127,7 +124,6 @@ final class SavedFailuresTest {
         .doesNotContain("challenge 5a");
   }
 
-  @Tag("thorough")
   @Test
   void a_plan_that_lost_its_latency_in_shrinking_is_followed_by_the_original_run()
       throws IOException {

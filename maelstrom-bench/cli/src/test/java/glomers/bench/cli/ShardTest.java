@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.runner.Shard;
 import glomers.broadcast.BroadcastProgram;
+import glomers.broadcast.broken.NeverResends;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests splitting a sweep into shards that run on independent machines. */
-@Tag("thorough")
+@Tag("integration")
 final class ShardTest {
+
+  private static final String OPTIONS =
+      "-w broadcast --node-count 3 --time-limit 2 --rate 20 --bin ";
 
   @TempDir static Path program;
 
@@ -30,9 +34,7 @@ final class ShardTest {
 
   @BeforeAll
   static void nameTheProgram() throws IOException {
-    test =
-        "-w broadcast --node-count 3 --time-limit 2 --rate 20 --bin "
-            + ProgramFolder.naming(BroadcastProgram.class, program);
+    test = OPTIONS + ProgramFolder.naming(BroadcastProgram.class, program);
   }
 
   private Path file(String name) {
@@ -120,7 +122,8 @@ final class ShardTest {
     BenchCli part =
         BenchCli.run(
             "test "
-                + test
+                + OPTIONS
+                + ProgramFolder.naming(NeverResends.class, file("bin"))
                 + " --nemesis partition --nemesis-interval 1 --simulate --no-shrink --seed 1 --runs 4"
                 + " --shard 1/2 --results "
                 + file("1.jsonl")

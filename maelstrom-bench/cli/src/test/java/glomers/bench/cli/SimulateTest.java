@@ -2,7 +2,7 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.program.TestPrograms;
+import glomers.bench.program.HostTools;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.broken.NeverGossips;
 import java.io.IOException;
@@ -81,11 +81,11 @@ final class SimulateTest {
         .containsPattern("ABORTED  --round-millis none, 3 seeds, first seed 4: .*--round-millis");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_sweep_gives_up_after_five_aborted_seeds_unless_it_writes_a_results_file(
       @TempDir Path folder) throws IOException {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path node = Files.writeString(folder.resolve("node.py"), "def f(:\n");
     String sweep =
         "test --simulate --no-store -w echo --node-count 1 --runs 7 --seed 1 --bin " + node;

@@ -3,6 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.network.TracedMessage;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.store.FinishedRun;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the failure of a node quotes its source, on the screen and in the stored run. */
-@Tag("thorough")
+@Tag("integration")
 final class SourceLinesTest {
 
   private static final String REPLY = "context.reply(request, new GenerateOk(\"same\"));";
@@ -52,11 +53,11 @@ final class SourceLinesTest {
     assertThat(stored.origins().of(reply.id()).input()).hasValue(reply.id() - 1);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_storm_is_traced_to_its_own_loop_although_a_harmless_chain_began_earlier()
       throws IOException {
-    TestPrograms.assumeInstalled("node");
+    HostTools.assumeInstalled("node");
     Path node =
         Files.writeString(
             folder.resolve("node.js"),
@@ -90,9 +91,9 @@ final class SourceLinesTest {
    */
   private String screen(String fixture, String command, String bug) throws IOException {
     if (fixture.endsWith(".go")) {
-      TestPrograms.assumeLockstepGo();
+      HostTools.assumeLockstepGo();
     } else {
-      TestPrograms.assumeInstalled("python3");
+      HostTools.assumeInstalled("python3");
     }
     Path source = Files.createDirectory(folder.resolve("my nodes")).resolve(fixture);
     Files.writeString(source, Files.readString(TestPrograms.find(fixture)).replace("\n", "\r\n"));
@@ -148,7 +149,7 @@ final class SourceLinesTest {
 
   @Test
   void a_helper_names_its_callers_and_a_reply_keeps_its_own_line() throws IOException {
-    TestPrograms.assumeLockstepGo();
+    HostTools.assumeLockstepGo();
     Path source = TestPrograms.find("flood.go");
 
     assertThat(BenchCli.run("3c --no-store --shrink-seconds 600", source.toString()).out())
@@ -172,7 +173,7 @@ final class SourceLinesTest {
   @Test
   void a_latency_over_the_limit_is_explained_by_where_the_slowest_value_waited()
       throws IOException {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path node =
         Files.writeString(
             folder.resolve("node.py"),
@@ -209,7 +210,7 @@ final class SourceLinesTest {
 
   @Test
   void the_line_of_an_endless_loop_is_shown_before_the_run_is_shrunk() throws IOException {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path node =
         Files.writeString(
             folder.resolve("node.py"),

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests suites of scenarios, in virtual and in real time. */
 @Order(1)
-@Tag("thorough")
+@Tag("integration")
 final class SuiteTest {
 
   private static final String BROADCAST =

@@ -13,6 +13,7 @@ import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.HubProgram;
+import glomers.broadcast.broken.NeverResends;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +26,12 @@ final class SwarmTest {
   @TempDir Path directory;
 
   private String swarm() throws IOException {
+    return swarm(BroadcastProgram.class);
+  }
+
+  private String swarm(Class<?> main) throws IOException {
     return "swarm -w broadcast --no-store --no-shrink --time-limit 10 --seed 1 --bin "
-        + ProgramFolder.naming(BroadcastProgram.class, directory);
+        + ProgramFolder.naming(main, directory);
   }
 
   /** Returns the first failure's reproduce command, starting at {@code test}. */
@@ -40,9 +45,12 @@ final class SwarmTest {
         .replaceFirst(".*? test ", "test ");
   }
 
+  @Tag("integration")
   @Test
   void a_swarm_finds_a_bug_and_the_printed_command_reproduces_it() throws IOException {
-    BenchCli swarm = BenchCli.run(swarm() + " --runs 10 --coverage --node-count 5 -- --step flood");
+    BenchCli swarm =
+        BenchCli.run(
+            swarm(NeverResends.class) + " --runs 10 --coverage --node-count 5 -- --step flood");
     assertThat(swarm.status()).as(swarm.toString()).isEqualTo(1);
     assertThat(swarm.out()).contains("of 10 seeds failed", "| --nemesis partition ");
     String reason =
@@ -81,7 +89,7 @@ final class SwarmTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_swarm_stops_at_its_time_limit_and_reports_its_coverage() throws IOException {
     BenchCli bench = BenchCli.run(swarm() + " --time 2 --seed-time 1 --keep-going --coverage");
@@ -90,7 +98,7 @@ final class SwarmTest {
         .containsPattern("\\d+ of \\d+ seeds (valid|failed)"); // seeds may time out
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void seeds_that_take_too_long_leave_the_verdict_unknown() throws IOException {
     BenchCli bench =

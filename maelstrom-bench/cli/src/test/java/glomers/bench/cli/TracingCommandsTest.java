@@ -2,23 +2,22 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.program.EnabledIfTracingWorks;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands with native programs, which the bench traces. */
-@EnabledOnOs(
-    value = OS.LINUX,
-    architectures = {"amd64", "aarch64"})
+@EnabledIfTracingWorks
+@Tag("integration")
 final class TracingCommandsTest {
 
   private static final String TEST = "test -w unique-ids --simulate --seed 1 ";
@@ -53,10 +52,9 @@ final class TracingCommandsTest {
     assertThat(bench.out()).doesNotContain("VALID", "ABORTED");
   }
 
-  @Tag("thorough")
   @Test
   void a_script_whose_handler_starts_a_process_moves_on_to_tracing() throws Exception {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path node =
         Files.writeString(
             folder.resolve("node.py"),
@@ -85,7 +83,6 @@ final class TracingCommandsTest {
         .containsPattern("reproduce .* --preempt always");
   }
 
-  @Tag("thorough")
   @Test
   void the_option_that_keeps_files_reaches_the_nodes() throws Exception {
     String kills =
@@ -96,7 +93,6 @@ final class TracingCommandsTest {
     assertThat(run(kills + " ", "threads.c", "synced").out()).contains("duplicate-id");
   }
 
-  @Tag("thorough")
   @Test
   void a_search_kills_raft_nodes_that_sync_files_and_finds_no_bug_in_a_correct_raft()
       throws Exception {
@@ -109,7 +105,6 @@ final class TracingCommandsTest {
         .contains("The nodes sync files", "VALID  6 of 6 seeds valid", " kills");
   }
 
-  @Tag("thorough")
   @Test
   void a_search_with_clock_faults_breaks_a_leader_lease() throws Exception {
     String search =
@@ -123,7 +118,6 @@ final class TracingCommandsTest {
     return TestPrograms.output(TestPrograms.denying(syscalls, programs, Main.class, command));
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"timerfd", "fork"})
   void a_seed_gives_the_same_run_if_the_pidfd_and_affinity_calls_are_denied(String mode)
@@ -132,7 +126,6 @@ final class TracingCommandsTest {
         .isEqualTo(hash(runDenying("nothing", mode)));
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({
     "personality, does not let the bench turn off address randomization, VALID  unique-ids",
@@ -145,7 +138,6 @@ final class TracingCommandsTest {
     assertThat(runDenying(syscall, "plain")).contains(reason, outcome).doesNotContain("Exception");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void no_node_outlives_the_bench(boolean isCrash) throws Exception {

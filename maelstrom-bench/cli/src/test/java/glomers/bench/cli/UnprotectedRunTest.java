@@ -1,9 +1,8 @@
 package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.linux.TracedProgram;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the check of a challenge never runs a program without protection unannounced. */
-@Tag("thorough")
+@Tag("integration")
 final class UnprotectedRunTest {
 
   // The system calls to deny, in order to imitate each kind of system.
@@ -30,7 +29,7 @@ final class UnprotectedRunTest {
 
   @BeforeEach
   void createTheRepository(@TempDir Path directory) throws IOException {
-    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    HostTools.assumeTracing();
     repository = Repository.in(directory);
     environment.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
   }

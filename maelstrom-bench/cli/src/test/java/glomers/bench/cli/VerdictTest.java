@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.TextbookRaft;
 import glomers.broadcast.BroadcastProgram;
+import glomers.broadcast.broken.NeverResends;
 import glomers.core.message.CounterVerbs;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.ErrorCode;
@@ -97,6 +98,7 @@ final class VerdictTest {
     assertVerdict(BenchCli.run("analyze" + store), 1, "- invariant ");
   }
 
+  @Tag("integration")
   @Test
   void a_search_in_which_no_operation_succeeds_is_invalid_also_when_merged_from_shards()
       throws IOException {
@@ -132,7 +134,7 @@ final class VerdictTest {
     assertThat(swarm.out().lines()).hasSizeLessThanOrEqualTo(5);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_bug_that_needs_a_duplicate_is_reported_as_harsher_than_maelstrom() throws IOException {
     BenchCli swarm =
@@ -143,13 +145,14 @@ final class VerdictTest {
     assertVerdict(swarm, 1, "each with duplicated messages (harsher than Maelstrom)");
   }
 
+  @Tag("integration")
   @Test
   void the_report_does_not_mention_duplicates_if_the_failure_does_not_need_them()
       throws IOException {
     BenchCli swarm =
         BenchCli.run(
             "swarm -w broadcast --mode deep --runs 4 --seed 1 --no-shrink --no-store"
-                + bin(BroadcastProgram.class)
+                + bin(NeverResends.class)
                 + " -- --step flood");
     assertVerdict(swarm, 1, "INVALID  ", " --nemesis partition");
     assertThat(swarm.out()).doesNotContain("harsher", "--duplicate");

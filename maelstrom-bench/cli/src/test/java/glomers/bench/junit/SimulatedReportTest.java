@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 /** Checks the {@link RunArchive} that this module provides to JUnit tests. */
-@Tag("thorough")
+@Tag("integration")
 final class SimulatedReportTest {
 
   @Simulated("-w unique-ids --node-count 2 --rate 10 --time-limit 1 --seed 1 --runs 1")

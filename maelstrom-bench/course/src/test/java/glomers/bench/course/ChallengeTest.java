@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -58,6 +59,7 @@ final class ChallengeTest {
     return challenge(id).quickRuns(given).getFirst().number(LATENCY);
   }
 
+  @Tag("integration")
   @Test
   void a_quick_run_of_a_log_has_keys_and_offsets_with_two_digits() {
     ProgramSource log =

@@ -14,6 +14,7 @@ import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import glomers.broadcast.BroadcastProgram;
+import glomers.broadcast.broken.NeverResends;
 import glomers.core.log.RaftView;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Nodes.Main;
@@ -44,10 +45,21 @@ final class GameTest {
       Map.of(
           "echo", EchoProgram::main,
           "unique-ids", UniqueIdsProgram::main,
-          "broadcast", BroadcastProgram::main,
+          "broadcast", GameTest::broadcast,
           "g-counter", CounterProgram::main,
           "kafka", KafkaProgram::main,
           "txn-rw-register", TxnProgram::main);
+
+  /**
+   * Runs a step of broadcast. A fixture replaces {@code flood}, which the reader may have fixed.
+   */
+  static void broadcast(String[] arguments) {
+    if (List.of(arguments).contains("flood")) {
+      NeverResends.main(arguments);
+    } else {
+      BroadcastProgram.main(arguments);
+    }
+  }
 
   private static Game game(String workload, String... arguments) {
     return new Game(
@@ -126,7 +138,7 @@ final class GameTest {
     assertThat(hub.after(again).isBroken()).isFalse();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_step_report_lists_the_tolerated_faults_and_the_metrics() {
     StepReport flood = StepReport.of(game("broadcast", "--step", "flood"));
@@ -196,7 +208,7 @@ final class GameTest {
     assertThat(found.runs()).isLessThan(1_000);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {"echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn-rw-register"})

@@ -9,7 +9,6 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.page.Browser;
 import glomers.bench.plan.Plan;
 import glomers.bench.serve.StoreServer;
-import glomers.broadcast.BroadcastProgram;
 import glomers.core.runtime.Nodes;
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the playground in a real browser, with a program that has several steps. */
-@Tag("thorough")
+@Tag("integration")
 final class PlayPageTest {
 
   @TempDir Path directory;
@@ -44,7 +43,7 @@ final class PlayPageTest {
             List.of(),
             arguments ->
                 ProgramSource.of(
-                    Nodes.programOf(BroadcastProgram::main, arguments.toArray(String[]::new))),
+                    Nodes.programOf(GameTest::broadcast, arguments.toArray(String[]::new))),
             (_, _) -> Map.of());
     return new PlayApp(List.of(broadcast), "", plan);
   }
@@ -74,9 +73,7 @@ final class PlayPageTest {
   /** Runs a script on the page, and waits until the simulation's result has been drawn. */
   private void after(String script) throws InterruptedException {
     browser.evaluate(script);
-    while (browser.evaluate("run.isBusy").asBoolean()) {
-      Thread.sleep(10);
-    }
+    browser.await(() -> !browser.evaluate("run.isBusy").asBoolean());
     browser.awaitFrame();
   }
 
@@ -167,7 +164,7 @@ final class PlayPageTest {
     Game flood =
         new Game(
             ProgramSource.of(
-                Nodes.programOf(BroadcastProgram::main, arguments.toArray(String[]::new))),
+                Nodes.programOf(GameTest::broadcast, arguments.toArray(String[]::new))),
             TestOptions.defaults("broadcast", 3),
             arguments);
     Choice ask = Choice.ask("n0", new Requests(flood.after(List.of()).plan()).next().getFirst());
@@ -259,9 +256,7 @@ final class PlayPageTest {
     after("run.goTo(0).then(() => run.choose('ASK', 'n0', { ask: run.view.asks[0] }))");
     after("run.choose('KILL', 'n0')");
     assertThat(text(".verdict")).contains("weaker guarantee when nodes crash", guarantee);
-    while (text("#table").contains("…")) {
-      Thread.sleep(50);
-    }
+    browser.await(() -> !text("#table").contains("…"));
     assertThat(text("#table")).contains("✓*", "(gossip, star, hub)", guarantee);
   }
 
@@ -273,9 +268,9 @@ final class PlayPageTest {
     click(lose);
     assertThat(text("#past .amiss")).endsWith("lost");
     for (int times = 2; times <= 3; times++) {
-      while (browser.evaluate("document.querySelector(\"%s\")".formatted(lose)).isNull()) {
-        click(".wait");
-      }
+      browser.repeatUntil(
+          () -> !browser.evaluate("document.querySelector(\"%s\")".formatted(lose)).isNull(),
+          () -> click(".wait"));
       click(lose);
       assertThat(text("#past .amiss")).endsWith("lost, " + times + " times");
     }
@@ -289,9 +284,9 @@ final class PlayPageTest {
     after("run.choose('ASK', 'n0', { ask: run.view.asks[0] })");
     click("[data-message^='n0:n1'] .lose");
     assertThat(browser.evaluate(marks).asInt()).isEqualTo(1);
-    while (browser.evaluate("document.querySelector(\"[data-message^='n0:n1']\")").isNull()) {
-      click(".wait");
-    }
+    browser.repeatUntil(
+        () -> !browser.evaluate("document.querySelector(\"[data-message^='n0:n1']\")").isNull(),
+        () -> click(".wait"));
     assertThat(browser.evaluate(marks).asInt()).isZero();
     assertThat(browser.evaluate("document.querySelectorAll('#past .cross').length").asInt())
         .isEqualTo(1);

@@ -1,16 +1,17 @@
 package glomers.bench.launch;
 
-import static glomers.bench.project.Repository.assumeInstalled;
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.linux.ConfinedProcess;
-import glomers.bench.linux.TracedProgram;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that a simulated script changes none of the host's files and signals none of its processes.
  * The nodes aim only at a folder and a process group that each test creates.
  */
-@Tag("thorough")
+@Tag("integration")
 final class HostProtectionTest {
 
   private static final Path RESOURCES =
@@ -47,7 +48,7 @@ final class HostProtectionTest {
 
   @BeforeAll
   static void requireLinux() {
-    assumeTrue(TracedProgram.isSupported(), "this system is not Linux");
+    HostTools.assumeTracing();
   }
 
   @BeforeEach
@@ -144,8 +145,12 @@ final class HostProtectionTest {
     // Only the prelude sets LOCKSTEP, so the traced trial run does not see the removal.
     repository.writeExecutable(
         "run.sh",
-        "#!/bin/sh\nkill %d\n[ -z \"$LOCKSTEP\" ] || rm -f %s\nexec python3 %s\n"
-            .formatted(bystander.pid(), notes, node));
+        String.format(
+            Locale.ROOT,
+            "#!/bin/sh\nkill %d\n[ -z \"$LOCKSTEP\" ] || rm -f %s\nexec python3 %s\n",
+            bystander.pid(),
+            notes,
+            node));
     assertThat(simulate(hasLandlock ? WITH_LANDLOCK : WITHOUT_LANDLOCK, "run.sh"))
         .startsWith(hasLandlock ? "Simulating" : "run.sh is a start script")
         .contains("\nVALID");

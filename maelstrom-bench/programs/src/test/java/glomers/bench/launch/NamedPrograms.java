@@ -14,6 +14,8 @@ import java.util.List;
 /** Builds and starts the program in a file, as {@code --bin} does. */
 public final class NamedPrograms {
 
+  private static final int MAX_RETRIES = 5;
+
   private NamedPrograms() {}
 
   public static ProgramSource processes(Path file) {
@@ -37,7 +39,8 @@ public final class NamedPrograms {
   }
 
   /**
-   * Runs a program as processes, and again whenever an overloaded machine may have made it fail.
+   * Runs a program as processes, and retries a few times if an overloaded machine may have made it
+   * fail.
    */
   public static TestResult runProcesses(Path file, String options) {
     TestResult result = TestResult.of(processes(file), options);
@@ -46,10 +49,14 @@ public final class NamedPrograms {
       // A single node has no peers whose slow start would prove the overload.
       result = TestResult.of(processes(file), options);
     }
-    while (!result.isValid() && result.text().contains("this machine is overloaded")) {
+    for (int retry = 0; retry < MAX_RETRIES && failedFromOverload(result); retry++) {
       result = TestResult.of(processes(file), options);
     }
     return result;
+  }
+
+  private static boolean failedFromOverload(TestResult result) {
+    return !result.isValid() && result.text().contains("this machine is overloaded");
   }
 
   /**

@@ -10,6 +10,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.node.Origin;
 import glomers.bench.options.Settings;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each type of message, and a message's {@code input} field has the ID of the message that its
  * sender had last received.
  */
-@Tag("thorough")
+@Tag("integration")
 final class OriginsTest {
 
   /** Makes requests arrive so closely that one read returns several. */
@@ -44,9 +45,9 @@ final class OriginsTest {
 
   private static SeedTest test(Path source) throws IOException {
     if (source.toString().endsWith(".go")) {
-      TestPrograms.assumeLockstepGo();
+      HostTools.assumeLockstepGo();
     } else {
-      TestPrograms.assumeInstalled(source.toString().endsWith(".py") ? "python3" : "node");
+      HostTools.assumeInstalled(source.toString().endsWith(".py") ? "python3" : "node");
     }
     return new SeedTest(
         Settings.parse(OPTIONS).toOptions(), NamedPrograms.simulated(source), List.of());
@@ -67,7 +68,7 @@ final class OriginsTest {
 
   @Test
   void the_lines_of_typescript_are_those_of_its_source() throws IOException {
-    TestPrograms.assumeInstalled("node");
+    HostTools.assumeInstalled("node");
     String probe = "process.features.typescript || require('typescript')";
     assumeTrue(
         TestPrograms.output(new ProcessBuilder("node", "-e", probe)).isEmpty(),

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import glomers.bench.fixture.TestResult;
 import glomers.bench.linux.PreemptionPolicy;
+import glomers.bench.program.EnabledIfTracingWorks;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,14 +15,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which interpreter starts a script, and whether a prelude or tracing simulates it. */
+@Tag("integration")
 final class ScriptSimulationTest {
 
   private static final String SHORT =
@@ -37,9 +38,7 @@ final class ScriptSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"exec %s", "cd / && %s 2>> /tmp/node.log", "cat | %s | tee out.log"})
-  @EnabledOnOs(
-      value = OS.LINUX,
-      architectures = {"amd64", "aarch64"})
+  @EnabledIfTracingWorks
   void a_wrapper_script_is_traced_with_its_program(String line) throws Exception {
     Path script =
         script("#!/bin/sh\n" + line.formatted(TestPrograms.build("threads.c", programs)) + "\n");
@@ -47,9 +46,7 @@ final class ScriptSimulationTest {
   }
 
   @Test
-  @EnabledOnOs(
-      value = OS.LINUX,
-      architectures = {"amd64", "aarch64"})
+  @EnabledIfTracingWorks
   void a_rejected_script_is_not_started_again_without_tracing() throws Exception {
     Path notes = Files.writeString(folder.resolve("notes"), "kept");
     Path script =
@@ -63,7 +60,6 @@ final class ScriptSimulationTest {
     assertThat(notes).hasContent("kept");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -73,11 +69,9 @@ final class ScriptSimulationTest {
         "cp -a NOTES NOTES.old; rm NOTES; exec NATIVE | Simulating",
         "python3 -c \"import signal; signal.pause()\" & rm NOTES; sleep 1; exec NATIVE | Simulating"
       })
-  @EnabledOnOs(
-      value = OS.LINUX,
-      architectures = {"amd64", "aarch64"})
+  @EnabledIfTracingWorks
   void a_wrapper_script_that_changes_files_is_traced(String line, String start) throws Exception {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path notes = Files.writeString(folder.resolve("notes"), "kept");
     Path python =
         Files.writeString(
@@ -105,12 +99,9 @@ final class ScriptSimulationTest {
   }
 
   @Test
-  @Tag("thorough")
-  @EnabledOnOs(
-      value = OS.LINUX,
-      architectures = {"amd64", "aarch64"})
+  @EnabledIfTracingWorks
   void tracing_a_script_shows_a_bug_that_the_prelude_hides() throws Exception {
-    TestPrograms.assumeInstalled("node");
+    HostTools.assumeInstalled("node");
     String node =
         """
         #!/usr/bin/env node
@@ -136,10 +127,9 @@ final class ScriptSimulationTest {
         .contains("did not reply to init");
   }
 
-  @Tag("thorough")
   @Test
   void the_bench_waits_for_an_interpreter_whose_second_start_is_slow() throws IOException {
-    TestPrograms.assumeInstalled("python3");
+    HostTools.assumeInstalled("python3");
     Path node = Files.copy(TestPrograms.find("gossip.py"), folder.resolve("gossip.py"));
     String script =
         "#!/bin/sh\n[ -e started ] && sleep 12\n[ -z \"$LOCKSTEP\" ] || : > started\nexec python3 %s\n";
@@ -149,10 +139,9 @@ final class ScriptSimulationTest {
         .assertValid();
   }
 
-  @Tag("thorough")
   @Test
   void a_typescript_node_is_reproducible_from_the_seed() {
-    TestPrograms.assumeInstalled("node");
+    HostTools.assumeInstalled("node");
     Path node = TestPrograms.find("gossip_typed.ts");
     String options =
         "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
@@ -162,7 +151,6 @@ final class ScriptSimulationTest {
     result.assertValid();
   }
 
-  @Tag("thorough")
   @Test
   void a_script_uses_the_virtual_environment_of_its_project()
       throws IOException, InterruptedException {

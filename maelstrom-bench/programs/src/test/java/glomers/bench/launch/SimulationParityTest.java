@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.fixture.TestResult;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
-import glomers.bench.program.TestPrograms;
+import glomers.bench.program.HostTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * The interpreters are looked up on the {@code PATH}.
  */
-@Tag("thorough")
+@Tag("integration")
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 final class SimulationParityTest {
@@ -83,7 +83,7 @@ final class SimulationParityTest {
   void processes_and_simulation_give_the_same_verdict(String name) {
     Path program = PROGRAMS.resolve(name);
     String options = word(program, "bench").orElseThrow();
-    TestPrograms.assumeInstalled(name.startsWith("python") ? "python3" : "node");
+    HostTools.assumeInstalled(name.startsWith("python") ? "python3" : "node");
     Optional<String> failure = word(program, "fails");
     Optional<String> refusal = word(program, "refused");
     ProgramSource simulated = NamedPrograms.simulated(program);

@@ -1,6 +1,6 @@
 package glomers.bench.project;
 
-import static glomers.bench.project.Repository.assumeInstalled;
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests building programs with each language's own tools. */
-@Tag("thorough")
+@Tag("integration")
 final class BuildTest {
 
   private Repository repository;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,7 @@ final class ChoiceFileTest {
     assertThat(saved.arguments()).containsExactly("#1");
   }
 
+  @Tag("integration")
   @Test
   void a_build_command_must_succeed_and_produce_the_named_file() {
     Program failing = choose("3c | build: echo no rule && false | out").program();

@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a repository's own {@code maelstrom test} commands affect the choice of a program. */
+@Tag("integration")
 final class EvidenceTest {
 
   private static final String PARTITIONS = " --node-count 5 --time-limit 20 --nemesis partition\n";

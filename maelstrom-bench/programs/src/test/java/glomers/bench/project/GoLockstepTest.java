@@ -12,6 +12,7 @@ import glomers.bench.launch.NodeOptions;
 import glomers.bench.linux.PreemptionPolicy;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.shrink.Shrunk;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests Go sources that run in lockstep, with the Go on the {@code PATH}. */
-@Tag("thorough")
+@Tag("integration")
 final class GoLockstepTest {
 
   private static final Path EXPERIMENTS = TestPrograms.find("lockstep.go");
@@ -37,7 +38,7 @@ final class GoLockstepTest {
 
   @BeforeAll
   static void requireSupportedGo() throws IOException {
-    TestPrograms.assumeLockstepGo();
+    HostTools.assumeLockstepGo();
   }
 
   private static TestResult experiment(String options, String... arguments) {

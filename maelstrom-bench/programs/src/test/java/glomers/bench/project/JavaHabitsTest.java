@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that ordinary Java in a simulated node works as in a process, or is stopped at its line.
  */
-@Tag("thorough")
+@Tag("integration")
 final class JavaHabitsTest {
 
   private static final String NODE =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests nodes that consist of one Java source file, using the example from the README. */
-@Tag("thorough")
+@Tag("integration")
 final class JavaSourceTest {
 
   private static final String OPTIONS = "-w unique-ids --node-count 3 --seed 1 ";

@@ -1,6 +1,6 @@
 package glomers.bench.project;
 
-import static glomers.bench.project.Repository.assumeInstalled;
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -49,6 +49,7 @@ final class OtherToolchainsTest {
     assertThat(repository.find("2")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void a_start_script_does_not_replace_a_program_that_the_bench_can_build() {
     repository.write("README.md", TEST.formatted("start.sh"));
@@ -65,7 +66,7 @@ final class OtherToolchainsTest {
   }
 
   @ParameterizedTest
-  @Tag("thorough")
+  @Tag("integration")
   @CsvSource(
       delimiter = '|',
       value = {
@@ -186,6 +187,7 @@ final class OtherToolchainsTest {
         .isEqualTo("1 | build: dune build ./bin/echo.exe | _build/default/bin/echo.exe");
   }
 
+  @Tag("integration")
   @Test
   void writing_advice_executes_no_recipe_of_a_makefile() {
     repository.write("echo.c", C_NODE);
@@ -194,6 +196,7 @@ final class OtherToolchainsTest {
     assertThat(repository.root().resolve("deployed")).doesNotExist();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -224,6 +227,7 @@ final class OtherToolchainsTest {
     assertThat(repository.root().resolve("changed")).doesNotExist();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"$(shell basename $(CURDIR))", "$(shell pwd)/node", "out/$(shell uname)"})
   void no_executable_is_derived_from_the_output_of_a_shell(String executable) {
@@ -232,6 +236,7 @@ final class OtherToolchainsTest {
     assertThat(advice()).isEqualTo("1 | build: cc -g -pthread -o echo.out echo.c | echo.out");
   }
 
+  @Tag("integration")
   @Test
   void a_makefile_that_asks_the_shell_for_flags_still_names_its_executable() {
     repository.write("echo.c", C_NODE);

@@ -1,9 +1,9 @@
 package glomers.bench.project;
 
+import static glomers.bench.program.HostTools.assumeInstalled;
 import static glomers.bench.project.Repository.BROADCAST;
 import static glomers.bench.project.Repository.COUNTER;
 import static glomers.bench.project.Repository.ECHO;
-import static glomers.bench.project.Repository.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ final class ProjectTest {
     repository.write("go.mod", "module solutions\n");
   }
 
+  @Tag("integration")
   @Test
   void a_program_named_after_a_part_wins_over_one_named_after_the_topic() {
     repository.goMain("cmd/broadcast/main.go", BROADCAST);
@@ -40,6 +42,7 @@ final class ProjectTest {
     assertThat(repository.find("4")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void the_solution_of_another_part_is_not_chosen() {
     repository.goMain("3b/main.go", BROADCAST);
@@ -49,6 +52,7 @@ final class ProjectTest {
             "None of these programs looks like a solution of 3c:\n  ./3b\n  ./3d");
   }
 
+  @Tag("integration")
   @Test
   void the_only_program_is_chosen_if_it_is_named_after_another_part_of_the_topic() {
     repository.goMain("3b/main.go", BROADCAST);
@@ -56,6 +60,7 @@ final class ProjectTest {
     assertThatThrownBy(() -> repository.open("").choose("4")).isInstanceOf(ProjectException.class);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"solutions (1), 1", "solutions-2, 2", "solutions.4Kxqpz, 4", "study-log, 5a"})
   void the_name_of_a_repository_is_ignored_if_its_program_has_only_other_requests(
@@ -66,6 +71,7 @@ final class ProjectTest {
     assertThat(repository.open(name).find(namedChallenge)).isEmpty();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"\"init_ok\"", "\"broadcast\", \"add\""})
   void the_name_of_a_repository_counts_unless_its_program_contradicts_it(String messages) {
@@ -76,6 +82,7 @@ final class ProjectTest {
         .hasMessageContaining("None of these programs looks like a solution of 4");
   }
 
+  @Tag("integration")
   @Test
   void a_library_does_not_contradict_the_name_of_a_repository() {
     assumeInstalled("go");
@@ -86,6 +93,7 @@ final class ProjectTest {
     assertThat(repository.open("kafka").choose("5a").reason()).isEqualTo("chosen by its name");
   }
 
+  @Tag("integration")
   @Test
   void the_only_program_is_not_chosen_if_it_solves_a_workload_outside_the_course() {
     repository.goMain("new/main.go", "\"init_ok\"");
@@ -101,6 +109,7 @@ final class ProjectTest {
         .hasMessageContaining("None of these programs looks like a solution of 1");
   }
 
+  @Tag("integration")
   @Test
   void the_only_program_is_chosen_if_it_is_the_client_of_a_key_value_service() {
     repository.goMain("node/main.go", "\"seq-kv\", \"cas_ok\", body.Delta");
@@ -111,6 +120,7 @@ final class ProjectTest {
     assertThat(repository.open("third").choose("6a").reason()).isEqualTo("the only program here");
   }
 
+  @Tag("integration")
   @Test
   void the_client_of_a_key_value_service_may_read_its_requests_in_an_imported_file() {
     assumeInstalled("go");
@@ -122,6 +132,7 @@ final class ProjectTest {
     assertThat(repository.open("node").choose("4").reason()).isEqualTo("the only program here");
   }
 
+  @Tag("integration")
   @Test
   void a_program_with_a_generic_name_is_matched_by_the_messages_in_its_source_and_imports() {
     assumeInstalled("go");
@@ -134,6 +145,7 @@ final class ProjectTest {
     assertThat(repository.find("4")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void a_name_that_the_source_code_contradicts_is_ignored() {
     repository.goMain("echo/main.go", BROADCAST);
@@ -141,6 +153,7 @@ final class ProjectTest {
     assertThat(repository.find("3a")).containsExactly("./echo");
   }
 
+  @Tag("integration")
   @Test
   void several_main_files_in_one_directory_are_separate_programs() {
     repository.goMain("cmd/echo.go", ECHO);
@@ -151,6 +164,7 @@ final class ProjectTest {
         .containsExactly(repository.root().resolve("cmd/counter.go"), helper);
   }
 
+  @Tag("integration")
   @Test
   void dependencies_demos_and_other_workloads_are_not_solutions() {
     repository.goMain("vendor/library/echo/main.go", ECHO);
@@ -162,6 +176,7 @@ final class ProjectTest {
     assertThat(repository.find("4")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void an_archived_program_is_chosen_only_if_no_other_matches() {
     repository.goMain("archive/3c/main.go", BROADCAST);
@@ -171,6 +186,7 @@ final class ProjectTest {
     assertThat(repository.find("1")).containsExactly("./archive/echo");
   }
 
+  @Tag("integration")
   @Test
   void an_archived_program_does_not_win_over_the_current_solution_of_another_part() {
     repository.goMain("multi-node-broadcast/main.go", BROADCAST);
@@ -181,6 +197,7 @@ final class ProjectTest {
     assertThat(repository.find("3c")).containsExactly("./archived/3c");
   }
 
+  @Tag("integration")
   @Test
   void a_wrong_reply_type_does_not_hide_a_program() {
     repository.goMain("first/main.go", ECHO);
@@ -192,6 +209,7 @@ final class ProjectTest {
     assertThat(repository.find("4")).containsExactly("./fourth");
   }
 
+  @Tag("integration")
   @Test
   void a_word_in_a_tool_or_an_internal_message_is_not_taken_for_a_request() {
     repository.goMain("tool/main.go", "\"generate\"");
@@ -201,6 +219,7 @@ final class ProjectTest {
     assertThat(project.find("5a")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void go_says_which_files_and_imports_belong_to_a_program() {
     assumeInstalled("go");
@@ -370,6 +389,7 @@ final class ProjectTest {
     assertThatThrownBy(() -> repository.open("").choose("3c")).hasMessageStartingWith("Found no");
   }
 
+  @Tag("integration")
   @Test
   void an_unrelated_program_outside_the_working_directory_is_not_chosen() {
     repository.goMain("glomers/echo/main.go", ECHO);
@@ -377,6 +397,7 @@ final class ProjectTest {
     assertThat(repository.open("glomers").find("5a")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void a_recorded_program_in_the_root_is_preferred_to_a_better_match_in_a_subdirectory() {
     repository.goMain("main.go", BROADCAST);
@@ -385,6 +406,7 @@ final class ProjectTest {
     assertThat(repository.find("3c")).containsExactly(".");
   }
 
+  @Tag("integration")
   @Test
   void a_file_given_by_the_user_matches_the_same_challenges_as_its_directory() {
     repository.goMain("3b/main.go", BROADCAST);
@@ -392,6 +414,7 @@ final class ProjectTest {
     assertThat(repository.open("").find("3c", Path.of("3b/main.go"))).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void an_ambiguous_choice_lists_the_candidates_unless_one_is_in_the_working_directory() {
     repository.goMain("counter-cas/main.go", COUNTER);
@@ -406,6 +429,7 @@ final class ProjectTest {
     assertThat(inside.display(inside.choose("1").program().path())).isEqualTo("../echo");
   }
 
+  @Tag("integration")
   @Test
   void passing_a_source_file_selects_its_package_even_if_it_solves_another_challenge() {
     repository.goMain("x/main.go", ECHO);
@@ -417,6 +441,7 @@ final class ProjectTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void a_recorded_choice_applies_in_every_directory_and_a_part_overrides_its_topic() {
     repository.goMain("my node/main.go", BROADCAST);
@@ -432,6 +457,7 @@ final class ProjectTest {
     assertThat(repository.find("3d")).containsExactly("./3c");
   }
 
+  @Tag("integration")
   @Test
   void a_choice_file_may_have_a_byte_order_mark_and_windows_line_endings() {
     repository.goMain("x/main.go", "1");

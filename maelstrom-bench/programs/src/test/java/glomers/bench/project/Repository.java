@@ -1,6 +1,5 @@
 package glomers.bench.project;
 
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -21,11 +20,6 @@ public record Repository(Path root, Builder builder) {
     Path root = directory.toRealPath().resolve("solutions");
     Files.createDirectories(root.resolve(".git"));
     return new Repository(root, new Builder(directory.resolve("cache"), _ -> {}));
-  }
-
-  /** Returns a tool's path, or skips the test unless the tool is on the PATH. */
-  public static Path assumeInstalled(String tool) {
-    return Script.onPath(tool).orElseGet(() -> abort("there is no " + tool));
   }
 
   public void link(String path, Path target) throws IOException {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests C, Go and Rust sources in a simulation. Go runs in lockstep if it can, and all other
  * programs are compiled to WebAssembly. A test is skipped if its compiler is missing.
  */
-@Tag("thorough")
+@Tag("integration")
 final class WasmSourceTest {
 
   private static final String OPTIONS =

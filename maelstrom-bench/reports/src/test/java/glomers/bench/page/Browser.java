@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -181,6 +182,27 @@ public final class Browser implements AutoCloseable {
   /** Evaluates JavaScript on the page, and awaits the result if it is a promise. */
   public JsonNode evaluate(String expression) {
     return Json.value(page.evaluate(expression));
+  }
+
+  /** Something that a test does on a page. */
+  public interface Action {
+    void run() throws InterruptedException;
+  }
+
+  /** Repeats an action until a condition holds. Fails, with the page's text, if it never does. */
+  public void repeatUntil(BooleanSupplier condition, Action action) throws InterruptedException {
+    long start = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      if (Duration.ofNanos(System.nanoTime() - start).toMillis() > TIMEOUT_MILLIS) {
+        throw new AssertionError("Timed out. The page shows: " + page.innerText("body"));
+      }
+      action.run();
+    }
+  }
+
+  /** Waits until a condition holds. Fails, with the page's text, if it never does. */
+  public void await(BooleanSupplier condition) throws InterruptedException {
+    repeatUntil(condition, () -> Thread.sleep(20));
   }
 
   /** Waits until a whole frame has been rendered. Timelines are drawn only after their layout. */

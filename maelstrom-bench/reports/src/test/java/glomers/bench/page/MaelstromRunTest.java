@@ -17,6 +17,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.fressian.FressianWriter;
@@ -170,8 +171,12 @@ final class MaelstromRunTest {
     StringBuilder history = new StringBuilder();
     for (int process = 0; process < 5; process++) {
       history.append(
-          "{:index %d, :time %d, :type :invoke, :process %d, :f :read, :value nil}%n"
-              .formatted(process, 1_000 * process, process));
+          String.format(
+              Locale.ROOT,
+              "{:index %d, :time %d, :type :invoke, :process %d, :f :read, :value nil}%n",
+              process,
+              1_000 * process,
+              process));
     }
     Files.writeString(folder.resolve("history.edn"), history);
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the HTML report in a real browser. */
-@Tag("thorough")
+@Tag("integration")
 @Order(2)
 final class PageInBrowserTest {
 

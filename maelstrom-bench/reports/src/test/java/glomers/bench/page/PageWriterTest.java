@@ -71,7 +71,7 @@ final class PageWriterTest {
     assertThat(html).contains("Chart.js Contributors", "Permission is hereby granted");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_report_of_a_long_run_is_complete_and_smaller_than_five_megabytes() throws IOException {
     Written manyNodes = Written.of(Pages.large(folder, 20_000, 25), OptionalDouble.empty());
@@ -96,7 +96,7 @@ final class PageWriterTest {
     assertThat(written.data().at("/stable/value").toString()).isEqualTo("[8]");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_very_long_run_keeps_the_message_bodies_around_the_requested_time() throws IOException {
     Written longRun = longRun();

@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -246,11 +247,17 @@ final class Pages {
         String src = j == 0 ? client : j == 3 ? node : "n" + (i + j) % nodeCount;
         String dest = j == 0 ? node : j == 3 ? client : "n" + (i + j + 1) % nodeCount;
         String json =
-            """
-            {"src":"%s","dest":"%s","body":{"type":"replicate","entries":[{"key":"5","value":%d}],\
-            "position":{"epoch":1,"index":%d},"msg_id":%d}}\
-            """
-                .formatted(src, dest, i, i, i);
+            String.format(
+                Locale.ROOT,
+                """
+                {"src":"%s","dest":"%s","body":{"type":"replicate","entries":[{"key":"5","value":%d}],\
+                "position":{"epoch":1,"index":%d},"msg_id":%d}}\
+                """,
+                src,
+                dest,
+                i,
+                i,
+                i);
         long sent = time + j * 200_000L;
         messages.add(
             new TracedMessage(

@@ -1,12 +1,13 @@
 package glomers.bench.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.explain.Summary;
 import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.program.EnabledIfTracingWorks;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
 import glomers.bench.run.SeedTest;
 import glomers.bench.seed.SeedRun;
@@ -17,17 +18,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the report of a deadlocked node names the source lines at which its threads wait. */
-@Tag("thorough")
-@EnabledOnOs(
-    value = OS.LINUX,
-    architectures = {"amd64", "aarch64"})
+@Tag("integration")
+@EnabledIfTracingWorks
 final class DeadlockTest {
 
   @TempDir Path folder;
@@ -104,7 +101,7 @@ final class DeadlockTest {
 
   @Test
   void a_python_deadlock_is_reported_with_its_source_lines() throws Exception {
-    assumeTrue(new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0);
+    HostTools.assumeInstalled("python3");
     assertThat(
             report(
                 LockstepProgram.start(

@@ -2,12 +2,12 @@ package glomers.bench.linux;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
 import glomers.bench.options.TestOptions;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.SeedTest;
@@ -38,12 +38,8 @@ final class NativePrograms {
   static Path build(Path folder, String... command) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().putAll(Map.of("CGO_ENABLED", "1", "CC", "cc"));
-    Process compiler;
-    try {
-      compiler = builder.redirectErrorStream(true).start();
-    } catch (IOException e) {
-      return abort("there is no " + command[0]);
-    }
+    HostTools.assumeInstalled(command[0]);
+    Process compiler = builder.redirectErrorStream(true).start();
     String output = outputOf(compiler);
     assertThat(compiler.waitFor()).as(output).isZero();
     return folder.resolve("program");

@@ -3,24 +3,23 @@ package glomers.bench.linux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.linux.Syscall.Filter;
+import glomers.bench.program.EnabledIfTracingWorks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares what {@code calls.c} observes as a real process and as a simulated one. */
-@EnabledOnOs(
-    value = OS.LINUX,
-    architectures = {"amd64", "aarch64"})
+@EnabledIfTracingWorks
 @Isolated("a process that another test starts briefly inherits the bench's copy of a descriptor")
+@Tag("integration")
 final class SystemCallsTest {
 
   private static List<String> real;

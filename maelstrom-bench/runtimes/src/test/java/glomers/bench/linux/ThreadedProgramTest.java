@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.fixture.TestResult;
 import glomers.bench.history.Operation;
 import glomers.bench.node.Guest;
+import glomers.bench.program.EnabledIfTracingWorks;
 import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.shrink.Shrunk;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Simulates native programs in C and Go by tracing them. A test without its compiler is skipped.
  */
-@EnabledOnOs(
-    value = OS.LINUX,
-    architectures = {"amd64", "aarch64"})
+@EnabledIfTracingWorks
+@Tag("integration")
 final class ThreadedProgramTest {
 
   private static final String TEST = "-w unique-ids --seed 1 ";
@@ -64,20 +62,17 @@ final class ThreadedProgramTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_loop_that_counts_in_memory_is_not_paused_as_if_it_were_spinning() throws Exception {
     TestResult.ofSeeds(1, load("threads.c", false, PreemptionPolicy.NEVER), SHORT, "countdown")
         .assertValid();
   }
 
   @Test
-  @Tag("thorough")
   void a_node_may_log_more_than_a_pipe_buffer_at_once() throws Exception {
     TestResult.ofSeeds(1, load("threads.c"), SHORT, "chatty").assertValid();
   }
 
   @Test
-  @Tag("thorough")
   void a_node_that_logs_in_an_endless_loop_is_stopped() throws Exception {
     assertThat(run(SHORT + "--node-count 1 ", "threads.c", "endless").text())
         .contains("n0 kept writing to STDOUT or STDERR");
@@ -92,7 +87,6 @@ final class ThreadedProgramTest {
   }
 
   @Test
-  @Tag("thorough")
   void the_cpp_random_device_is_determined_by_the_seed() throws Exception {
     List<String> numbers = new ArrayList<>();
     for (String seed : List.of("1", "1", "2")) {
@@ -160,7 +154,6 @@ final class ThreadedProgramTest {
         .hasMessageContainingAll(reason, "leave out --simulate");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({
     "threads.c, split, duplicate-id",
@@ -190,7 +183,6 @@ final class ThreadedProgramTest {
     assertThat(TestResult.of(always, test + "--seed 2", "split").text()).contains("duplicate-id");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"threads.c", "node.go"})
   void the_corrected_node_passes_under_preemption_and_pauses(String program) throws Exception {
@@ -201,7 +193,6 @@ final class ThreadedProgramTest {
         .assertValid();
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"spin", "gosched", "signal"})
   void a_go_node_may_poll_and_wait_for_signals(String mode) throws Exception {
@@ -209,7 +200,6 @@ final class ThreadedProgramTest {
   }
 
   @Test
-  @Tag("thorough")
   void a_loop_that_cannot_be_preempted_reproducibly_is_rejected_with_its_source_line()
       throws Exception {
     assertThatThrownBy(() -> run(SHORT, "node.go", "counting"))

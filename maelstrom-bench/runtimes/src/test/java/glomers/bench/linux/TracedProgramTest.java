@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.node.Guest;
+import glomers.bench.program.EnabledIfTracingWorks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,8 +35,10 @@ final class TracedProgramTest {
         .hasMessageContainingAll(system + " on " + processor, step);
   }
 
+  @Tag("integration")
   @Test
   @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  @EnabledIfTracingWorks
   void an_emulator_that_hides_registers_is_identified(@TempDir Path folder) throws Exception {
     Path program = Files.createFile(folder.resolve("program"));
     assertThatThrownBy(() ->
@@ -48,10 +52,9 @@ final class TracedProgramTest {
         .hasMessageNotContaining("32-bit");
   }
 
+  @Tag("integration")
   @Test
-  @EnabledOnOs(
-      value = OS.LINUX,
-      architectures = {"amd64", "aarch64"})
+  @EnabledIfTracingWorks
   void tracing_works_without_the_speculation_flag(@TempDir Path folder) throws Exception {
     Path script = Files.writeString(folder.resolve("run"), "#!/bin/sh\necho $$ >&2\n");
     assertThat(script.toFile().setExecutable(true)).isTrue();
@@ -61,10 +64,9 @@ final class TracedProgramTest {
         .containsExactly("5000000"); // the virtual process ID shows that the filter is installed
   }
 
+  @Tag("integration")
   @Test
-  @EnabledOnOs(
-      value = OS.LINUX,
-      architectures = {"amd64", "aarch64"})
+  @EnabledIfTracingWorks
   void the_probe_of_a_script_does_not_wait_for_a_jvm(@TempDir Path folder) throws Exception {
     Path java = Files.createDirectory(folder.resolve("bin")).resolve("java");
     Files.copy(Path.of("/bin/sh"), java);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.json.Json;
-import glomers.bench.program.TestPrograms;
+import glomers.bench.program.HostTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the changes to the Go runtime, with the Go on the {@code PATH}. */
-@Tag("thorough")
+@Tag("integration")
 final class GoOverlayTest {
 
   @TempDir Path folder;
 
   @BeforeAll
   static void requireSupportedGo() throws IOException {
-    TestPrograms.assumeLockstepGo();
+    HostTools.assumeLockstepGo();
   }
 
   @Test

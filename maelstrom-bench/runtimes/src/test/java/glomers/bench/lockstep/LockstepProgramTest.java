@@ -9,6 +9,7 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
+import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.run.SeedTest;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the simulation of unmodified Python and JavaScript nodes. */
 @Execution(ExecutionMode.CONCURRENT) // several tests wait for a node to be stopped
+@Tag("integration")
 final class LockstepProgramTest {
 
   @TempDir Path folder;
@@ -37,7 +40,7 @@ final class LockstepProgramTest {
   private LockstepProgram start(Path script, boolean keepsFiles, String... arguments)
       throws IOException {
     Path interpreter =
-        TestPrograms.assumeInstalled(script.toString().endsWith(".py") ? "python3" : "node");
+        HostTools.assumeInstalled(script.toString().endsWith(".py") ? "python3" : "node");
     return LockstepProgram.start(
         Launch.of(script, interpreter.toString()),
         List.of(arguments),
@@ -68,7 +71,6 @@ final class LockstepProgramTest {
     TestResult.ofSeeds(1, start(TestPrograms.find(node), false), options).assertValid();
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -78,6 +80,16 @@ final class LockstepProgramTest {
       })
   void an_endless_line_is_reported_as_too_long(String name, String line) throws IOException {
     assertThat(outputOf(name, line)).contains("it is longer than").doesNotContain("hung");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gossip.py", "gossip.js"})
+  void the_temporary_folder_may_be_longer_than_a_socket_address(String node) throws IOException {
+    preludes = Files.createDirectory(preludes.resolve("long".repeat(30)));
+    simulate(
+            TestPrograms.find(node),
+            "-w broadcast --node-count 1 --time-limit 1 --rate 20 --seed 1")
+        .assertValid();
   }
 
   /** A node with a thread for each request. The placeholder is the statement that sends a line. */
@@ -95,7 +107,6 @@ final class LockstepProgramTest {
               threading.Thread(target=reply, args=(message,)).start()
       """;
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -107,20 +118,19 @@ final class LockstepProgramTest {
       })
   void threads_tear_a_line_only_where_python_can(String statement, boolean isTorn)
       throws IOException {
-    TestResult result = simulate("node.py", PRINTING_THREADS.formatted(statement));
+    TestResult result =
+        simulate("node.py", String.format(Locale.ROOT, PRINTING_THREADS, statement));
     assertThat(result.text().contains("text after a message on the same line") || !result.isValid())
         .as(result.text())
         .isEqualTo(isTorn);
   }
 
-  @Tag("thorough")
   @Test
   void an_uncaught_exception_of_a_running_node_is_shown() throws IOException {
     assertThat(outputOf("node.py", "import sys; sys.stdin.readline(); raise KeyError('a' + 'b')"))
         .contains("KeyError: 'ab'");
   }
 
-  @Tag("thorough")
   @Test
   void a_busy_wait_for_another_thread_is_no_hang() throws IOException {
     String node =
@@ -138,7 +148,6 @@ final class LockstepProgramTest {
         .hasMessageContainingAll("node.py:4", "busy wait", "--processes");
   }
 
-  @Tag("thorough")
   @Test
   void a_thread_may_sleep_between_a_message_and_its_newline() throws IOException {
     String node =
@@ -155,7 +164,6 @@ final class LockstepProgramTest {
     simulate("node.py", node).assertValid();
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({
     "time.time(); time.sleep(0.001), 20, 200",
@@ -189,10 +197,9 @@ final class LockstepProgramTest {
         for line in sys.stdin:
             reply(json.loads(line))
         """;
-    simulate("node.py", node.formatted(idle, fewest, most)).assertValid();
+    simulate("node.py", String.format(Locale.ROOT, node, idle, fewest, most)).assertValid();
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -210,7 +217,6 @@ final class LockstepProgramTest {
     assertThat(outputOf(name, line)).contains(" exited with status 1 at 0 s", place);
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -230,7 +236,6 @@ final class LockstepProgramTest {
         .hasMessageContainingAll("needs sockets", output);
   }
 
-  @Tag("thorough")
   @Test
   void a_node_that_survives_an_uncaught_exception_still_receives_input() throws IOException {
     String node =
@@ -256,7 +261,6 @@ final class LockstepProgramTest {
       %s
       """;
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -283,13 +287,14 @@ final class LockstepProgramTest {
         %s
         """
             .formatted(beforeReply, bug);
-    assertThatThrownBy(
-            () -> simulate("node.py", HANDLES_REFUSAL.formatted("traceback.print_exc()", rest)))
+    assertThatThrownBy(() ->
+            simulate(
+                "node.py",
+                String.format(Locale.ROOT, HANDLES_REFUSAL, "traceback.print_exc()", rest)))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContaining("needs sockets");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -299,12 +304,12 @@ final class LockstepProgramTest {
         "raise OSError(str(sys.exc_info()[1]).lower()) from None"
       })
   void a_node_that_dies_of_the_consequences_of_a_refusal_gets_no_verdict(String handler) {
-    assertThatThrownBy(() -> simulate("node.py", HANDLES_REFUSAL.formatted(handler, "")))
+    assertThatThrownBy(
+            () -> simulate("node.py", String.format(Locale.ROOT, HANDLES_REFUSAL, handler, "")))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContaining("needs sockets");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"disk.py", "disk.js"})
   void synced_data_survives_a_kill(String node) throws IOException {
@@ -315,7 +320,6 @@ final class LockstepProgramTest {
     assertThat(TestResult.ofSeeds(3, program, options, "forget").text()).contains("no node has it");
   }
 
-  @Tag("thorough")
   @Test
   void an_infinite_loop_is_reported_with_its_source_line() throws IOException {
     assertThat(
@@ -324,7 +328,6 @@ final class LockstepProgramTest {
         .containsPattern("n[01] hung in node.js:[34] and was stopped");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -339,7 +342,6 @@ final class LockstepProgramTest {
     assertThat(outputOf(name, line)).contains(words);
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource({
     "leftovers.py, remove",
@@ -366,7 +368,6 @@ final class LockstepProgramTest {
     assertThat(Files.getLastModifiedTime(files.getFirst())).isEqualTo(written);
   }
 
-  @Tag("thorough")
   @Test
   void a_file_that_several_nodes_write_causes_a_warning() throws IOException {
     Path node =
@@ -386,7 +387,6 @@ final class LockstepProgramTest {
     assertThat(simulate(node, options, "NAME.json").text()).doesNotContain("both wrote");
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -422,13 +422,18 @@ final class LockstepProgramTest {
           print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
       """;
 
-  @Tag("thorough")
   @Test
   void a_refused_call_that_a_node_handles_matters_only_if_the_run_fails() throws IOException {
-    simulate("node.py", HANDLES_REFUSAL.formatted("pass", REPLIES.formatted("pass"))).assertValid();
-    String errors = REPLIES.formatted("body.update(type='error', code=13)");
+    simulate(
+            "node.py",
+            String.format(
+                Locale.ROOT, HANDLES_REFUSAL, "pass", String.format(Locale.ROOT, REPLIES, "pass")))
+        .assertValid();
+    String errors = String.format(Locale.ROOT, REPLIES, "body.update(type='error', code=13)");
     Path failing =
-        Files.writeString(folder.resolve("other.py"), HANDLES_REFUSAL.formatted("pass", errors));
+        Files.writeString(
+            folder.resolve("other.py"),
+            String.format(Locale.ROOT, HANDLES_REFUSAL, "pass", errors));
     var test = new SeedTest(TestOptions.defaults("echo", 1), start(failing, false), List.of());
     assertThatThrownBy(() -> TestResult.of(test)).isInstanceOf(Guest.Unsupported.class);
     assertThat(TestResult.of(SeedTest.of(test.toPlan(), test.program())).text())
@@ -436,7 +441,6 @@ final class LockstepProgramTest {
         .contains("INVALID");
   }
 
-  @Tag("thorough")
   @Test
   void nodes_start_in_different_microseconds_except_in_the_plans_of_earlier_releases()
       throws IOException {
@@ -444,7 +448,7 @@ final class LockstepProgramTest {
         Files.writeString(
             folder.resolve("node.py"),
             "import json, random, sys, time\nrandom.seed(time.time_ns())\n"
-                + REPLIES.formatted("body['id'] = str(random.getrandbits(128))"));
+                + String.format(Locale.ROOT, REPLIES, "body['id'] = str(random.getrandbits(128))"));
     var test =
         new SeedTest(
             Settings.parse(

@@ -1,11 +1,7 @@
 package glomers.bench.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.bench.lockstep.GoOverlay;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,26 +30,6 @@ public final class TestPrograms {
         .filter(Files::exists)
         .findFirst()
         .orElseThrow();
-  }
-
-  /** Returns a tool's path, or skips the test unless the tool is on the PATH. */
-  public static Path assumeInstalled(String tool) {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(folder -> Path.of(folder, tool).toAbsolutePath())
-        .filter(Files::isExecutable)
-        .findFirst()
-        .orElseGet(() -> abort("there is no " + tool));
-  }
-
-  /** Returns the minor version of Go, or skips the test unless that Go can run in lockstep. */
-  public static int assumeLockstepGo() throws IOException {
-    String version =
-        output(new ProcessBuilder(assumeInstalled("go").toString(), "env", "GOVERSION"));
-    int minor = version.startsWith("go1.") ? Integer.parseInt(version.split("\\D+")[2]) : 0;
-    assumeTrue(
-        minor >= GoOverlay.OLDEST_MINOR && minor <= GoOverlay.NEWEST_MINOR,
-        "there is no Go that runs in lockstep");
-    return minor;
   }
 
   /**
@@ -90,7 +66,7 @@ public final class TestPrograms {
     String compiler =
         name.endsWith(".go") ? "go build" : name.endsWith(".c") ? "cc -g -pthread" : "c++";
     List<String> command = new ArrayList<>(List.of(compiler.split(" ")));
-    assumeInstalled(command.getFirst());
+    HostTools.assumeInstalled(command.getFirst());
     command.addAll(List.of("-o", executable.toString(), name));
     Files.copy(find(name), folder.resolve(name));
     Process process =
@@ -124,7 +100,7 @@ public final class TestPrograms {
         List.of(
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
     words.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-    words.addAll(List.of(arguments.split(" ")));
+    words.addAll(CommandLines.split(arguments));
     return words;
   }
 }

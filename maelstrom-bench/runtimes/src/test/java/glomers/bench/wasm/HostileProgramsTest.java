@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the bench survives misbehaving WebAssembly programs, and reports what they did. */
-@Tag("thorough")
+@Tag("integration")
 final class HostileProgramsTest {
 
   private static final String WRITE =

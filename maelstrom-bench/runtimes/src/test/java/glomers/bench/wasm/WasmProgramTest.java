@@ -50,7 +50,7 @@ final class WasmProgramTest {
     assertThat(run.record().isRepeatable()).isTrue();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void killed_and_paused_nodes_recover_and_the_run_is_reproducible() {
     SeedRun run =

@@ -130,6 +130,7 @@ final class CausesTest {
         .doesNotContain("passes");
   }
 
+  @Tag("integration")
   @Test
   void a_stale_read_is_confirmed_and_an_initial_write_of_zero_is_not_named() {
     Consumer<SmallNode> trustsSeqKv =
@@ -235,7 +236,7 @@ final class CausesTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("integration")
   void a_node_that_resends_until_the_run_is_aborted_is_not_called_silent() {
     Consumer<SmallNode> floodsAfterLoss =
         gossips((node, send) -> {
@@ -261,7 +262,7 @@ final class CausesTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("integration")
   void the_silence_after_several_dropped_messages_names_the_last_of_them() {
     Consumer<SmallNode> triesTwice =
         gossips((node, send) -> {
@@ -273,7 +274,7 @@ final class CausesTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("integration")
   void an_early_start_is_not_named_if_later_final_reads_alone_make_the_run_pass() {
     Consumer<SmallNode> waitsForItsTimer =
         gossips((node, send) -> node.after((int) Math.max(0, 3500 - node.millis() % 10_000), send));

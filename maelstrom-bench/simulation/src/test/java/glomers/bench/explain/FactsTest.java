@@ -8,6 +8,7 @@ import glomers.bench.fixture.Scenes;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Tests each recorded fact and each warning on a minimal synthetic run. */
@@ -25,8 +26,12 @@ final class FactsTest {
   }
 
   private void exchange(int millis, String node, String service, String request, String reply) {
-    sent(millis, node, service, "{%s,'key':'sum','msg_id':%d}".formatted(request, ++lastId));
-    sent(millis, service, node, "{%s,'in_reply_to':%d}".formatted(reply, lastId));
+    sent(
+        millis,
+        node,
+        service,
+        String.format(Locale.ROOT, "{%s,'key':'sum','msg_id':%d}", request, ++lastId));
+    sent(millis, service, node, String.format(Locale.ROOT, "{%s,'in_reply_to':%d}", reply, lastId));
   }
 
   private void read(int millis, String node, int value) {
@@ -224,7 +229,8 @@ final class FactsTest {
           1,
           "n0",
           "seq-kv",
-          "{'type':'cas','key':'sum','from':0,'to':%d,'msg_id':%<d}".formatted(client + 1));
+          String.format(
+              Locale.ROOT, "{'type':'cas','key':'sum','from':0,'to':%d,'msg_id':%<d}", client + 1));
       scenes.after(client, 20);
     }
     sent(2, "seq-kv", "n0", "{'type':'cas_ok','in_reply_to':1}");
@@ -314,7 +320,7 @@ final class FactsTest {
       sent(1000 * i, "n0", "n1", "{'type':'heartbeat'}");
     }
     for (int i = 0; i < 50; i++) {
-      sent(30_000 + i, "n0", "n1", "{'type':'ball','color':%d}".formatted(i % 2));
+      sent(30_000 + i, "n0", "n1", String.format(Locale.ROOT, "{'type':'ball','color':%d}", i % 2));
     }
     assertThat(scenes.warnings().getFirst()).startsWith("Message storm of 50 ball messages");
   }
@@ -324,7 +330,11 @@ final class FactsTest {
     sent(0, "n0", "n1", "{'type':'ping','msg_id':1}");
     for (int hop = 1; hop < 40; hop++) {
       String body = "{'type':'ping','msg_id':%d,'in_reply_to':%d}";
-      sent(100 * hop, "n" + hop % 2, "n" + (hop + 1) % 2, body.formatted(hop + 1, hop));
+      sent(
+          100 * hop,
+          "n" + hop % 2,
+          "n" + (hop + 1) % 2,
+          String.format(Locale.ROOT, body, hop + 1, hop));
     }
     assertThat(scenes.warnings()).isEmpty();
   }
@@ -334,7 +344,7 @@ final class FactsTest {
     sent(0, "n0", "n1", "{'type':'hello','msg_id':1}");
     for (int hop = 1; hop < 40; hop++) {
       String body = "{'type':'error','code':10,'msg_id':%d,'in_reply_to':%d}";
-      sent(hop, "n" + hop % 2, "n" + (hop + 1) % 2, body.formatted(hop + 1, hop));
+      sent(hop, "n" + hop % 2, "n" + (hop + 1) % 2, String.format(Locale.ROOT, body, hop + 1, hop));
     }
     assertThat(scenes.warnings().getFirst()).contains("“error 10”", "chain of 40 messages");
     assertThat(scenes.report()).contains("error (a reply) 38 sent: 38 error 10");

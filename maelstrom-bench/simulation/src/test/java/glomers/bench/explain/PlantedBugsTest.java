@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
  * Tests the reports for small nodes that have one bug each. A report must name the bug or show
  * clear evidence of it, and must not name a different bug.
  */
-@Tag("thorough")
+@Tag("integration")
 final class PlantedBugsTest {
 
   /** No time limit, so that the results do not depend on the machine's speed. */

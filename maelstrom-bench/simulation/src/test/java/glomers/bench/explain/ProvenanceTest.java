@@ -19,8 +19,10 @@ import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ final class ProvenanceTest {
     return screen(run);
   }
 
+  @Tag("integration")
   @Test
   void a_doubled_sum_is_followed_through_the_store_and_the_gossip_to_its_addition() {
     assertThat(shrunkScreen(test("g-counter", 2, "--recovery 5", BuggyNodes::addsTotalsAgain)))
@@ -241,6 +244,7 @@ final class ProvenanceTest {
     return scenes.sent(millis, millis, src, dest, Fate.DELIVERED, body.replace('\'', '"'));
   }
 
+  @Tag("integration")
   @Test
   void a_message_that_is_unseen_because_of_malformed_polls_shows_such_a_poll() {
     SeedTest test =
@@ -296,7 +300,12 @@ final class ProvenanceTest {
         new Scenes()
             .succeeded(0, 1, "n1", "add", "1", "null")
             .finalOk(5, 0, "n0", "read", "null", "0");
-    deliver(scenes, 2, "n1", "n0", "{'type':'sync_ok','value':%d}".formatted(knownValue));
+    deliver(
+        scenes,
+        2,
+        "n1",
+        "n0",
+        String.format(Locale.ROOT, "{'type':'sync_ok','value':%d}", knownValue));
     deliver(scenes, 5, "c0", "n0", "{'type':'read','msg_id':1}");
     deliver(scenes, 5, "n0", "n1", "{'type':'sync','msg_id':1}").after(1, 10);
     scenes.sent(

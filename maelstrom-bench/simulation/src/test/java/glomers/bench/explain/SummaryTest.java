@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.Scenes;
 import glomers.bench.network.TracedMessage.Fate;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Tests how much of a trace the terminal shows. */
@@ -17,7 +18,7 @@ final class SummaryTest {
       scenes.fault(10 * i, "pause", true, "pause n" + i, "n" + i);
     }
     for (int i = 0; i < messages; i++) {
-      String body = "{\"type\":\"ping_%d\"}".formatted(i);
+      String body = String.format(Locale.ROOT, "{\"type\":\"ping_%d\"}", i);
       scenes.sent(1_000 + 10 * i, 1_001 + 10 * i, "n0", "n1", Fate.DELIVERED, body);
     }
     scenes.succeeded(5_000, 1, "n1", "read", "null", "[]");

@@ -13,6 +13,7 @@ import glomers.bench.fixture.Scenes;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 final class TracerTest {
@@ -62,7 +63,7 @@ final class TracerTest {
           "n2",
           "n1",
           Fate.DELIVERED,
-          "{\"type\":\"ping\",\"seq\":%d}".formatted(i));
+          String.format(Locale.ROOT, "{\"type\":\"ping\",\"seq\":%d}", i));
     }
     scenes
         .sent(20, 20, "n1", "n2", Fate.CUT, "{\"type\":\"ping\",\"seq\":1}")
@@ -298,7 +299,13 @@ final class TracerTest {
   void a_nonlinearizable_operation_is_shown_with_the_operations_before_it() {
     Scenes scenes = new Scenes();
     for (int i = 0; i < 40; i++) {
-      scenes.succeeded(10 * i, 1, "n1", "write", "[5,%d]".formatted(i), "[5,%d]".formatted(i));
+      scenes.succeeded(
+          10 * i,
+          1,
+          "n1",
+          "write",
+          String.format(Locale.ROOT, "[5,%d]", i),
+          String.format(Locale.ROOT, "[5,%d]", i));
     }
     scenes.succeeded(400, 2, "n2", "read", "[5,null]", "[5,3]");
     scenes.succeeded(410, 2, "n2", "read", "[6,null]", "[6,null]");

@@ -6,6 +6,7 @@ import glomers.bench.flag.ShellWords.Syntax;
 import glomers.bench.flag.ShellWords.Token;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ final class ShellWordsTest {
     return ShellWords.split(line, syntax).stream().map(Token::value).toList();
   }
 
+  @Tag("integration")
   @Test
   void quoted_words_are_read_back_unchanged() throws IOException {
     String line = ShellWords.join(WORDS);
@@ -50,6 +52,7 @@ final class ShellWordsTest {
     assertThat(parsed(line, Syntax.SUITE)).isEqualTo(WORDS);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {"a\\ b  c", "x\"y z\"'' '' w", "\"a\\\"b\\n\\\\\" 'c\\'", "it\\'s\t--k='a, b'"})

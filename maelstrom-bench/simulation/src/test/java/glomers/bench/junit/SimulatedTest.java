@@ -55,6 +55,7 @@ final class SimulatedTest {
     }
   }
 
+  @Tag("seeded")
   @Simulated(
       workload = "unique-ids",
       nodes = 3,
@@ -68,6 +69,7 @@ final class SimulatedTest {
     seeds.show("duplicate-id", Counting::main);
   }
 
+  @Tag("seeded")
   @Simulated(
       "-w unique-ids --node-count 3 --rate 50 --time-limit 10 --nemesis kill --seed 1 --runs 5")
   void a_failure_names_the_seed_the_reason_and_the_reproduce_command(Seeds seeds) {
@@ -89,6 +91,7 @@ final class SimulatedTest {
   @Nested
   final class Inner {
 
+    @Tag("seeded")
     @Simulated("-w unique-ids --node-count 1 --time-limit 10 --nemesis kill --nemesis-interval 1")
     void the_shell_command_quotes_the_name_of_a_nested_class(Seeds seeds) {
       assertThatThrownBy(() -> seeds.areValid(Counting::main))
@@ -96,6 +99,7 @@ final class SimulatedTest {
     }
   }
 
+  @Tag("seeded")
   @Test
   void a_plan_replays_one_run_with_its_recorded_node_arguments() {
     Seeds run = Seeds.of(Path.of("src/test/resources/glomers/bench/junit/counting.json"));
@@ -141,6 +145,7 @@ final class SimulatedTest {
         .noneMatch(Operation::isRecovery);
   }
 
+  @Tag("seeded")
   @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 5)
   void nodes_share_no_static_fields(Seeds seeds) {
     seeds.allShowOnly("duplicate-id", CountingTogether::main);
@@ -163,12 +168,13 @@ final class SimulatedTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 1)
   void a_node_in_an_infinite_loop_is_stopped(Seeds seeds) {
     seeds.allShowOnly(Seeds.ENDED_ITSELF, Endless::main);
   }
 
+  @Tag("seeded")
   @Simulated(workload = "unique-ids", nodes = 3, rate = 20, timeLimit = 5, seeds = 2)
   void a_node_that_exits_does_not_terminate_the_test_jvm(Seeds seeds) {
     seeds.allShowOnly(
@@ -184,6 +190,7 @@ final class SimulatedTest {
         .hasMessageContaining(" --loss,");
   }
 
+  @Tag("seeded")
   @Simulated(workload = "queue", nodes = 1, seeds = 1)
   void an_unknown_workload_or_a_main_without_a_node_is_rejected(Seeds seeds) {
     assertThatThrownBy(() -> seeds.areValid(Counting::main))

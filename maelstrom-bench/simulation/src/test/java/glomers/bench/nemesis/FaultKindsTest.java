@@ -16,6 +16,7 @@ import glomers.bench.text.PlainText;
 import glomers.bench.verdict.HarshCondition;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ final class FaultKindsTest {
     return test.run(RunObserver.NONE, new MessageJournal());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(NemesisKind.class)
   void each_fault_occurs_under_every_timing_and_replays_from_its_stored_plan(NemesisKind kind) {

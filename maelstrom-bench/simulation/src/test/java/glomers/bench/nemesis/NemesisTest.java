@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class NemesisTest {
@@ -111,6 +112,7 @@ final class NemesisTest {
     assertThat(drawn(0, NemesisKind.KILL).getFirst().startNanos()).isBetween(1L, 20 * SECOND);
   }
 
+  @Tag("integration")
   @Test
   void a_delay_shifts_the_whole_schedule_without_changing_it() {
     List<FaultSpan> atOnce = drawn(0, NemesisKind.values());
@@ -122,6 +124,7 @@ final class NemesisTest {
                 .toList());
   }
 
+  @Tag("integration")
   @Test
   void adding_one_kind_of_fault_does_not_change_the_schedule_of_another() {
     List<FaultSpan> both = drawn(0, NemesisKind.PARTITION, NemesisKind.KILL);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ final class ProgramFileTest {
         .contains("node is a jar", "#!/bin/sh\n  exec java -jar /", "/node \"$@\"");
   }
 
+  @Tag("integration")
   @Test
   void a_script_that_is_not_a_shell_script_needs_a_shebang_line() throws IOException {
     assertThat(script("node.js", "const lines = require('readline');\n").orElseThrow())

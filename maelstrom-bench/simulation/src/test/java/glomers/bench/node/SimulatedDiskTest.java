@@ -161,12 +161,14 @@ final class SimulatedDiskTest {
         .filter(one -> SeedRun.of(one, Repetition.NEVER).verdict().validity() != Validity.VALID);
   }
 
+  @Tag("seeded")
   @Test
   void synced_data_survives_kills_full_disks_and_io_errors() {
     assertThat(failures(test(Flaw.NONE, NemesisKind.KILL, NemesisKind.DISK), Seeds.atMost(50)))
         .isEmpty();
   }
 
+  @Tag("seeded")
   @Test
   void a_paused_node_sends_nothing_when_its_sync_completes() {
     for (long seed = 1; seed <= Seeds.atMost(20); seed++) {
@@ -204,6 +206,7 @@ final class SimulatedDiskTest {
         .isEqualTo(SeedRun.of(drawn, Repetition.NEVER).record().history());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "ANSWERS_BEFORE_THE_SYNC, lost 1 record that was not synced",
@@ -231,7 +234,7 @@ final class SimulatedDiskTest {
     return failures(test, 50).findFirst().isPresent();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_node_that_does_not_sync_recovered_data_loses_it_in_a_second_crash() {
     assertThat(
@@ -259,14 +262,14 @@ final class SimulatedDiskTest {
     };
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_journal_syncs_the_data_that_it_recovers() {
     var program = NodeProgram.of(SetVerbs.Request.class, SimulatedDiskTest::journaledSet);
     assertThat(forgetsWhatAnEarlierKillHasLeft(ProgramSource.of(program))).isFalse();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_journal_recovers_from_any_damage_caused_by_a_power_failure() {
     var program = NodeProgram.of(SetVerbs.Request.class, SimulatedDiskTest::journaledSet);

@@ -117,7 +117,7 @@ final class IndependenceTest {
     return named;
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void removing_a_decision_does_not_change_the_fate_of_other_messages() {
     for (long seed = 1; seed <= 10; seed++) {

@@ -36,6 +36,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -98,6 +99,7 @@ final class PlanTest {
     return requests;
   }
 
+  @Tag("integration")
   @Test
   void a_restarted_node_gets_only_init_but_older_plans_repeat_the_full_setup() {
     TestOptions options =
@@ -146,6 +148,7 @@ final class PlanTest {
         .hasSize((int) history.stream().map(Operation::process).distinct().count());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("programs")
   void a_plan_read_from_its_file_reproduces_the_run_of_its_seed(

@@ -43,6 +43,7 @@ final class BroadcastFixturesTest {
               5,
               OptionalInt.empty()));
 
+  @Tag("integration")
   @Test
   void a_correct_broadcast_is_valid_under_partitions_loss_and_duplication() {
     TestOptions options =
@@ -61,7 +62,7 @@ final class BroadcastFixturesTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void nodes_that_gossip_only_when_idle_violate_the_staleness_bound() {
     TestOptions busy = CALM.withLoad(new TestOptions.Load(5, 20, 200, 10));
@@ -71,6 +72,7 @@ final class BroadcastFixturesTest {
     assertThat(run.types()).containsExactly("stale-read");
   }
 
+  @Tag("integration")
   @Test
   void a_restarted_node_that_never_catches_up_serves_stale_reads() {
     TestOptions killed =
@@ -93,6 +95,7 @@ final class BroadcastFixturesTest {
     assertThat(run.reasons()).anyMatch(reason -> reason.contains("n0 still lacks"));
   }
 
+  @Tag("integration")
   @Test
   void a_node_that_lacks_values_at_the_end_is_valid_only_under_maelstrom_rules() {
     CheckedRun run =
@@ -111,6 +114,7 @@ final class BroadcastFixturesTest {
     assertThat(maelstroms.reasons()).isEqualTo(run.reasons());
   }
 
+  @Tag("integration")
   @Test
   void link_faults_stop_when_the_recovery_phase_begins() {
     TestOptions lossy =
@@ -159,6 +163,7 @@ final class BroadcastFixturesTest {
         .contains("invented by n", "although no client had broadcast");
   }
 
+  @Tag("integration")
   @Test
   void a_read_of_the_same_node_detects_a_value_that_was_acknowledged_but_not_stored() {
     CheckedRun run = CheckedRun.of(CALM, BroadcastFixtures.ANSWERS_BEFORE_IT_HAS_STORED);

@@ -13,6 +13,7 @@ import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class CounterFixturesTest {
@@ -20,6 +21,7 @@ final class CounterFixturesTest {
   private static final TestOptions CALM =
       TestOptions.defaults("g-counter", 3).withLoad(new Load(3, 20, 50, 1));
 
+  @Tag("seeded")
   @Test
   void a_correct_counter_converges_after_the_faults_end() {
     TestOptions options =
@@ -38,6 +40,7 @@ final class CounterFixturesTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void counters_that_gossip_only_when_idle_violate_the_staleness_bound() {
     TestOptions busy = CALM.withLoad(new Load(3, 20, 200, 5));

@@ -38,6 +38,7 @@ final class LinKvWorkloadTest {
     return CheckedRun.of(options, LinKvFixtures.proxyOf(service));
   }
 
+  @Tag("seeded")
   @Test
   void a_proxy_of_lin_kv_is_linearizable_under_node_faults() {
     TestOptions harmed =
@@ -61,7 +62,7 @@ final class LinKvWorkloadTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void half_of_the_clients_read_and_the_others_issue_two_cas_per_write() {
     Map<String, Integer> counts = new HashMap<>();

@@ -7,6 +7,7 @@ import glomers.bench.fixture.ListFixtures;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ListWorkloadTest {
@@ -27,6 +28,7 @@ final class ListWorkloadTest {
     run(1, ListFixtures.LOCAL, 1).assertValid();
   }
 
+  @Tag("integration")
   @Test
   void replicas_that_overwrite_whole_lists_lose_updates() {
     CheckedRun run = run(2, ListFixtures.LAST_WRITER_WINS, 1);

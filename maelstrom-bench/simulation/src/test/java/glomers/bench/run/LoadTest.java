@@ -132,7 +132,7 @@ final class LoadTest {
     return longest;
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void idle_periods_leave_gaps_in_the_load_and_reduce_the_operation_count() {
     TestOptions busy =
@@ -145,6 +145,7 @@ final class LoadTest {
     assertThat(fewer.size()).isBetween(all.size() / 5, 4 * all.size() / 5);
   }
 
+  @Tag("integration")
   @Test
   void no_fault_is_injected_after_the_nemesis_end_time() {
     var adversity =

@@ -13,6 +13,7 @@ import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SetFixturesTest {
@@ -20,6 +21,7 @@ final class SetFixturesTest {
   private static final TestOptions CALM =
       TestOptions.defaults("g-set", 3).withLoad(new Load(3, 20, 20, 1));
 
+  @Tag("seeded")
   @Test
   void a_set_with_periodic_full_state_gossip_is_valid_under_faults() {
     TestOptions options =

@@ -49,6 +49,7 @@ final class SimulationTest {
     return HistoryWriter.write(result.history(), OutputStream.nullOutputStream());
   }
 
+  @Tag("seeded")
   @Test
   void the_same_seed_gives_a_byte_identical_history() throws IOException {
     Set<String> hashes = new HashSet<>();
@@ -67,7 +68,7 @@ final class SimulationTest {
     assertThat(run(delayed).faults().getFirst().timeNanos()).isEqualTo(4_000_000_000L);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void operations_arrive_at_the_configured_rate_and_are_spread_over_the_nodes() {
     TestOptions options =

@@ -40,7 +40,7 @@ final class TxnWorkloadTest {
     run(1, RegisterFixtures.LOCAL).assertValid();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void nodes_without_replication_diverge() {
     Set<String> types = new TreeSet<>();
@@ -52,6 +52,7 @@ final class TxnWorkloadTest {
     assertThat(types).contains("lost-write");
   }
 
+  @Tag("seeded")
   @Test
   void a_brief_check_finds_the_same_anomalies_as_a_full_check() {
     for (long seed = 0; seed < Seeds.atMost(5); seed++) {

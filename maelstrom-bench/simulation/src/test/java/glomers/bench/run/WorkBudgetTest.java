@@ -75,6 +75,7 @@ final class WorkBudgetTest {
     assertThat(screen(run)).containsSubsequence("invented", "Message storm");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void exponential_growth_fails_and_shows_the_sizes(boolean asProcesses) {
@@ -91,6 +92,7 @@ final class WorkBudgetTest {
     Explanations.assertTraced(run);
   }
 
+  @Tag("integration")
   @Test
   void the_large_values_of_recovery_operations_may_be_sent_to_every_node() {
     Consumer<SmallNode> direct =
@@ -176,6 +178,7 @@ final class WorkBudgetTest {
     node.ask(peer, _ -> sync(node, peer), "sync");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"true, UNKNOWN", "false, VALID"})
   void a_large_cluster_may_repeat_its_latest_message_but_not_every_value(
@@ -239,6 +242,7 @@ final class WorkBudgetTest {
     assertThat(screen(run)).doesNotContain("loop");
   }
 
+  @Tag("integration")
   @Test
   void long_chains_of_requests_to_a_service_pass_if_they_end_in_replies() {
     Consumer<SmallNode> scans =
@@ -260,7 +264,7 @@ final class WorkBudgetTest {
 
   @ParameterizedTest
   @CsvSource({"5, 5, 0", "2, 100, 50000", "25, 100, 0"})
-  @Tag("thorough")
+  @Tag("integration")
   void a_chatty_program_passes(int nodes, int millis, int valueBytes) {
     Consumer<SmallNode> sendsEverything =
         node -> {

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -188,6 +189,7 @@ final class ProcessRunsTest {
     node.ask("seq-kv", _ -> poll(node), "read", "key", "sum");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"true, VALID", "false, UNKNOWN"})
   void a_loop_of_requests_to_a_service_goes_on_as_processes_only_if_clients_are_served(

@@ -48,6 +48,7 @@ import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,7 @@ final class SearchVerdictTest {
     };
   }
 
+  @Tag("integration")
   @Test
   void a_cluster_that_goes_silent_for_good_is_invalid_and_its_run_can_be_shrunk() {
     Result result =
@@ -454,6 +456,7 @@ final class SearchVerdictTest {
     node.on("list_committed_offsets", request -> request.reply("offsets", committed));
   }
 
+  @Tag("integration")
   @Test
   void a_delayed_request_to_a_service_exposes_a_poll_that_skips_a_hole() {
     Result result =
@@ -490,6 +493,7 @@ final class SearchVerdictTest {
     assertThat(outcome.isValidByOtherRules()).isTrue();
   }
 
+  @Tag("integration")
   @Test
   void a_few_stale_listings_are_no_lost_commit_if_there_are_several_nodes() {
     Consumer<SmallNode> forgetful =

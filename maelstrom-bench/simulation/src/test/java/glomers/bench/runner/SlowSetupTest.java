@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +83,7 @@ final class SlowSetupTest {
         .contains("did not reply to topology");
   }
 
+  @Tag("integration")
   @Test
   void a_hang_with_frequent_gossip_is_reported_within_the_budget() {
     SeedTest hung =

@@ -97,7 +97,7 @@ class ReplyCacheTest {
     assertThat(evicted.is(ErrorCode.TIMEOUT)).isTrue();
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_reply_that_is_too_long_to_encode_becomes_an_error_and_the_node_survives() {
     var program =
@@ -152,7 +152,7 @@ class ReplyCacheTest {
     assertThat(ask("c1", 7)).isEqualTo(1);
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void large_replies_are_evicted_sooner_and_their_requests_are_not_executed_again() {
     int bytes = (int) ReplyCache.MAX_BYTES / 2;

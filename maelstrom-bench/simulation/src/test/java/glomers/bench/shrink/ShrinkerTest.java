@@ -127,6 +127,7 @@ final class ShrinkerTest {
     });
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_program_that_relies_on_its_node_count_passes_the_shrunk_plan_once_it_is_fixed(
@@ -167,6 +168,7 @@ final class ShrinkerTest {
     assertThat(plan.operations()).hasSize(1);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("broken")
   void a_failure_shrinks_to_a_few_operations_with_the_same_anomaly(
@@ -182,7 +184,7 @@ final class ShrinkerTest {
     Explanations.assertCausesConfirmed(shrunk.run(), test.program());
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("broken")
   void no_single_element_can_be_removed_from_a_shrunk_plan(
@@ -219,6 +221,7 @@ final class ShrinkerTest {
         .doesNotContain("delay");
   }
 
+  @Tag("integration")
   @Test
   void an_early_anomaly_is_shrunk_with_less_work_than_one_whole_run() {
     AtomicInteger requests = new AtomicInteger();
@@ -307,6 +310,7 @@ final class ShrinkerTest {
         "sum");
   }
 
+  @Tag("integration")
   @Test
   void a_shrunk_cluster_has_consecutive_node_names_and_passes_with_the_fixed_program() {
     TestOptions options =
@@ -346,7 +350,7 @@ final class ShrinkerTest {
     return bugs;
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("plantedBugs")
   void the_fixed_program_passes_the_shrunk_plan(SeedTest test, NodeProgram<?, ?> repaired) {
@@ -356,6 +360,7 @@ final class ShrinkerTest {
         .isFalse();
   }
 
+  @Tag("integration")
   @Test
   void shrinking_does_not_turn_an_overcount_into_an_undercount() {
     // Each node counts only its own additions, and quadruples every addition after the fifth.

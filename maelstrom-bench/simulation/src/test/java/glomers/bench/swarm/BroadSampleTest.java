@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("thorough")
+@Tag("integration")
 final class BroadSampleTest {
 
   /** A program stub that only declares guarantees and tunable options. */

@@ -48,19 +48,20 @@ final class DeepSearchTest {
             found -> assertThat(found).isSubsetOf("nonlinearizable", "wrong-refusal"));
   }
 
+  @Tag("integration")
   @Test
   void the_bug_from_figure_8_of_the_raft_paper_is_found() {
     assertFound(300, "old-term-commit");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(value = TextbookRaft.Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void each_planted_bug_causes_an_anomaly_that_clients_can_observe(TextbookRaft.Bug bug) {
     assertFound(3_000, bug.name());
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_correct_raft_passes_with_invariant_checks_enabled() {
     assertThat(
@@ -70,6 +71,7 @@ final class DeepSearchTest {
   }
 
   /** Starts at a sample that is known to show the bug, because searching for it is slow. */
+  @Tag("integration")
   @Test
   void an_invariant_reveals_two_leaders_that_no_client_notices() {
     assertThat(
@@ -90,6 +92,7 @@ final class DeepSearchTest {
     assertThat(quick.syncsDisk()).isTrue();
   }
 
+  @Tag("integration")
   @Test
   void the_plan_of_an_adaptive_run_replays_it_exactly() {
     deepRuns(6)

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ final class IgnoreFileTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void git_sees_source_files_that_are_added_to_a_store_but_not_the_runs() throws IOException {
     saveRun();
@@ -48,6 +50,7 @@ final class IgnoreFileTest {
     assertThat(untrackedFiles()).containsExactly("store/echo/echo.go", "store/store.go");
   }
 
+  @Tag("integration")
   @Test
   void runs_are_hidden_in_a_package_that_was_there_first() throws IOException {
     write("store/store.go", "");
@@ -55,6 +58,7 @@ final class IgnoreFileTest {
     assertThat(untrackedFiles()).containsExactly("store/store.go");
   }
 
+  @Tag("integration")
   @Test
   void the_rule_of_earlier_releases_is_replaced() throws IOException {
     write("store/.gitignore", "*\n");

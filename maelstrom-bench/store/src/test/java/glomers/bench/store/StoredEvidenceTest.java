@@ -87,7 +87,7 @@ final class StoredEvidenceTest {
         bug("echo", 1, "--rate 5", node -> node.on("echo", _ -> {})));
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("bugs")
   void an_explanation_says_nothing_that_the_stored_run_lacks(SeedTest first) throws IOException {

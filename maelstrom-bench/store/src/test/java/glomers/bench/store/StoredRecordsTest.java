@@ -167,7 +167,7 @@ final class StoredRecordsTest {
         .withSeed(random.nextInt(1_000_000));
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_stored_run_has_the_record_and_the_verdict_of_the_live_run() throws IOException {
     RandomGenerator random = new SplittableRandom(1);

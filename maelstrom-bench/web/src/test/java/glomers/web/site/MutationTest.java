@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
  * its solution. By default, it checks a seeded sample. The property {@code mutants.seed} selects
  * another sample, and {@code mutants} selects all programs of one screen, or of {@code all}.
  */
-@Tag("thorough")
+@Tag("integration")
 final class MutationTest {
 
   private static final int SAMPLE_SIZE = 12;

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -63,7 +64,8 @@ final class SiteBrowser implements AutoCloseable {
   }
 
   URI address(String page) {
-    return URI.create("http://127.0.0.1:%d/%s".formatted(server.getAddress().getPort(), page));
+    return URI.create(
+        String.format(Locale.ROOT, "http://127.0.0.1:%d/%s", server.getAddress().getPort(), page));
   }
 
   /** Loads a page anew, even if only the fragment differs from the current one. */
@@ -74,7 +76,7 @@ final class SiteBrowser implements AutoCloseable {
   /** Evaluates a script, in which each {@code %s} stands for a string. */
   String run(String script, String... strings) {
     Object[] literals = List.of(strings).stream().map(Json::line).toArray();
-    var value = browser.evaluate(script.formatted(literals));
+    var value = browser.evaluate(String.format(Locale.ROOT, script, literals));
     return value.isString() ? value.asString() : value.toString();
   }
 
@@ -84,16 +86,7 @@ final class SiteBrowser implements AutoCloseable {
 
   /** Waits until an element's text contains a match of a pattern, and returns the text. */
   String await(String selector, String pattern) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    for (String text = text(selector); ; text = text(selector)) {
-      if (text.matches("(?s).*(" + pattern + ").*")) {
-        return text;
-      }
-      if (System.nanoTime() - deadline > 0) {
-        fail("%s never showed %s. It shows: %s".formatted(selector, pattern, text));
-      }
-      Thread.sleep(50);
-    }
+    browser.await(() -> browser.evaluate(condition).asBoolean(false));
   }
 
   /** Waits until a JavaScript expression is true. */

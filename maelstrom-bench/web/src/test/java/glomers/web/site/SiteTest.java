@@ -79,10 +79,13 @@ final class SiteTest {
     assertThat(browser.evaluate("document.querySelector('.verdict').innerText").asString())
         .contains(
             "the network lost it. n0 sent nothing more to n2. If that message arrives, the same run passes.");
-    while (!look().equals("good")) { // A click has no effect during an animation.
-      browser.evaluate("document.querySelector('.next').click()");
-      Thread.sleep(50);
-    }
+    // A click has no effect during an animation.
+    browser.repeatUntil(
+        () -> look().equals("good"),
+        () -> {
+          browser.evaluate("document.querySelector('.next').click()");
+          Thread.sleep(50);
+        });
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -91,17 +94,13 @@ final class SiteTest {
   }
 
   private void await(String look) throws InterruptedException {
-    while (!look().equals(look)) {
-      Thread.sleep(20);
-    }
+    browser.await(() -> look().equals(look));
   }
 
   /** Waits until an element's text contains a match of a pattern, and returns the text. */
   private String await(String id, String pattern) throws InterruptedException {
     String text = "document.getElementById('%s').textContent".formatted(id);
-    while (!browser.evaluate(text).asString().matches("(?s).*(" + pattern + ").*")) {
-      Thread.sleep(50);
-    }
+    browser.await(() -> browser.evaluate(text).asString().matches("(?s).*(" + pattern + ").*"));
     return browser.evaluate(text).asString();
   }
 
@@ -141,9 +140,7 @@ final class SiteTest {
     String offset =
         "Math.abs(document.querySelector('.board svg').getBoundingClientRect().x"
             + " - document.querySelector('.board').getBoundingClientRect().x)";
-    while (browser.evaluate("document.querySelector('.board svg')").isNull()) {
-      Thread.sleep(20);
-    }
+    browser.await(() -> !browser.evaluate("document.querySelector('.board svg')").isNull());
     assertThat(browser.evaluate(offset).asDouble()).isZero();
   }
 

@@ -152,7 +152,7 @@ class JournalTest {
   @JsonTypeName("text")
   record Text(String text) implements PeerMessage {}
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void a_record_of_any_length_is_replayed() {
     var stored = new ByteArrayOutputStream();
@@ -284,6 +284,7 @@ class JournalTest {
     after.close();
   }
 
+  @Tag("integration")
   @Test
   void a_stalled_reader_of_the_output_blocks_the_node() throws InterruptedException {
     Semaphore reader = new Semaphore(0);

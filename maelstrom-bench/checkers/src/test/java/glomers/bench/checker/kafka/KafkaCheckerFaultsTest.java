@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,6 +38,7 @@ class KafkaCheckerFaultsTest {
     assertThat(polled).isGreaterThan(SEEDS * 500L);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource
   void each_fault_is_reported_as_the_expected_anomaly(Faults fault) {

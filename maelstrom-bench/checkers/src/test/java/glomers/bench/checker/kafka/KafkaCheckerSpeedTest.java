@@ -15,7 +15,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Measures the checker on a large run: 20 s at rate 1000, with a million polled messages. */
-@Tag("thorough")
+@Tag("integration")
 class KafkaCheckerSpeedTest {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

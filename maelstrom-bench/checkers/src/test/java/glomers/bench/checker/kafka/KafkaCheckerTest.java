@@ -7,6 +7,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -460,10 +461,12 @@ class KafkaCheckerTest {
   void the_metrics_count_all_anomalies_but_the_verdict_lists_only_the_first_eight() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 20; i++) {
-      text.append("%d-%d p1 send k m%d fail\n".formatted(i, i, i));
+      text.append(String.format(Locale.ROOT, "%d-%d p1 send k m%d fail\n", i, i, i));
     }
     for (int i = 19; i >= 0; i--) {
-      text.append("%d-%d p%d poll k@%d -> k:%d=m%d\n".formatted(50 - i, 50 - i, 100 + i, i, i, i));
+      text.append(
+          String.format(
+              Locale.ROOT, "%d-%d p%d poll k@%d -> k:%d=m%d\n", 50 - i, 50 - i, 100 + i, i, i, i));
     }
 
     Verdict verdict = check(text.toString());

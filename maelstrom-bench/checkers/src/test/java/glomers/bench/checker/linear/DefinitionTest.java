@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import glomers.bench.history.Operation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the search with the definition. Use {@code -Dglomers.histories=100000} to try more
  * histories.
  */
+@Tag("integration")
 final class DefinitionTest {
 
   private static final int HISTORIES = Integer.getInteger("glomers.histories", 2_000);

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  * Checks the etcd histories from {@code test_data/jepsen} in anishathalye/porcupine. Pass their
  * location as {@code -Detcd.histories=FOLDER}.
  */
-@Tag("thorough")
+@Tag("integration")
 @EnabledIfSystemProperty(named = "etcd.histories", matches = ".+")
 final class EtcdHistoriesTest {
 

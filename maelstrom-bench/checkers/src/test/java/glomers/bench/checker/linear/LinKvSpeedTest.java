@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures the checker on a large history. */
-@Tag("thorough")
+@Tag("integration")
 final class LinKvSpeedTest {
 
   private static final int OPERATIONS = 100_000;

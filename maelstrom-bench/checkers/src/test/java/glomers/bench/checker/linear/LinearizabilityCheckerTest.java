@@ -78,7 +78,7 @@ final class LinearizabilityCheckerTest {
         .hasMessage("A lock does not support pop");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void hundreds_of_operations_of_unknown_outcome_do_not_prevent_a_decision() {
     History history = new History();

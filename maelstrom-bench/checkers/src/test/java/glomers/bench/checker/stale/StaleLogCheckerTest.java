@@ -6,6 +6,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Verdict;
 import glomers.bench.checker.kafka.HistoryText;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 final class StaleLogCheckerTest {
@@ -52,10 +53,19 @@ final class StaleLogCheckerTest {
     StringBuilder history = new StringBuilder();
     for (int i = 0; i < count; i++) {
       int millis = fromMillis + 1_000 * i;
-      history.append("%d-%d p1@n0 send k v%d -> %d\n".formatted(millis, millis + 1, i, 10 + i));
       history.append(
-          "%d-%d %s@n1 poll k@%d calm@7 -> k:%d=v%d\n"
-              .formatted(millis + 2, millis + 3, client, 10 + i, 10 + i, i));
+          String.format(
+              Locale.ROOT, "%d-%d p1@n0 send k v%d -> %d\n", millis, millis + 1, i, 10 + i));
+      history.append(
+          String.format(
+              Locale.ROOT,
+              "%d-%d %s@n1 poll k@%d calm@7 -> k:%d=v%d\n",
+              millis + 2,
+              millis + 3,
+              client,
+              10 + i,
+              10 + i,
+              i));
     }
     return history.toString();
   }
@@ -86,12 +96,19 @@ final class StaleLogCheckerTest {
     sides.side(0, 60_000, "n0 n1 n2").majority(0, 60_000, "n0 n1 n2");
     StringBuilder history = new StringBuilder(CALM);
     for (int i = 0; i < 8; i++) {
-      history.append("1000-1001 p%d@n0 send k v%d -> %d\n".formatted(10 + i, i, 10 + i));
+      history.append(
+          String.format(Locale.ROOT, "1000-1001 p%d@n0 send k v%d -> %d\n", 10 + i, i, 10 + i));
     }
     for (int i = 0; i < 8; i++) {
       history.append(
-          "%d-%d p3@n1 poll k@%d calm@7 -> k:%d=v%d\n"
-              .formatted(5_000 + 5_000 * i, 5_001 + 5_000 * i, 10 + i, 10 + i, i));
+          String.format(
+              Locale.ROOT,
+              "%d-%d p3@n1 poll k@%d calm@7 -> k:%d=v%d\n",
+              5_000 + 5_000 * i,
+              5_001 + 5_000 * i,
+              10 + i,
+              10 + i,
+              i));
     }
     assertThat(found(history.toString())).isEmpty();
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DefinitionTest {
@@ -19,12 +20,14 @@ class DefinitionTest {
   private static final TxnChecker OF_REGISTERS =
       new TxnChecker(EnumSet.allOf(ConsistencyModel.class));
 
+  @Tag("integration")
   @Test
   void verdicts_on_small_register_histories_agree_with_the_definitions() {
     RandomHistories histories = new RandomHistories(5);
     compare(false, OF_REGISTERS, () -> histories.next(5));
   }
 
+  @Tag("integration")
   @Test
   void verdicts_on_small_list_histories_agree_with_the_definitions() {
     RandomLists histories = new RandomLists(7);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ElleComparisonTest {
   private static final String RESOURCE = "elle-verdicts.jsonl";
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_checker_rejects_every_history_that_elle_rejects_and_some_more() throws IOException {
     List<Recorded> histories = histories();
@@ -60,7 +60,7 @@ class ElleComparisonTest {
     assertThat(table.get("causal-cerone")).containsKey("Elle: true, checker: false");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_verdict_under_maelstrom_rules_matches_elle() throws IOException {
     List<String> differing = new ArrayList<>();

@@ -61,7 +61,8 @@ final class ElleHistories {
                   .withProcesses(2 * nodes)
                   .withFailures(0.1 * (seed % 2), seed % 4 == 1);
           histories.put(
-              "%s-%s-%d".formatted(isolation, replication, seed).toLowerCase(Locale.ROOT),
+              String.format(Locale.ROOT, "%s-%s-%d", isolation, replication, seed)
+                  .toLowerCase(Locale.ROOT),
               SimulatedStore.history(setting, seed));
         }
       }
@@ -90,14 +91,15 @@ final class ElleHistories {
       String type = event.isEnd() ? operation.outcome().name().toLowerCase(Locale.ROOT) : "invoke";
       JsonNode value = event.isEnd() && operation.isOk() ? operation.output() : operation.input();
       edn.append(
-          "{:type :%s, :process %d, :f :txn, :value [%s], :time %d}%n"
-              .formatted(
-                  type,
-                  operation.process(),
-                  StreamSupport.stream(value.spliterator(), false)
-                      .map(ElleHistories::microOperation)
-                      .collect(Collectors.joining(" ")),
-                  event.nanos()));
+          String.format(
+              Locale.ROOT,
+              "{:type :%s, :process %d, :f :txn, :value [%s], :time %d}%n",
+              type,
+              operation.process(),
+              StreamSupport.stream(value.spliterator(), false)
+                  .map(ElleHistories::microOperation)
+                  .collect(Collectors.joining(" ")),
+              event.nanos()));
     }
     return edn.append("]").toString();
   }

@@ -159,7 +159,7 @@ final class ElleInferenceTest {
         "lost-update", "serializable", "alice: w x 1\nbob: r x 1, w x 2\ncarol: r x 1, w x 3");
   }
 
-  @Tag("thorough")
+  @Tag("integration")
   @Test
   void the_checker_rejects_every_history_that_elle_rejects() {
     for (long seed = 0; seed < HISTORIES; seed++) {

@@ -7,6 +7,7 @@ import glomers.bench.checker.Rule;
 import glomers.bench.checker.Verdict;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -84,7 +85,7 @@ class ElleRegisterCasesTest {
     for (String transaction : history.split(";")) {
       boolean isAborted = transaction.startsWith("aborted ");
       time += transaction.startsWith("then ") ? 10 : 0;
-      text.append("s%d [%d..%d]: ".formatted(session++, time, time + 9));
+      text.append(String.format(Locale.ROOT, "s%d [%d..%d]: ", session++, time, time + 9));
       text.append(
           Arrays.stream(transaction.replaceFirst("^(then|aborted) ", "").split(" "))
               .map(ElleRegisterCasesTest::access)

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ArrayNode;
  * Checks that a valid history takes linear time. Use {@code -Dglomers.transactions=1000000} to try
  * a million transactions.
  */
-@Tag("thorough")
+@Tag("integration")
 class ListSpeedTest {
   private static final int TRANSACTIONS = Integer.getInteger("glomers.transactions", 50_000);
   private static final int PROCESSES = 20;

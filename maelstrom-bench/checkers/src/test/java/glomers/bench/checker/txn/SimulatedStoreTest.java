@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the checker on simulated stores with known bugs. */
-@Tag("thorough")
+@Tag("integration")
 class SimulatedStoreTest {
   @Test
   void a_serial_store_is_strictly_serializable() {

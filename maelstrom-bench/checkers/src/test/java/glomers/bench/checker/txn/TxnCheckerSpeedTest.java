@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Measures the checker on histories from many kinds of stores. */
-@Tag("thorough")
+@Tag("integration")
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class TxnCheckerSpeedTest {

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,7 +114,9 @@ final class TxnReportTest {
     StringBuilder text = new StringBuilder();
     String key = "k".repeat(200);
     for (int i = 0; i < 20; i++) {
-      text.append("p%d [0..9]: r %s%d null, w %2$s%d 1\n".formatted(i, key, i, (i + 1) % 20));
+      text.append(
+          String.format(
+              Locale.ROOT, "p%d [0..9]: r %s%d null, w %2$s%d 1\n", i, key, i, (i + 1) % 20));
     }
 
     Anomaly anomaly = firstAnomaly("serializable", TextHistory.parse(text.toString()));
@@ -123,12 +127,14 @@ final class TxnReportTest {
     assertThat(anomaly.dependencies()).hasSize(20);
   }
 
+  @Tag("integration")
   @Test
   void every_anomaly_of_random_register_histories_has_a_short_sentence_and_a_table() {
     RandomHistories histories = new RandomHistories(11);
     checkAll(new TxnChecker(EnumSet.allOf(ConsistencyModel.class)), () -> histories.next(7));
   }
 
+  @Tag("integration")
   @Test
   void every_anomaly_of_random_list_histories_has_a_short_sentence_and_a_table() {
     RandomLists histories = new RandomLists(11);

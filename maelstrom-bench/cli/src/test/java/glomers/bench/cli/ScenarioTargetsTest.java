@@ -1,0 +1,104 @@
+package glomers.bench.cli;
+
+import static glomers.bench.program.HostTools.assumeInstalled;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.play.Lessons;
+import glomers.bench.program.CommandLines;
+import glomers.bench.program.TestPrograms;
+import glomers.bench.project.Repository;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what the Makefile builds and runs for a scenario. Stubs replace Maven and Maelstrom. */
+@Tag("integration")
+final class ScenarioTargetsTest {
+
+  private static final String SOLUTION = "broadcast/src/main/java/Node.java";
+  private static final String MAELSTROM_RAN = "Maelstrom ran";
+
+  private Repository clone;
+
+  @BeforeEach
+  void createCloneWithoutGnuplot(@TempDir Path directory) throws IOException {
+    clone = Repository.in(directory);
+    for (String path :
+        List.of(
+            "Makefile",
+            "pom.xml",
+            ".mvn",
+            "maelstrom-core/src/main/packaging",
+            "maelstrom-bench/course/course.txt",
+            "kafka-log/raft.md")) {
+      clone.link(path, Path.of("../..", path).toRealPath());
+    }
+    Lessons.FOLDERS.values().forEach(module -> clone.write(module + "/README.md", ""));
+    clone.write(SOLUTION, "");
+    for (String tool : "sh awk cat date echo find grep head mkdir readlink sed touch".split(" ")) {
+      clone.link("bin/" + tool, assumeInstalled(tool));
+    }
+    clone.writeExecutable(
+        "bin/mvn",
+        "#!/bin/sh\necho '[WARNING] Node.java:[1,1] redundant cast'\necho BUILD SUCCESS\n");
+    clone.writeExecutable("bin/java", "#!/bin/sh\necho " + MAELSTROM_RAN + "\n");
+    clone.writeExecutable("bin/maelstrom", "#!/bin/sh\nexec java -jar maelstrom.jar\n");
+  }
+
+  private String make(String arguments) throws IOException {
+    var make = new ProcessBuilder(assumeInstalled("make").toString());
+    make.command().addAll(CommandLines.split(arguments));
+    make.environment().clear();
+    make.environment().put("PATH", clone.root().resolve("bin").toString());
+    make.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    return TestPrograms.output(make.directory(clone.root().toFile()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5c, bin/maelstrom test",
+    "1 DISK=1, bin/maelstrom test",
+    "5c DISK=1, maelstrom-bench.jar test .* --max-down all",
+    "5c ARGS=--simulate, maelstrom-bench.jar test",
+    "all DISK=1, --harness \\S*maelstrom-bench.jar",
+    "5c DISK=1 MAELSTROM=newer, newer test .* --nemesis kill"
+  })
+  void an_installed_maelstrom_runs_only_the_scenarios_that_it_supports(
+      String arguments, String command) throws IOException {
+    assertThat(make("--dry-run " + arguments)).containsPattern(command);
+  }
+
+  @Test
+  void maelstrom_does_not_start_until_gnuplot_is_installed() throws IOException {
+    clone.writeExecutable("bin/brew", "");
+    assertThat(make("3b")).contains("brew install gnuplot").doesNotContain(MAELSTROM_RAN);
+
+    clone.writeExecutable("bin/gnuplot", "");
+    assertThat(make("3b")).contains(MAELSTROM_RAN).doesNotContain("gnuplot");
+  }
+
+  @Test
+  void a_wrapper_that_may_have_its_own_gnuplot_starts_after_a_warning() throws IOException {
+    clone.writeExecutable("bin/maelstrom", "#!/bin/sh\necho " + MAELSTROM_RAN + "\n");
+    assertThat(make("3b")).containsSubsequence("needs gnuplot", MAELSTROM_RAN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b", "build"})
+  void an_edit_rebuilds_only_its_solution_and_shows_the_warnings(String target) throws IOException {
+    make(target);
+    assertThat(make(target)).doesNotContain("Building");
+
+    String output = make("--what-if " + SOLUTION + " " + target);
+
+    assertThat(output)
+        .containsOnlyOnce("Building")
+        .contains("Building broadcast.", "redundant cast");
+  }
+}
