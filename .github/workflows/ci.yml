@@ -18,7 +18,7 @@ jobs:
   checks:
     name: tests, format, Javadoc, READMEs
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:

@@ -1,4 +1,4 @@
-# Checks the Go and Rust examples on macOS, which has no tracing.
+# Runs the README's commands, all tests, and the Go and Rust examples on macOS, which has no tracing.
 name: macOS
 
 on:
@@ -15,6 +15,26 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  tests:
+    name: the README's commands, and the integration tests
+    runs-on: macos-15
+    timeout-minutes: 90
+    env:
+      MAVEN_ARGS: --batch-mode --no-transfer-progress
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: make mnb
+      - run: make e-kafka
+      - run: mvn test
+      - run: mvn verify -DskipUnitTests
+
   examples:
     name: Go ${{ matrix.go }} in lockstep, Rust as processes
     strategy:
