@@ -40,10 +40,11 @@ RELEASE_URL := https://github.com/jepsen-io/maelstrom/releases/download/$(RELEAS
 RELEASE_SHA256 := 301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548e5799
 
 # The test tool that runs a scenario, in order of preference: the program named by MAELSTROM, the downloaded Maelstrom,
-# Maelstrom on the PATH, and the bench. A scenario that simulates or kills nodes needs the bench, because Maelstrom's
-# releases can do neither. A target that is not a scenario, such as all, needs the bench if any scenario does.
+# Maelstrom on the PATH, and the bench. A scenario that simulates, kills or pauses nodes needs the bench, because Maelstrom's
+# releases cannot do that. A target that is not a scenario, such as all, needs the bench if any scenario does.
 INSTALLED_MAELSTROM := $(or $(wildcard maelstrom/maelstrom),$(call on-path,maelstrom))
-needs-bench = $(findstring --simulate,$(ARGS))$(if $($@.module),$(call has-disk,$@),$(DISK))
+argument-words = $(subst =, ,$(subst $(comma), ,$(ARGS)))
+needs-bench = $(filter --simulate kill pause,$(argument-words))$(if $($@.module),$(call has-disk,$@),$(DISK))
 HARNESS = $(or $(MAELSTROM),$(if $(needs-bench),$(BENCH)),$(INSTALLED_MAELSTROM),$(BENCH))
 HARNESS_NAME = $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $(HARNESS))
 

@@ -70,11 +70,11 @@
     <argLine/>
     <!-- With -Dtest=SomeTest, most modules have no matching class. The profile named-tests checks the name instead. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- How many test classes run in parallel on each core. Modules whose tests wait for processes raise this number. -->
     <tests.perCore>1</tests.perCore>
     <skipTests>false</skipTests>
-    <!-- `mvn verify -DskipUnitTests` runs only what `mvn test` leaves out. -->
-    <skipUnitTests>${skipTests}</skipUnitTests>
+    <tests.skipSurefire>${skipTests}</tests.skipSurefire>
 
     <!-- The remaining properties limit Surefire to unit tests. The profiles thorough and named-tests clear them. -->
     <excludedGroups>integration</excludedGroups>
@@ -179,7 +179,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <skipTests>${skipUnitTests}</skipTests>
+            <skipTests>${tests.skipSurefire}</skipTests>
             <argLine>${tests.jvmOptions} -Dsimulated.maxSeeds=${simulated.maxSeeds} @{argLine}</argLine>
             <systemPropertyVariables>
               <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
@@ -446,6 +446,19 @@
   </build>
 
   <profiles>
+    <!-- `mvn verify -DskipUnitTests` runs only what `mvn test` leaves out. -->
+    <profile>
+      <id>skip-unit-tests</id>
+      <activation>
+        <property>
+          <name>skipUnitTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <tests.skipSurefire>true</tests.skipSurefire>
+      </properties>
+    </profile>
     <!-- If Maven runs on an older Java, it compiles and tests with a JDK 25 that it finds on this machine. -->
     <profile>
       <id>older-java</id>
@@ -507,6 +520,7 @@
       <activation>
         <property>
           <name>env.GLOMERS_STRICT</name>
+          <value>true</value>
         </property>
       </activation>
       <properties>
@@ -520,6 +534,7 @@
         <tests.perCore>1.5</tests.perCore>
         <excludedGroups/>
         <simulated.maxSeeds/>
+        <tests.skipSurefire>${skipTests}</tests.skipSurefire>
         <skipITs>true</skipITs>
       </properties>
     </profile>
@@ -534,6 +549,7 @@
       <properties>
         <excludedGroups/>
         <simulated.maxSeeds/>
+        <tests.skipSurefire>${skipTests}</tests.skipSurefire>
         <skipITs>true</skipITs>
       </properties>
       <build>

@@ -16,14 +16,17 @@ for pom in pom.xml ./*/pom.xml maelstrom-*/*/pom.xml; do
   [ ! -d "$sources" ] || find "$sources" -type f ! -name '.*.sw?' ! -name '*~' ! -name '*.pyc'
 done > "$inputs.new"
 # A strict build lacks this line. It therefore compiles the output of any other build again, and sees the warnings.
-[ "${1-}" = true ] || echo 'warnings are allowed' >> "$inputs.new"
+lenient='warnings are allowed'
+[ "${1-}" = true ] || echo "$lenient" >> "$inputs.new"
 sort -o "$inputs.new" "$inputs.new"
 
-if [ ! -f "$inputs" ] || [ -n "$(comm -23 "$inputs" "$inputs.new")" ]; then
+removed=$(comm -23 "$inputs" "$inputs.new" 2> /dev/null) || removed=unknown
+if [ -n "$removed" ]; then
   for output in ./*/target maelstrom-*/*/target; do
     [ -f "${output%target}pom.xml" ] || continue
     rm -rf "$output/classes" "$output/test-classes" "$output"/generated-*sources "$output/maven-status" \
-      "$output/dependency-maven-plugin-markers" "$output/site"
+      "$output/dependency-maven-plugin-markers"
+    [ "$removed" = "$lenient" ] || rm -rf "$output/site"
   done
 fi
 mv "$inputs.new" "$inputs"

@@ -26,7 +26,6 @@ class BrokenRuleTest {
 
   private static final String START_OF_TERM_3 = " replicate [start of term 3";
 
-  @Tag("integration")
   @Test
   void a_leader_that_acknowledges_early_loses_the_record_when_it_is_killed() {
     assertThat(isAcknowledgedAndLost(BrokenRule.COMMITS_EARLY.program())).isTrue();
@@ -46,14 +45,14 @@ class BrokenRuleTest {
     return append.isDone() && log.poll("n1", "k").isEmpty() && log.poll("n0", "k").isEmpty();
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void a_leader_that_does_not_step_down_causes_two_leaders_in_one_term() {
     assertThat(contradictionOf(BrokenRule.KEEPS_LEADING, BrokenRuleTest::healTheLeader))
         .containsPattern(TWO_LEADERS);
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void a_follower_that_keeps_conflicting_entries_disagrees_with_the_others() {
     assertThat(contradictionOf(BrokenRule.KEEPS_CONFLICTING_ENTRIES, BrokenRuleTest::healTheLeader))
@@ -84,7 +83,6 @@ class BrokenRuleTest {
     assertThat(offsets).as("offsets of distinct messages").doesNotHaveDuplicates();
   }
 
-  @Tag("integration")
   @Test
   void a_follower_that_ignores_the_commit_index_exposes_an_uncommitted_entry() {
     assertThat(showsWhatIsNotAcknowledged(BrokenRule.APPLIES_UNCOMMITTED_ENTRIES.program()))
@@ -100,7 +98,6 @@ class BrokenRuleTest {
     return !log.poll("n1", "k").isEmpty();
   }
 
-  @Tag("integration")
   @Test
   void without_deduplication_a_retried_send_is_stored_twice() {
     assertThat(copiesOfARetriedAppend(BrokenRule.STORES_RETRIES.program())).isEqualTo(2);
@@ -117,7 +114,7 @@ class BrokenRuleTest {
 
   // The following failures need several coincidences in a row.
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void an_entry_of_an_earlier_term_can_be_overwritten_although_a_majority_has_it() {
     assertThat(contradictionOf(BrokenRule.COMMITS_EARLIER_TERMS, BrokenRuleTest::settleEarly))
@@ -148,7 +145,6 @@ class BrokenRuleTest {
         .hasSameSizeAs(log.poll(second, "k"));
   }
 
-  @Tag("integration")
   @Test
   void a_follower_that_skips_the_consistency_check_diverges_from_the_others() {
     assertThat(hasTwoMessagesAtOneOffset(BrokenRule.SKIPS_THE_CONSISTENCY_CHECK.program()))
@@ -196,7 +192,7 @@ class BrokenRuleTest {
     return append.isDone() && next.isDone() && log.poll("n2", "k").size() == 1;
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void counting_an_uncommitted_admission_lets_a_deposed_leader_commit() {
     assertThat(
@@ -226,7 +222,6 @@ class BrokenRuleTest {
         .anyMatch(message -> message.endsWith(":7"));
   }
 
-  @Tag("integration")
   @Test
   void a_unanimous_election_loses_entries_if_most_voters_have_lost_their_logs() {
     assertThat(losesWhatTwoOfThreeForgot(BrokenRule.ELECTS_THOUGH_MOST_FORGOT.program())).isTrue();
@@ -248,7 +243,7 @@ class BrokenRuleTest {
     return append.isDone() && next.isDone() && log.poll("n2", "k").size() == 1;
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void a_node_that_votes_twice_in_a_term_causes_two_leaders() {
     assertThat(contradictionOf(BrokenRule.VOTES_TWICE, BrokenRuleTest::voteTwice))
@@ -263,7 +258,7 @@ class BrokenRuleTest {
     log.run(3_000);
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void a_node_that_forgets_its_vote_in_a_crash_causes_two_leaders() {
     assertThat(contradictionOf(BrokenRule.FORGETS_ITS_VOTE, BrokenRuleTest::voteAgain))
@@ -303,7 +298,7 @@ class BrokenRuleTest {
     return log;
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void a_follower_that_accepts_a_leader_of_an_earlier_term_sees_two_leaders() {
     assertThat(contradictionOf(BrokenRule.OBEYS_FORMER_LEADERS, BrokenRuleTest::obeyFormerLeader))
@@ -321,7 +316,6 @@ class BrokenRuleTest {
     log.run(1_000);
   }
 
-  @Tag("integration")
   @Test
   void a_majority_of_blank_nodes_must_not_start_a_second_log() {
     assertThat(beginsAnew(BrokenRule.FOUNDS_WITH_A_MAJORITY.program())).isTrue();
@@ -342,7 +336,7 @@ class BrokenRuleTest {
     return append.isDone() && log.poll("n0", "k").size() == 1;
   }
 
-  @Tag("integration")
+  @Tag("seeded")
   @Test
   void counting_a_vote_from_before_a_restart_elects_a_leader_that_lacks_a_committed_entry() {
     assertThat(contradictionOf(BrokenRule.COUNTS_UNADMITTED_VOTERS, BrokenRuleTest::countTheDead))

@@ -438,6 +438,7 @@ final class CourseCommandTest {
 
   @Test
   void bash_completes_challenges_and_their_options() throws IOException {
+    HostTools.assumeInstalled("bash");
     Path script =
         Files.writeString(repository.resolve("completion"), BenchCli.run("completion").out());
     assertThat(complete(script, "3")).contains("3a", "3e").doesNotContain("4");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.checker.txn.ConsistencyModel;
 import glomers.bench.cli.options.TestFlags;
+import glomers.bench.program.HostTools;
 import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,7 +128,7 @@ final class ReadmeTest {
   @Test
   void the_python_node_in_the_readme_passes_without_faults()
       throws IOException, InterruptedException {
-    assumeTrue(hasPython(), "there is no python3, 3.10 or newer");
+    assumePythonWithMatch();
     Matcher block =
         Pattern.compile("```python\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(README));
     assertThat(block.find()).isTrue();
@@ -140,13 +141,12 @@ final class ReadmeTest {
     assertThat(bench.out()).contains("\nVALID  broadcast, 3 nodes");
   }
 
-  /** Returns whether Python 3.10 or newer is installed, which {@code match} requires. */
-  static boolean hasPython() throws InterruptedException {
-    try {
-      String check = "import sys; sys.exit(sys.version_info < (3, 10))";
-      return new ProcessBuilder("python3", "-c", check).start().waitFor() == 0;
-    } catch (IOException e) {
-      return false;
-    }
+  /** Skips the test unless Python 3.10 or newer is installed, which {@code match} requires. */
+  static void assumePythonWithMatch() throws IOException, InterruptedException {
+    HostTools.assumeInstalled("python3");
+    String check = "import sys; sys.exit(sys.version_info < (3, 10))";
+    assumeTrue(
+        new ProcessBuilder("python3", "-c", check).start().waitFor() == 0,
+        "there is no Python 3.10 or newer");
   }
 }

@@ -1,8 +1,8 @@
 package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.bench.program.HostTools;
 import glomers.bench.serve.StoreServer;
 import java.io.IOException;
 import java.net.URI;
@@ -54,8 +54,10 @@ final class ReleasedFilesTest {
   @ParameterizedTest(name = "{1}")
   @MethodSource("commands")
   void a_released_command_line_keeps_its_exit_status_and_output(
-      String status, String command, String words) throws InterruptedException {
-    assumeTrue(!command.contains(".py") || ReadmeTest.hasPython(), "needs python3");
+      String status, String command, String words) throws IOException, InterruptedException {
+    if (command.contains(".py")) {
+      ReadmeTest.assumePythonWithMatch();
+    }
     BenchCli bench = BenchCli.runProcesses(inCopy(command));
     assertThat(bench.status()).as(bench.toString()).isEqualTo(Integer.parseInt(status));
     assertThat(bench.out() + bench.err()).contains(words);
@@ -86,6 +88,7 @@ final class ReleasedFilesTest {
 
   @Test
   void make_still_accepts_the_released_targets_and_variables() throws Exception {
+    HostTools.assumeInstalled("make");
     List<String> words = Files.readAllLines(RELEASED.resolve("make.txt"));
     List<String> make = List.of("make", "--dry-run", "--directory=../..");
     assertThat(run(Stream.concat(make.stream(), words.stream()).toArray(String[]::new)))

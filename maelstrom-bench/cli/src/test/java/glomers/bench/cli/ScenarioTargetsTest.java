@@ -66,6 +66,7 @@ final class ScenarioTargetsTest {
     "1 DISK=1, bin/maelstrom test",
     "5c DISK=1, maelstrom-bench.jar test .* --max-down all",
     "5c ARGS=--simulate, maelstrom-bench.jar test",
+    "'2 ARGS=--nemesis=partition,kill', maelstrom-bench.jar test",
     "all DISK=1, --harness \\S*maelstrom-bench.jar",
     "5c DISK=1 MAELSTROM=newer, newer test .* --nemesis kill"
   })

@@ -49,6 +49,7 @@ final class HostProtectionTest {
   @BeforeAll
   static void requireLinux() {
     HostTools.assumeTracing();
+    assumeInstalled("setsid");
   }
 
   @BeforeEach

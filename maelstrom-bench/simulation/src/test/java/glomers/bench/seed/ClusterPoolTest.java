@@ -70,6 +70,7 @@ final class ClusterPoolTest {
     try (Stream<Integer> counts = new ClusterPool(1, () -> false).perform(jobs)) {
       assertThat(counts.iterator().next()).isOne();
       while (running.get() < 3) {
+        assertThat(Thread.interrupted()).as("interrupted by JUnit's timeout").isFalse();
         Thread.yield();
       }
     }
