@@ -13,6 +13,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.shrink.Shrunk;
+import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +156,13 @@ final class WasmSourceTest {
     TestResult result = TestResult.of(NamedPrograms.simulated(node), OPTIONS);
     assertThat(result.text()).contains(" exited with status 3 ");
     assertThat(result.log()).contains("new");
+
+    Path module = ((BuiltProgram.WebAssembly) WasmSource.C.build(node).simulation()).module();
+    Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
+    var behindLink = WasmProgram.load(module, 64, folder.resolve("cache"), link, false);
+    assertThat(TestResult.of(behindLink, OPTIONS).log())
+        .as("with a linked temporary folder")
+        .contains("new");
   }
 
   @Test

@@ -138,7 +138,8 @@ public final class LockstepProgram implements ProgramSource {
       Files.createSymbolicLink(version.resolve("site-packages"), Path.of("../../user"));
     }
     try {
-      var started = new LockstepProgram(launch, folder, keepsFiles);
+      // The Python prelude compares this folder with working directories, which contain no links.
+      var started = new LockstepProgram(launch, folder.toRealPath(), keepsFiles);
       if (started.interpreter(arguments, 0).needsChildProcess()) {
         throw new NeedsTracing("starts another process");
       }

@@ -50,7 +50,8 @@ public final class WasmProgram implements ProgramSource {
       throws IOException {
     byte[] bytes = GoSignals.removeWaiting(Files.readAllBytes(file));
     var module = CompiledModule.of(bytes, memoryMegabytes, new ClassCache(cache, bytes));
-    return new WasmProgram(file.getFileName().toString(), module, folder, keepsFiles);
+    // A node cannot create files below a path that contains a link, such as /var on macOS.
+    return new WasmProgram(file.getFileName().toString(), module, folder.toRealPath(), keepsFiles);
   }
 
   @Override

@@ -37,10 +37,13 @@ final class LockstepProgramTest {
   @TempDir Path folder;
   @TempDir Path preludes;
 
+  private static Path assumeInterpreter(String script) {
+    return HostTools.assumeInstalled(script.endsWith(".py") ? "python3" : "node");
+  }
+
   private LockstepProgram start(Path script, boolean keepsFiles, String... arguments)
       throws IOException {
-    Path interpreter =
-        HostTools.assumeInstalled(script.toString().endsWith(".py") ? "python3" : "node");
+    Path interpreter = assumeInterpreter(script.toString());
     return LockstepProgram.start(
         Launch.of(script, interpreter.toString()),
         List.of(arguments),
@@ -133,6 +136,7 @@ final class LockstepProgramTest {
 
   @Test
   void a_busy_wait_for_another_thread_is_no_hang() throws IOException {
+    HostTools.assumeInstalled("python3");
     String node =
         """
         import sys, threading
@@ -230,6 +234,7 @@ final class LockstepProgramTest {
           """)
   void a_node_that_dies_of_a_refused_call_gets_no_verdict(String name, String line, String output)
       throws IOException {
+    assumeInterpreter(name);
     Files.writeString(folder.resolve("needs-net.cjs"), "require('net').connect(80)");
     assertThatThrownBy(() -> simulate(name, line))
         .isInstanceOf(Guest.Unsupported.class)
@@ -272,6 +277,7 @@ final class LockstepProgramTest {
           pass              | retry_silently(); raise KeyError()
           """)
   void a_node_that_fails_long_after_a_refused_call_gets_no_verdict(String beforeReply, String bug) {
+    HostTools.assumeInstalled("python3");
     String rest =
         """
         def retry_silently():
@@ -304,6 +310,7 @@ final class LockstepProgramTest {
         "raise OSError(str(sys.exc_info()[1]).lower()) from None"
       })
   void a_node_that_dies_of_the_consequences_of_a_refusal_gets_no_verdict(String handler) {
+    HostTools.assumeInstalled("python3");
     assertThatThrownBy(
             () -> simulate("node.py", String.format(Locale.ROOT, HANDLES_REFUSAL, handler, "")))
         .isInstanceOf(Guest.Unsupported.class)
@@ -351,7 +358,7 @@ final class LockstepProgramTest {
   })
   void a_node_can_remove_existing_files_without_changing_the_host_file_system(
       String node, String way) throws IOException {
-    Path data = Files.createDirectories(folder.resolve("data/old")).getParent();
+    Path data = Files.createDirectories(folder.toRealPath().resolve("data/old")).getParent();
     List<Path> files = List.of(data.resolve("log"), data.resolve("old/log"));
     for (Path file : files) {
       Files.writeString(file, "left");
@@ -370,6 +377,7 @@ final class LockstepProgramTest {
 
   @Test
   void a_file_that_several_nodes_write_causes_a_warning() throws IOException {
+    preludes = Files.createSymbolicLink(folder.resolve("link"), preludes); // as on macOS
     Path node =
         Files.writeString(
             folder.resolve("node.py"),
