@@ -76,6 +76,7 @@ final class OutOfMemoryTest {
             .err()
             .lines()
             .filter(line -> !line.isBlank() && !line.startsWith(WORD_OF_THE_JVM))
+            .filter(line -> !line.startsWith("Picked up ")) // the JVM reports JAVA_TOOL_OPTIONS
             .collect(Collectors.joining("\n"));
     assertThat(said).containsPattern(SENTENCE).doesNotContain("\tat ", "Exception");
     assertThat(said.lines()).as(bench.err()).hasSize(1);

@@ -105,6 +105,6 @@ final class ReleasedFilesTest {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes());
     assertThat(process.waitFor()).as(output).isZero();
-    return output;
+    return output.replaceAll("(?m)^Picked up .*\n", ""); // the JVM reports JAVA_TOOL_OPTIONS
   }
 }

@@ -2,7 +2,7 @@ package glomers.bench.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.fixture.TestResult;
 import glomers.bench.linux.PreemptionPolicy;
@@ -140,20 +140,20 @@ final class ScriptSimulationTest {
   }
 
   @Test
-  void a_typescript_node_is_reproducible_from_the_seed() {
+  void a_typescript_node_is_reproducible_from_the_seed() throws IOException {
     HostTools.assumeInstalled("node");
+    var probe = new ProcessBuilder("node", "-e", "require.resolve('tsx')");
+    assumeTrue(TestPrograms.output(probe).isEmpty(), "there is no tsx");
     Path node = TestPrograms.find("gossip_typed.ts");
     String options =
         "-w broadcast --node-count 2 --time-limit 2 --rate 10 --seed 1 --nemesis pause,partition --nemesis-interval 1 --loss 0.2";
-    TestResult result = TestResult.ofSeeds(1, NamedPrograms.simulated(node), options);
-    assumeFalse(
-        result.text().contains("TypeScript needs"), "TypeScript needs Node.js 22.18 or tsx");
-    result.assertValid();
+    TestResult.ofSeeds(1, NamedPrograms.simulated(node), options).assertValid();
   }
 
   @Test
   void a_script_uses_the_virtual_environment_of_its_project()
       throws IOException, InterruptedException {
+    HostTools.assumeInstalled("python3");
     new ProcessBuilder("python3", "-m", "venv", "--without-pip", folder + "/.venv")
         .inheritIO()
         .start()

@@ -84,6 +84,9 @@ final class SimulationParityTest {
     Path program = PROGRAMS.resolve(name);
     String options = word(program, "bench").orElseThrow();
     HostTools.assumeInstalled(name.startsWith("python") ? "python3" : "node");
+    if (name.contains("/launcher")) {
+      HostTools.assumeTracing(); // a prelude cannot control a child process
+    }
     Optional<String> failure = word(program, "fails");
     Optional<String> refusal = word(program, "refused");
     ProgramSource simulated = NamedPrograms.simulated(program);

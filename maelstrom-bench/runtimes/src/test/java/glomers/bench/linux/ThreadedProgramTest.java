@@ -149,7 +149,8 @@ final class ThreadedProgramTest {
   })
   void a_program_that_cannot_be_simulated_is_rejected_without_a_verdict(String mode, String reason)
       throws Exception {
-    assertThatThrownBy(() -> TestResult.ofSeeds(1, load("threads.c"), SHORT, mode))
+    TracedProgram program = load("threads.c");
+    assertThatThrownBy(() -> TestResult.ofSeeds(1, program, SHORT, mode))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageContainingAll(reason, "leave out --simulate");
   }
@@ -202,7 +203,8 @@ final class ThreadedProgramTest {
   @Test
   void a_loop_that_cannot_be_preempted_reproducibly_is_rejected_with_its_source_line()
       throws Exception {
-    assertThatThrownBy(() -> run(SHORT, "node.go", "counting"))
+    TracedProgram program = load("node.go");
+    assertThatThrownBy(() -> TestResult.of(program, SHORT, "counting"))
         .isInstanceOf(Guest.Unsupported.class)
         .hasMessageFindingMatch("n\\d computed in node.go:\\d+ for 5 s without a system call");
   }

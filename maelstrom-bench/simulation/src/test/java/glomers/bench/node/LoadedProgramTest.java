@@ -6,6 +6,8 @@ import glomers.core.runtime.NodeHost;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -198,16 +200,7 @@ final class LoadedProgramTest {
    */
   @Test
   void core_has_no_mutable_state_in_static_fields() throws IOException {
-    Path core = placeOf(NodeHost.class);
-    List<String> names;
-    try (Stream<Path> files = Files.walk(core)) {
-      names =
-          files
-              .map(file -> core.relativize(file).toString())
-              .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
-              .map(file -> file.replace(".class", "").replace('/', '.'))
-              .toList();
-    }
+    List<String> names = classNamesIn(placeOf(NodeHost.class));
     assertThat(
             StaticFields.changing(
                 names, NodeHost.class.getClassLoader(), NodeHost.class.getClassLoader()))
@@ -224,5 +217,21 @@ final class LoadedProgramTest {
             "MessageCodec.MSG_ID",
             "MessageCodec.IN_REPLY_TO",
             "Nodes.TAKER");
+  }
+
+  /** Lists the classes in a jar, as Maven provides them, or in a folder, as an IDE does. */
+  private static List<String> classNamesIn(Path location) throws IOException {
+    if (Files.isRegularFile(location)) {
+      try (FileSystem jar = FileSystems.newFileSystem(location)) {
+        return classNamesIn(jar.getPath("/"));
+      }
+    }
+    try (Stream<Path> files = Files.walk(location)) {
+      return files
+          .map(file -> location.relativize(file).toString())
+          .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
+          .map(file -> file.replace(".class", "").replace('/', '.'))
+          .toList();
+    }
   }
 }
