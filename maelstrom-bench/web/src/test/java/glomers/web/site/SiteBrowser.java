@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -64,8 +63,7 @@ final class SiteBrowser implements AutoCloseable {
   }
 
   URI address(String page) {
-    return URI.create(
-        String.format(Locale.ROOT, "http://127.0.0.1:%d/%s", server.getAddress().getPort(), page));
+    return URI.create("http://127.0.0.1:%d/%s".formatted(server.getAddress().getPort(), page));
   }
 
   /** Loads a page anew, even if only the fragment differs from the current one. */
@@ -76,7 +74,7 @@ final class SiteBrowser implements AutoCloseable {
   /** Evaluates a script, in which each {@code %s} stands for a string. */
   String run(String script, String... strings) {
     Object[] literals = List.of(strings).stream().map(Json::line).toArray();
-    var value = browser.evaluate(String.format(Locale.ROOT, script, literals));
+    var value = browser.evaluate(script.formatted(literals));
     return value.isString() ? value.asString() : value.toString();
   }
 
@@ -86,18 +84,21 @@ final class SiteBrowser implements AutoCloseable {
 
   /** Waits until an element's text contains a match of a pattern, and returns the text. */
   String await(String selector, String pattern) throws InterruptedException {
-    browser.await(() -> browser.evaluate(condition).asBoolean(false));
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    for (String text = text(selector); ; text = text(selector)) {
+      if (text.matches("(?s).*(" + pattern + ").*")) {
+        return text;
+      }
+      if (System.nanoTime() - deadline > 0) {
+        fail("%s never showed %s. It shows: %s".formatted(selector, pattern, text));
+      }
+      Thread.sleep(50);
+    }
   }
 
   /** Waits until a JavaScript expression is true. */
   void awaitTrue(String condition) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!browser.evaluate(condition).asBoolean(false)) {
-      if (System.nanoTime() - deadline > 0) {
-        fail("%s never became true. The page shows: %s".formatted(condition, text("main")));
-      }
-      Thread.sleep(20);
-    }
+    browser.await(() -> browser.evaluate(condition).asBoolean(false));
   }
 
   /** Clicks the first button or link with a label. */
