@@ -298,10 +298,11 @@ test: need-jdk
 	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -Dsimulated.maxSeeds=1 \
 		-Dtest=$(call classes-of,$(MODULE)),-Pstrict spotless:check forbiddenapis:check)
 
-# Limits Javadoc to the types that maelstrom-bench/docs/api.md lists.
+# Limits Javadoc to the types that maelstrom-bench/docs/api.md lists. The phase before the goal builds the jars, without
+# which the goal would compile everything again.
 only-api = "-Dapi.sources=$$(paste -s -d , .mvn/api-sources.txt)"
 javadoc: need-jdk
-	$(MVN) --quiet process-test-classes -Dmaven.test.skip javadoc:aggregate-no-fork $(only-api)
+	$(MVN) --quiet process-test-classes javadoc:aggregate $(only-api)
 	@echo "See target/reports/apidocs/index.html"
 
 # Writes the bench's software bill of materials to maelstrom-bench/target/sbom.
