@@ -357,38 +357,6 @@
     </pluginManagement>
 
     <plugins>
-      <!--
-        `mvn verify` runs the integration tests, and the seeded unit tests with all their seeds. Tags select them instead of
-        class names, so that one class can have tests of both tiers.
-      -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <version>${surefire.version}</version>
-        <configuration>
-          <skipTests>${skipTests}</skipTests>
-          <includes>
-            <include>**/*Test.java</include>
-          </includes>
-          <groups>integration | seeded</groups>
-          <!-- Overrides the property that Surefire reads. This expression matches only tests without a tag. -->
-          <excludedGroups>none()</excludedGroups>
-          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <argLine>${tests.jvmOptions} @{argLine}</argLine>
-          <systemPropertyVariables>
-            <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
-            <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <!-- `make test` and CI reject calls that depend on the default locale, charset or time zone. This needs Maven on JDK 25. -->
       <plugin>
         <groupId>de.thetaphi</groupId>
@@ -446,6 +414,51 @@
   </build>
 
   <profiles>
+    <!-- Only a module with tests runs Failsafe. The bench's parent POM would find those of cli, which shares its target folder. -->
+    <profile>
+      <id>integration-tests</id>
+      <activation>
+        <file>
+          <exists>src/test/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <!--
+            `mvn verify` runs the integration tests, and the seeded unit tests with all their seeds. Tags select them instead of
+            class names, so that one class can have tests of both tiers.
+          -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <version>${surefire.version}</version>
+            <configuration>
+              <skipTests>${skipTests}</skipTests>
+              <includes>
+                <include>**/*Test.java</include>
+              </includes>
+              <groups>integration | seeded</groups>
+              <!-- Overrides the property that Surefire reads. This expression matches only tests without a tag. -->
+              <excludedGroups>none()</excludedGroups>
+              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+              <argLine>${tests.jvmOptions} @{argLine}</argLine>
+              <systemPropertyVariables>
+                <java.util.logging.config.file>${maven.test.additionalClasspath}/logging.properties</java.util.logging.config.file>
+                <junit.jupiter.execution.parallel.config.dynamic.factor>${tests.perCore}</junit.jupiter.execution.parallel.config.dynamic.factor>
+              </systemPropertyVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `mvn verify -DskipUnitTests` runs only what `mvn test` leaves out. -->
     <profile>
       <id>skip-unit-tests</id>
