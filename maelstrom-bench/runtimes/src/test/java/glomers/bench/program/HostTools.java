@@ -50,6 +50,9 @@ public final class HostTools {
           default -> _ -> Optional.empty();
         };
     problemOf(tool, probe).ifPresent(problem -> abort(problem));
+    if (tool.equals("cargo") || tool.equals("rustc")) {
+      assumeInstalled("cc"); // Rust's linker
+    }
     return path;
   }
 
