@@ -29,20 +29,20 @@ public final class BroadcastProgram {
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        new Step("list", limited(PeerMessage.class, ListNode::new, node -> node.values)),
-        new Step("flood", limited(FloodNode.Forward.class, FloodNode::new, node -> node.values)),
-        new Step(
+        Step.strict("list", limited(PeerMessage.class, ListNode::new, node -> node.values)),
+        Step.strict("flood", limited(FloodNode.Forward.class, FloodNode::new, node -> node.values)),
+        Step.strict(
             "retry",
             limited(RetryNode.Forward.class, RetryNode::new, node -> node.values)
                 .promising(Promises.DEFAULTS.toleratingStandardFaultsExcept(Hardship.KILL))),
-        new Step(
+        Step.strict(
             "gossip",
             limited(Gossip.class, GossipNode::new, node -> node.values)
                 .promising(faultTolerance())),
-        new Step(
+        Step.strict(
             "star",
             limited(Gossip.class, StarNode::new, node -> node.values).promising(faultTolerance())),
-        new Step("hub", new HubProgram()));
+        Step.strict("hub", new HubProgram()));
   }
 
   /** Returns a program whose nodes refuse values instead of running out of memory. */

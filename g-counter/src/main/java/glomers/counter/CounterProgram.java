@@ -19,21 +19,21 @@ public final class CounterProgram {
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        new Step(
+        Step.strict(
             "seq-kv",
             NodeProgram.of(Request.class, SeqKvNode::new)
                 .promising(
                     Promises.DEFAULTS
                         .alsoTolerating(Hardship.KILL)
                         .underKills(Down.ALL, Durability.CLUSTER))),
-        new Step("sum", NodeProgram.of(Request.class, SumNode.Sum.class, SumNode::new)),
-        new Step(
+        Step.strict("sum", NodeProgram.of(Request.class, SumNode.Sum.class, SumNode::new)),
+        Step.strict(
             "g-counter",
             NodeProgram.of(Request.class, GCounterNode.State.class, GCounterNode::new)),
-        new Step(
+        Step.strict(
             "turns",
             NodeProgram.of(Request.class, GCounterNode.State.class, TurnsNode::new)
                 .promising(QuiescentProgram.faultTolerance(TurnsNode.ROUND))),
-        new Step("quiescent", new QuiescentProgram()).formerly("deltas"));
+        Step.strict("quiescent", new QuiescentProgram()).formerly("deltas"));
   }
 }

@@ -241,7 +241,13 @@ public final class LeaderNode implements Node<Request, LeaderNode.Protocol> {
         batch,
         ReplicateOk.class,
         retries(batch, FOREVER),
-        result -> result.ifAnswered(ok -> onReplicated(follower, batch, ok.logSize())));
+        result -> {
+          if (result instanceof CallResult.Answered(ReplicateOk(int logSize))) {
+            onReplicated(follower, batch, logSize);
+          } else {
+            context.after(HEARTBEAT, () -> replicate(follower)); // the batch was rejected
+          }
+        });
   }
 
   private void onReplicated(String follower, Replicate batch, int followerLogSize) {

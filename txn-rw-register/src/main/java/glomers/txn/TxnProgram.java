@@ -36,23 +36,23 @@ public final class TxnProgram {
   public static void main(String[] commandLine) {
     Nodes.run(
         commandLine,
-        new Step("one-node", limited(PeerMessage.class, OneNode::new, node -> node.registers)),
-        new Step(
+        Step.strict("one-node", limited(PeerMessage.class, OneNode::new, node -> node.registers)),
+        Step.strict(
             "last-writer", limited(Written.class, LastWriterNode::new, node -> node.registers)),
-        new Step(
+        Step.strict(
             "read-uncommitted",
             limited(Written.class, ReadUncommittedNode::new, node -> node.registers)
                 .promising(available("read-uncommitted"))),
-        new Step(
+        Step.strict(
             "read-committed",
             limited(Committed.class, ReadCommittedNode::new, node -> node.registers)
                 .promising(available("read-committed"))),
-        new Step("optimistic", optimistic()),
-        new Step(
+        Step.strict("optimistic", optimistic()),
+        Step.strict(
             "whole-state",
             limited(State.class, WholeStateNode::new, node -> node.registers)
                 .promising(wholeStateGuarantees())),
-        new Step("deltas", deltas()).formerly("causal"));
+        Step.strict("deltas", deltas()).formerly("causal"));
   }
 
   /** Returns a program whose nodes refuse transactions instead of running out of memory. */

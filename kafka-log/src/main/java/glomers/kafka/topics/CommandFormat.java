@@ -49,24 +49,33 @@ final class CommandFormat {
   }
 
   static Command read(JsonNode json) {
-    String type = json.required(0).stringValue();
+    String type = readString(json, 0);
     return switch (type) {
-      case "send" -> new Publish(readId(json, 3), json.get(1).stringValue(), json.get(2));
+      case "send" -> new Publish(readId(json, 3), readString(json, 1), json.get(2));
       case "commit" -> {
         Map<String, Long> offsets = new LinkedHashMap<>();
-        json.required(1).forEachEntry((key, offset) -> offsets.put(key, offset.longValue()));
+        json.required(1)
+            .asObject()
+            .forEachEntry((key, offset) -> offsets.put(key, offset.longValue()));
         yield new CommitOffsets(readId(json, 2), offsets);
       }
-      case "admit" -> AdmitVoter.joining(json.required(1).stringValue());
-      case "found" -> AdmitVoter.founding(json.required(1).stringValue());
+      case "admit" -> AdmitVoter.joining(readString(json, 1));
+      case "found" -> AdmitVoter.founding(readString(json, 1));
       case "no-op" -> new NoOp();
-      case null, default -> throw new IllegalArgumentException("unknown command: " + type);
+      default -> throw new IllegalArgumentException("unknown command: " + type);
     };
+  }
+
+  private static String readString(JsonNode json, int index) {
+    if (!json.path(index).isString()) {
+      throw new IllegalArgumentException("element " + index + " of a command must be a string");
+    }
+    return json.get(index).stringValue();
   }
 
   private static RequestId readId(JsonNode json, int start) {
     return new RequestId(
-        json.required(start).stringValue(),
+        readString(json, start),
         json.required(start + 1).longValue(),
         json.required(start + 2).longValue());
   }

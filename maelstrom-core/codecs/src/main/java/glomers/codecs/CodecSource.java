@@ -169,16 +169,17 @@ final class CodecSource {
               type,
               implementation,
               read(value));
-      case JsonShape.Constant(String method) -> {
-        String search = "for (var each : %s.values()) if (each.%s.equals(text)) return each;\n";
-        // The journals of earlier releases hold a constant's name, even if it overrides toString.
-        String byName =
-            method.equals("toString()") ? String.format(Locale.ROOT, search, type, "name()") : "";
-        yield "String text = readString(in);\n"
-            + String.format(Locale.ROOT, search, type, method)
-            + byName
-            + "throw irregular(in);";
-      }
+      case JsonShape.Label() -> "return readConstant(in, " + type + ".values());";
+      case JsonShape.Constant(String method) ->
+          String.format(
+              Locale.ROOT,
+              """
+              String text = readString(in);
+              for (var each : %s.values()) if (each.%s.equals(text)) return each;
+              throw irregular(in);
+              """,
+              type,
+              method);
       case JsonShape.Tuple(List<Property> properties) -> {
         var code = new StringBuilder("beginArray(in);\n");
         for (Property each : properties) {
@@ -221,6 +222,7 @@ final class CodecSource {
               out.writeEndObject();
               """,
               write(value, "each.getValue()"));
+      case JsonShape.Label() -> "out.writeString(nameOf(value, " + type + ".values()));";
       case JsonShape.Constant(String method) -> "out.writeString(value." + method + ");";
       case JsonShape.Tuple(List<Property> properties) -> {
         var code = new StringBuilder("out.writeStartArray();\n");

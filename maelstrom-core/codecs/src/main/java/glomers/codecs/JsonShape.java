@@ -15,6 +15,9 @@ sealed interface JsonShape {
   /** A map, represented as an object with arbitrary keys and read into the given class. */
   record Dictionary(String implementation, TypeMirror value) implements JsonShape {}
 
+  /** An enum without {@code @JsonValue}, represented as {@code Values.nameOf} describes. */
+  record Label() implements JsonShape {}
+
   /** An enum, represented as the string that the given method returns for the constant. */
   record Constant(String method) implements JsonShape {}
 

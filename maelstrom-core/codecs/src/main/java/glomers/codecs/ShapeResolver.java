@@ -103,10 +103,11 @@ final class ShapeResolver {
         || value.isPresent() && !isString(value.get().getReturnType())) {
       throw new UnsupportedTypeException("values of type " + type);
     }
-    if (value.isPresent()) {
-      requireAccessible(value.get());
+    if (value.isEmpty()) {
+      return new JsonShape.Label();
     }
-    return new JsonShape.Constant(value.map(Object::toString).orElse("toString()"));
+    requireAccessible(value.get());
+    return new JsonShape.Constant(value.get().toString());
   }
 
   private JsonShape creatorShape(DeclaredType type, ExecutableElement creator)

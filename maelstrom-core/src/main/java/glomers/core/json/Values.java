@@ -167,6 +167,47 @@ public final class Values {
     }
   }
 
+  /**
+   * Returns the string that represents a constant of an enum. As in Jackson, that is its label, the
+   * result of {@code toString}. If an earlier constant has the same label, it is the constant's
+   * name, followed by as many {@code #} as make it differ from every label.
+   */
+  public static String nameOf(Enum<?> value, Enum<?>[] constants) {
+    String label = value.toString();
+    if (label != null && indexOfLabel(label, constants) == value.ordinal()) {
+      return label;
+    }
+    String name = value.name();
+    while (indexOfLabel(name, constants) >= 0) {
+      name += "#";
+    }
+    return name;
+  }
+
+  /** Reads the result of {@link #nameOf}, or a constant's name as earlier releases stored it. */
+  public static <E extends Enum<E>> E readConstant(JsonParser in, E[] constants) {
+    String text = readString(in);
+    int labeled = indexOfLabel(text, constants);
+    if (labeled >= 0) {
+      return constants[labeled];
+    }
+    for (E constant : constants) {
+      if (text.equals(constant.name()) || text.equals(nameOf(constant, constants))) {
+        return constant;
+      }
+    }
+    throw irregular(in);
+  }
+
+  private static int indexOfLabel(String label, Enum<?>[] constants) {
+    for (Enum<?> constant : constants) {
+      if (label.equals(constant.toString())) {
+        return constant.ordinal();
+      }
+    }
+    return -1;
+  }
+
   /** Reads any JSON value as a tree. */
   public static JsonNode readNode(JsonParser in) {
     return switch (in.currentToken()) {

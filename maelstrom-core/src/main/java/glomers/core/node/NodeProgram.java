@@ -48,7 +48,13 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
       Class<P> peerMessageType,
       BiFunction<Context, Options, Node<R, P>> node) {
     return new SimpleProgram<>(
-        requestType, peerMessageType, node, options -> Promises.DEFAULTS, List.of(), List.of());
+        requestType,
+        peerMessageType,
+        node,
+        options -> Promises.DEFAULTS,
+        List.of(),
+        List.of(),
+        false);
   }
 
   /** Returns the sealed interface of client requests. */
@@ -87,6 +93,21 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
     return List.of();
   }
 
+  /** Returns whether {@link #withStrictMessages} applies to this program. */
+  default boolean hasStrictMessages() {
+    return false;
+  }
+
+  /**
+   * Returns a copy of this program that never receives null from a node or a service. The runtime
+   * rejects a message or a reply with a field that is missing, is null or has another JSON type.
+   * Use {@code Optional} for a value that may be absent.
+   */
+  default NodeProgram<R, P> withStrictMessages() {
+    return new SimpleProgram<>(
+        requestType(), peerMessageType(), this::create, this::promises, tunables(), steps(), true);
+  }
+
   /** Returns a copy of this program with the given guarantees. */
   default NodeProgram<R, P> promising(Promises promises) {
     return promising(options -> promises);
@@ -95,18 +116,36 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
   /** Returns a copy of this program whose guarantees depend on its options. */
   default NodeProgram<R, P> promising(Function<Options, Promises> promises) {
     return new SimpleProgram<>(
-        requestType(), peerMessageType(), this::create, promises, tunables(), steps());
+        requestType(),
+        peerMessageType(),
+        this::create,
+        promises,
+        tunables(),
+        steps(),
+        hasStrictMessages());
   }
 
   /** Returns a copy of this program that lets the bench vary the given options. */
   default NodeProgram<R, P> tunedBy(Tunable... tunables) {
     return new SimpleProgram<>(
-        requestType(), peerMessageType(), this::create, this::promises, List.of(tunables), steps());
+        requestType(),
+        peerMessageType(),
+        this::create,
+        this::promises,
+        List.of(tunables),
+        steps(),
+        hasStrictMessages());
   }
 
   /** Returns a copy of this program whose {@link #steps()} are the given names, in order. */
   default NodeProgram<R, P> among(List<String> steps) {
     return new SimpleProgram<>(
-        requestType(), peerMessageType(), this::create, this::promises, tunables(), steps);
+        requestType(),
+        peerMessageType(),
+        this::create,
+        this::promises,
+        tunables(),
+        steps,
+        hasStrictMessages());
   }
 }

@@ -13,7 +13,8 @@ record SimpleProgram<R extends Request, P extends PeerMessage>(
     BiFunction<Context, Options, Node<R, P>> node,
     Function<Options, Promises> promises,
     List<Tunable> tunables,
-    List<String> steps)
+    List<String> steps,
+    boolean hasStrictMessages)
     implements NodeProgram<R, P> {
 
   @Override

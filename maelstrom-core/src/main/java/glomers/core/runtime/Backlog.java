@@ -25,10 +25,11 @@ final class Backlog {
     this.heapBytesOf = heapBytesOf;
   }
 
-  void add(Body request) {
+  /** Adds a call, and measures its request in the form that is transmitted. */
+  void add(Body request, Body transmitted) {
     SharedBody body = bodies.computeIfAbsent(request, _ -> new SharedBody());
     if (body.calls++ == 0) {
-      body.heapBytes = heapBytesOf.applyAsLong(request);
+      body.heapBytes = heapBytesOf.applyAsLong(transmitted);
       heapBytes += body.heapBytes;
     }
     heapBytes += CALL_BYTES;

@@ -4,12 +4,11 @@ import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
 import glomers.core.node.Context;
 import glomers.core.node.RequestFailed;
 import java.io.UncheckedIOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -20,16 +19,14 @@ import java.util.function.Supplier;
  */
 final class HandlerRunner {
 
-  /** At the course's highest rate, a request is remembered for longer than its client waits. */
-  private static final int MAX_RECENT_REQUESTS = 8_192;
-
   private final String self;
   private final Class<? extends Request> requestType;
   private final Platform platform;
   private final Agenda timers;
+  private final RecentRequests recent = new RecentRequests();
 
-  /** The latest requests, oldest first. Any handler may reply to one of them. */
-  private final Map<OpenRequest, OpenRequest> recent = new LinkedHashMap<>();
+  /** The peer's call that the running handler has not answered yet, or null. */
+  private Message<?> openPeerCall;
 
   private OpenRequest open;
   private long unansweredCount;
@@ -53,13 +50,13 @@ final class HandlerRunner {
   }
 
   void runRequestHandler(Message<?> request, Runnable handler) {
-    OpenRequest entry = recent.computeIfAbsent(new OpenRequest(request), first -> first);
-    if (recent.size() > MAX_RECENT_REQUESTS) {
-      recent.remove(recent.keySet().iterator().next());
-    }
+    OpenRequest entry = recent.unansweredOr(new OpenRequest(request));
     entry.owedReplies++;
     unansweredCount += entry.msgId.isPresent() ? 1 : 0;
     run(() -> describe(request), entry, handler);
+    if (!entry.isAnswered()) {
+      recent.addUnanswered(entry);
+    }
   }
 
   /**
@@ -70,15 +67,19 @@ final class HandlerRunner {
         () -> describe(message),
         null,
         () -> {
+          openPeerCall = message.msgId().isPresent() ? message : null;
           try {
             handler.run();
           } catch (RequestFailed e) {
-            if (message.msgId().isPresent()) {
+            if (openPeerCall != null) {
               reply(message, e.toReply());
-            } else if (!e.toReply().is(ErrorCode.TEMPORARILY_UNAVAILABLE)) {
-              // No caller receives this error. Only an overloaded node drops a message silently.
+            } else if (message.msgId().isPresent() || isOverload(e)) {
+              logUnsent(describe(message), e);
+            } else {
               logException(describe(message), e);
             }
+          } finally {
+            openPeerCall = null;
           }
         });
   }
@@ -103,31 +104,39 @@ final class HandlerRunner {
     } catch (UncheckedIOException e) {
       throw e; // an I/O failure is not the node's bug
     } catch (RuntimeException e) {
-      // A timeout that fires after another handler has replied is no bug, and neither is a late
-      // refusal.
-      if (request == null
-          || request.isAnswered() && request.isAnsweredByOwnWork && !(e instanceof RequestFailed)) {
-        logException(work.get(), e);
-        throw new NodeFailure(work.get(), e);
-      }
-      if (!(e instanceof RequestFailed)) {
-        logException(work.get(), e);
-      }
-      replyOnce(request, RequestFailed.replyFor(e));
+      handleException(work.get(), request == null ? null : recent.unansweredOr(request), e);
     } finally {
       open = null;
     }
   }
 
+  private void handleException(String work, OpenRequest request, RuntimeException e) {
+    if (request != null && e instanceof RequestFailed refusal) {
+      if (request.isAnswered() || request.msgId.isEmpty()) {
+        logUnsent(work, refusal);
+      }
+    } else {
+      logException(work, e);
+      // A timeout that fires after another handler has replied does not end the node.
+      if (request == null || request.isAnswered() && request.isAnsweredByOwnWork) {
+        throw new NodeFailure(work, e);
+      }
+    }
+    replyOnce(request, RequestFailed.replyFor(e));
+  }
+
   /** Implements {@link Context#reply}. */
   void reply(Message<?> request, Body body) {
-    OpenRequest entry = new OpenRequest(request);
-    OpenRequest known = entry.equals(open) ? open : recent.get(entry);
-    if (known != null) {
-      replyOnce(known, body);
-    } else {
-      transmitReply(entry, body);
-      unansweredCount -= entry.msgId.isPresent() && requestType.isInstance(request.body()) ? 1 : 0;
+    OpenRequest key = new OpenRequest(request);
+    OpenRequest entry = recent.unansweredOr(key.equals(open) ? open : key);
+    if (entry != key) {
+      replyOnce(entry, body);
+    } else if (request.body() instanceof PeerMessage && !requestType.isInstance(request.body())) {
+      transmitReply(key, body);
+      openPeerCall = request == openPeerCall ? null : openPeerCall;
+    } else if (!recent.wasAnswered(key)) {
+      transmitReply(key, body); // the request is too old, or another node has received it
+      unansweredCount -= key.msgId.isPresent() && requestType.isInstance(request.body()) ? 1 : 0;
     }
   }
 
@@ -135,8 +144,11 @@ final class HandlerRunner {
     if (!request.isAnswered()) {
       transmitReply(request, body); // first, so that a reply that cannot be encoded is still owed
       request.owedReplies--;
-      request.isAnsweredByOwnWork = request == open;
+      request.isAnsweredByOwnWork = request.equals(open);
       unansweredCount -= request.msgId.isPresent() ? 1 : 0;
+      if (request.isAnswered()) {
+        recent.addAnswered(request);
+      }
     }
   }
 
@@ -157,9 +169,31 @@ final class HandlerRunner {
     return message.body().getClass().getSimpleName() + " from " + message.src();
   }
 
-  /** Logs an exception with its stack trace. */
+  /**
+   * Logs an error that no caller receives. A correct node may drop a message under load, or leave
+   * the timeout of an answered request running, so those errors get no stack trace.
+   */
+  private void logUnsent(String work, RequestFailed e) {
+    String heading = "no caller receives the error of " + work;
+    if (isOverload(e) || e.toReply().is(ErrorCode.TIMEOUT)) {
+      platform.log(heading + ": " + RequestFailed.describe(e));
+    } else {
+      logTrace(heading, e);
+    }
+  }
+
+  private static boolean isOverload(RequestFailed e) {
+    return e.toReply().is(ErrorCode.TEMPORARILY_UNAVAILABLE);
+  }
+
+  /** Logs an exception that shows a bug in the node. */
   void logException(String work, RuntimeException e) {
-    StringBuilder text = new StringBuilder("failed on " + work + ": " + e);
+    logTrace("failed on " + work, e);
+  }
+
+  /** Logs an exception with its stack trace. */
+  void logTrace(String heading, RuntimeException e) {
+    StringBuilder text = new StringBuilder(heading + ": " + e);
     for (StackTraceElement frame : e.getStackTrace()) {
       text.append("\n    at ").append(frame);
     }

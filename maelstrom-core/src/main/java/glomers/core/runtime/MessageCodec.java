@@ -6,13 +6,12 @@ import glomers.core.message.ErrorCode;
 import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
-import glomers.core.message.Reply;
 import glomers.core.message.Request;
 import glomers.core.message.WireSize;
 import glomers.core.runtime.wire.BodyCodecs;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.MessageTypes;
-import java.io.ByteArrayOutputStream;
+import glomers.core.runtime.wire.Validation;
 import java.io.DataOutputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -63,9 +62,22 @@ public final class MessageCodec {
   /** The generated codecs of the registered types. */
   final List<BodyCodec<? extends Body>> bodyCodecs = new ArrayList<>();
 
+  private final boolean isStrict;
+
   /** Creates a codec for {@code init} and the message types of the given sealed families. */
   @SafeVarargs
+  @SuppressWarnings("varargs") // the other constructor only reads the array
   public MessageCodec(Class<? extends Body>... families) {
+    this(false, families);
+  }
+
+  /**
+   * Creates a codec, which validates what nodes and services send as {@link Validation#STRICT} if
+   * it is strict.
+   */
+  @SafeVarargs
+  MessageCodec(boolean isStrict, Class<? extends Body>... families) {
+    this.isStrict = isStrict;
     MessageTypes.register(Init.class, bodyByVerb);
     for (Class<? extends Body> family : families) {
       if (family != PeerMessage.class) {
@@ -126,10 +138,10 @@ public final class MessageCodec {
                 taken,
                 WireSize.TOKEN_BYTES));
       }
-      return envelope.delivered(
-          isRequest(type) && isClientName(envelope.src)
-              ? bodies.bindStrictly(bytes, raw.offset(), raw.length(), type)
-              : bind(raw, type));
+      Validation ofPeers = isStrict ? Validation.STRICT : Validation.COMPLETE;
+      Validation validation =
+          isRequest(type) && isClientName(envelope.src) ? Validation.CLIENT : ofPeers;
+      return envelope.delivered(bodies.bind(bytes, raw.offset(), raw.length(), type, validation));
     } catch (JacksonException e) {
       return envelope.malformed("malformed " + envelope.verb + ": " + reason(e));
     }
@@ -137,11 +149,12 @@ public final class MessageCodec {
 
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
-    // A reply of another type must not be read as a record of nulls.
-    if (!type.isInterface() && !MessageTypes.namesOf(type).contains(body.verb())) {
-      return bodies.bindStrictly(body.bytes(), body.offset(), body.length(), type);
+    // The caller may read a reply as a record with more components than the sender's record has.
+    Validation validation = isStrict ? Validation.STRICT : Validation.NONE;
+    if (!isStrict && !type.isInterface() && !MessageTypes.namesOf(type).contains(body.verb())) {
+      validation = Validation.CLIENT; // a reply of another type must not become a record of nulls
     }
-    return bodies.bind(body.bytes(), body.offset(), body.length(), type);
+    return bodies.bind(body.bytes(), body.offset(), body.length(), type, validation);
   }
 
   /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
@@ -197,39 +210,9 @@ public final class MessageCodec {
     }
   }
 
-  /**
-   * Checks that another node could read a body. Databind writes some values that it cannot read,
-   * such as a map with records as keys. A generated codec exists only for types that can be read.
-   *
-   * @throws IllegalArgumentException if the receiver would reject the body
-   */
-  void requireReadable(Body body) {
-    Class<? extends Body> type = body.getClass();
-    // The caller chooses the type of a reply, and need not read it as the class that was sent.
-    if (BodyCodecs.of(type).isPresent() || body instanceof Reply && !(body instanceof Record)) {
-      return;
-    }
-    try {
-      var out = new ByteArrayOutputStream();
-      encode(new Message<>("", "", body), out);
-      byte[] line = out.toByteArray();
-      Envelope envelope = new Envelope();
-      try (JsonParser in = bodies.parser(line, 0, line.length)) {
-        envelope.read(in, 0, null);
-      }
-      if (!(body instanceof Reply) && !MessageTypes.namesOf(type).contains(envelope.verb)) {
-        throw unreadable(
-            type, "its component 'type' replaces the message type. Rename the component");
-      }
-      bodies.bind(line, envelope.bodyOffset, envelope.bodyLength, type);
-    } catch (JacksonException e) {
-      throw unreadable(type, e.getOriginalMessage());
-    }
-  }
-
-  private static IllegalArgumentException unreadable(Class<?> type, String reason) {
-    return new IllegalArgumentException(
-        "no node could read this " + type.getSimpleName() + ": " + reason);
+  /** Returns the type as which a node reads the requests or peer messages of a name. */
+  Optional<Class<? extends Body>> typeNamed(String name) {
+    return Optional.ofNullable(bodyByVerb.get(name));
   }
 
   <B extends Body> void write(Message<B> message, JsonGenerator json) {
@@ -238,7 +221,7 @@ public final class MessageCodec {
     json.writeName(SRC).writeString(message.src());
     json.writeName(DEST).writeString(message.dest());
     json.writeName(BODY).writeStartObject();
-    json.writeName(TYPE).writeString(MessageTypes.nameOf(body.getClass()));
+    json.writeName(TYPE).writeString(MessageTypes.nameOf(body));
     if (message.msgId().isPresent()) {
       json.writeName(MSG_ID).writeNumber(message.msgId().getAsLong());
     }

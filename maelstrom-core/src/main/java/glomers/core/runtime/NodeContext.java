@@ -32,7 +32,7 @@ final class NodeContext implements Context {
   private final Platform platform;
   private final HandlerRunner handlers;
   private final PendingCalls calls;
-  private final MessageCodec codec;
+  private final PeerBodies peerBodies;
   private final BodyFormat bodies;
 
   /** Null unless the node has opened a journal on disk. */
@@ -51,7 +51,9 @@ final class NodeContext implements Context {
     this.members = List.copyOf(init.nodeIds());
     this.peers = members.stream().filter(member -> !member.equals(self)).toList();
     this.options = options;
-    this.codec = platform.codec();
+    MessageCodec codec = platform.codec();
+    this.peerBodies =
+        new PeerBodies(codec, loss -> handlers.logTrace("lost data in a message", loss));
     this.bodies = codec.bodies;
     this.platform = platform;
     this.handlers = handlers;
@@ -83,11 +85,9 @@ final class NodeContext implements Context {
     }
   }
 
-  /** Clients and services do not read a body as its record, so they may be sent any JSON. */
-  private void requireReadable(String dest, Body body) {
-    if (members.contains(dest)) {
-      codec.requireReadable(body);
-    }
+  /** Returns the body to transmit. Clients and services may be sent any JSON. */
+  Body prepare(String dest, Body body) {
+    return members.contains(dest) ? peerBodies.ofMessage(body) : body;
   }
 
   @Override
@@ -113,15 +113,13 @@ final class NodeContext implements Context {
   @Override
   public void send(String dest, Body body) {
     requireNodeThread("context.send");
-    requireReadable(dest, body);
-    platform.transmit(new Message<>(self, dest, body));
+    platform.transmit(new Message<>(self, dest, prepare(dest, body)));
   }
 
   @Override
   public void reply(Message<?> request, Body body) {
     requireNodeThread("context.reply");
-    requireReadable(request.src(), body);
-    handlers.reply(request, body);
+    handlers.reply(request, members.contains(request.src()) ? peerBodies.ofReply(body) : body);
   }
 
   @Override
@@ -132,7 +130,6 @@ final class NodeContext implements Context {
       RetryPolicy policy,
       Consumer<CallResult<T>> onResult) {
     requireNodeThread("context.call");
-    requireReadable(dest, request);
     calls.start(dest, request, replyType, policy, onResult);
   }
 

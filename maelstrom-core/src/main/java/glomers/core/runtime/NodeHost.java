@@ -61,7 +61,8 @@ public final class NodeHost {
 
   /** Returns a codec for the program's message types. */
   public static MessageCodec codecFor(NodeProgram<?, ?> program) {
-    return new MessageCodec(program.requestType(), program.peerMessageType());
+    return new MessageCodec(
+        program.hasStrictMessages(), program.requestType(), program.peerMessageType());
   }
 
   /**

@@ -8,6 +8,9 @@ import java.util.OptionalLong;
  * node still owes for it. Each delivery of the request gets one reply. Not thread-safe.
  */
 public final class OpenRequest {
+  /** 2^64 divided by the golden ratio, which spreads similar names far apart. */
+  private static final long HASH_MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
+
   final String src;
   final OptionalLong msgId;
   int owedReplies;
@@ -35,6 +38,11 @@ public final class OpenRequest {
 
   @Override
   public int hashCode() {
-    return 1_000_003 * src.hashCode() + Long.hashCode(msgId.orElse(0));
+    return Long.hashCode(longHash());
+  }
+
+  /** Returns a hash that is long enough to stand for the request. */
+  long longHash() {
+    return HASH_MULTIPLIER * src.hashCode() + msgId.orElse(-1);
   }
 }

@@ -57,15 +57,13 @@ final class PendingCalls {
               + "; pass the reply's record, or a sealed interface such as KafkaVerbs.Reply";
       handlers.logException("a call to " + dest, new IllegalArgumentException(problem));
     }
-    long msgId = nextMsgId++;
-    var message =
-        new Message<>(context.self(), dest, request, OptionalLong.of(msgId), OptionalLong.empty());
-    var call = new Call<>(message, replyType, policy, onResult);
+    Body prepared = context.prepare(dest, request);
+    var call = new Call<>(dest, request, replyType, policy, onResult);
     if (call.isToNode) {
-      backlog.add(request);
+      backlog.add(request, prepared);
     }
-    callsByMsgId.put(msgId, call);
-    call.attempt();
+    callsByMsgId.put(call.msgId, call);
+    call.attempt(prepared);
   }
 
   /** Completes the call that a response belongs to. Late and duplicate responses are ignored. */
@@ -82,7 +80,8 @@ final class PendingCalls {
   }
 
   private final class Call<T extends Body> {
-    private final Message<?> message;
+    private final long msgId = nextMsgId++;
+    private final Body request;
     private final String dest;
     private final boolean isToNode;
     private final Class<T> replyType;
@@ -97,12 +96,13 @@ final class PendingCalls {
     private Context.Timer timer;
 
     Call(
-        Message<?> message,
+        String dest,
+        Body request,
         Class<T> replyType,
         RetryPolicy policy,
         Consumer<CallResult<T>> onResult) {
-      this.message = message;
-      this.dest = message.dest();
+      this.dest = dest;
+      this.request = request;
       this.replyType = replyType;
       this.policy = policy;
       this.onResult = onResult;
@@ -110,17 +110,26 @@ final class PendingCalls {
       this.open = isToNode ? null : handlers.openRequest();
     }
 
-    void attempt() {
-      long leftNanos = policy.giveUpAfter().toNanos() - (platform.nanoTime() - startNanos);
-      if (attempts > 0 && leftNanos <= 0) {
+    void attempt(Body prepared) {
+      long waitNanos = Math.min(policy.waitNanos(attempts++, platform.random()), leftNanos());
+      timer = handlers.setTimer(waitNanos, open, this::retry);
+      platform.transmit(
+          new Message<>(
+              context.self(), dest, prepared, OptionalLong.of(msgId), OptionalLong.empty()));
+    }
+
+    private void retry() {
+      if (leftNanos() > 0) {
+        attempt(context.prepare(dest, request));
+      } else {
         finish(
             new CallResult.Failed<>(
                 new ErrorReply(ErrorCode.TIMEOUT, dest + " did not answer in time")));
-        return;
       }
-      long waitNanos = Math.min(policy.waitNanos(attempts++, platform.random()), leftNanos);
-      timer = handlers.setTimer(waitNanos, open, this::attempt);
-      platform.transmit(message);
+    }
+
+    private long leftNanos() {
+      return policy.giveUpAfter().toNanos() - (platform.nanoTime() - startNanos);
     }
 
     void complete(Inbound.Response response) {
@@ -147,10 +156,10 @@ final class PendingCalls {
     }
 
     private void finish(CallResult<T> result) {
-      callsByMsgId.remove(message.msgId().getAsLong());
+      callsByMsgId.remove(msgId);
       timer.cancel();
       if (isToNode) {
-        backlog.remove(message.body());
+        backlog.remove(request);
       }
       onResult.accept(result);
     }

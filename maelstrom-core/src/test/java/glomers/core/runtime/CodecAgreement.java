@@ -11,6 +11,7 @@ import glomers.core.node.NodeProgram;
 import glomers.core.runtime.wire.BodyCodecs;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.Databind;
+import glomers.core.runtime.wire.Validation;
 import glomers.core.testing.RandomValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -124,7 +125,7 @@ public final class CodecAgreement {
     }
     assertThat(body)
         .as("what the codec reads is what Jackson reads: " + json)
-        .isEqualTo(jackson.bind(bytes, 0, bytes.length, type));
+        .isEqualTo(jackson.bind(bytes, 0, bytes.length, type, Validation.STRICT));
     return Optional.of(body);
   }
 

@@ -385,6 +385,48 @@ class NodeHostTest {
             third -> assertThat(third).contains("c3", "late"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\"msg_id\":1,", ""})
+  void an_error_that_no_caller_receives_is_logged_with_its_line(String msgId) {
+    behaviour =
+        (context, request) -> {
+          if (request.msgId().isPresent()) {
+            context.reply(request, new ReadOk(StringNode.valueOf("v")));
+          }
+          throw new RequestFailed(ErrorCode.NOT_SUPPORTED, "TODO");
+        };
+    init();
+
+    receive("n0", "{\"type\":\"read\"," + msgId + "\"key\":1}");
+
+    assertThat(world.sent).noneMatch(line -> line.contains("TODO"));
+    assertThat(world.logged)
+        .singleElement()
+        .asString()
+        .contains("RequestFailed: TODO", "NodeHostTest.java");
+  }
+
+  @Test
+  void a_second_reply_is_dropped_even_after_thousands_of_other_requests() {
+    List<Message<Request>> all = new ArrayList<>();
+    behaviour =
+        (context, request) -> {
+          all.add(request);
+          context.reply(request, new ReadOk(StringNode.valueOf("v")));
+          if (all.size() % 5_000 == 0) {
+            context.reply(all.get(all.size() - 5_000), new ReadOk(StringNode.valueOf("again")));
+          }
+        };
+    init();
+
+    for (int id = 0; id < 10_000; id++) {
+      receive("c1", "{\"type\":\"read\",\"msg_id\":" + id + ",\"key\":1}");
+    }
+
+    assertThat(world.sent).hasSize(10_001);
+    assertThat(host.hasUnansweredRequests()).isFalse();
+  }
+
   @Test
   void each_delivery_of_a_retried_request_gets_a_reply() {
     init();

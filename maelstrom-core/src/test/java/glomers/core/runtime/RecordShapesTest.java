@@ -20,6 +20,7 @@ import glomers.core.runtime.wire.BodyCodecs;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.Databind;
 import glomers.core.runtime.wire.MessageTypes;
+import glomers.core.runtime.wire.Validation;
 import glomers.core.testing.RandomValues;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -184,12 +186,14 @@ final class RecordShapesTest {
       var reflective = new ByteArrayOutputStream();
       DATABIND.encode(sent, reflective);
 
-      codec.requireReadable(sent);
+      assertThat(decode(codec, encode(codec, prepare(codec, sent)))).isEqualTo(expected);
       assertThat(PLAIN.readTree(line).get("body")).isEqualTo(PLAIN.readTree(plain));
+      // A journal leaves out the inherited getter "version", which its record would not read.
       assertThat(PLAIN.readTree(reflective.toByteArray()))
-          .isEqualTo(((ObjectNode) PLAIN.readTree(plain)).without("type"));
+          .isEqualTo(((ObjectNode) PLAIN.readTree(plain)).without(List.of("type", "version")));
       assertThat(decode(codec, line)).isEqualTo(expected);
-      assertThat(DATABIND.bind(plain, 0, plain.length, type)).isEqualTo(expected);
+      assertThat(DATABIND.bind(plain, 0, plain.length, type, Validation.COMPLETE))
+          .isEqualTo(expected);
     }
   }
 
@@ -217,7 +221,8 @@ final class RecordShapesTest {
 
   @Test
   void a_record_is_also_read_under_the_name_that_its_family_gives_it() {
-    byte[] line = "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"outer\"}}".getBytes(UTF_8);
+    byte[] line =
+        "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"outer\",\"a\":null}}".getBytes(UTF_8);
     assertThat(decode(new MessageCodec(Listed.class), line)).isEqualTo(new NamedTwice(null));
   }
 
@@ -232,9 +237,10 @@ final class RecordShapesTest {
           c1 | "operation":["r",1,null],"note":"" | true
           c1 | "operation":["r",1,2]              | false
           c1 | "operation":null,"note":""         | false
-          n2 | "operation":null                   | true
+          n2 | "operation":null,"note":null       | true
+          n2 | "operation":null                   | false
           """)
-  void only_a_client_must_send_every_component_of_a_request(
+  void a_request_needs_every_key_and_only_a_node_may_send_null(
       String src, String keys, boolean isDelivered) {
     byte[] line =
         "{\"src\":\"%s\",\"dest\":\"n1\",\"body\":{\"type\":\"run\",%s}}"
@@ -290,8 +296,12 @@ final class RecordShapesTest {
   @MethodSource("unreadable")
   void a_body_that_cannot_make_the_round_trip_is_refused(Body body) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new MessageCodec().requireReadable(body))
+        .isThrownBy(() -> prepare(new MessageCodec(), body))
         .withMessageStartingWith("no node could read this " + body.getClass().getSimpleName());
+  }
+
+  private static Body prepare(MessageCodec codec, Body body) {
+    return new PeerBodies(codec, Assertions::fail).ofMessage(body);
   }
 
   private static byte[] encode(MessageCodec codec, Body body) {

@@ -5,6 +5,7 @@ import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.Request;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -45,16 +46,22 @@ public final class BodyFormat {
     return databindOfOthers;
   }
 
+  /** Reads a body without validation. */
+  public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
+    return bind(bytes, offset, length, type, Validation.NONE);
+  }
+
   /**
-   * Reads a message body.
+   * Reads a message body. What a generated codec accepts passes every validation.
    *
    * @param type a record, or an interface whose record the body's {@code type} names
    * @throws JacksonException if the input does not match the type
    */
-  public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
+  public <T extends Body> T bind(
+      byte[] bytes, int offset, int length, Class<T> type, Validation validation) {
     Class<? extends T> named = type.isInterface() ? namedRecord(bytes, offset, length, type) : type;
     T bound = bindWithCodec(bytes, offset, length, named);
-    return bound != null ? bound : databind(named).bind(bytes, offset, length, named);
+    return bound != null ? bound : databind(named).bind(bytes, offset, length, named, validation);
   }
 
   /**
@@ -75,15 +82,6 @@ public final class BodyFormat {
       }
       return family;
     }
-  }
-
-  /**
-   * Reads a body that no node wrote from this record, such as a client's request. It must not lack
-   * a required component.
-   */
-  public <T extends Body> T bindStrictly(byte[] bytes, int offset, int length, Class<T> type) {
-    T bound = bindWithCodec(bytes, offset, length, type);
-    return bound != null ? bound : databind(type).bindStrictly(bytes, offset, length, type);
   }
 
   /** Returns null if the type has no generated codec, or if the codec rejects the input. */
@@ -116,13 +114,27 @@ public final class BodyFormat {
     }
   }
 
+  /**
+   * Serializes a body that has no generated codec.
+   *
+   * @param mayBeReadAsOtherType whether the receiver chooses the type as which it reads the body
+   */
+  public EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
+    return databind(body.getClass()).encodeForNode(body, mayBeReadAsOtherType);
+  }
+
   /** Appends a body's fields to a JSON object that already has fields. */
   public <B extends Body> void writeKeys(B body, JsonGenerator json) {
     Optional<BodyCodec<B>> codec = BodyCodecs.ofClassOf(body);
     if (codec.isPresent()) {
       codec.get().writeKeys(body, json);
     } else {
-      databind(body.getClass()).writeKeys(body, json);
+      byte[] object =
+          body instanceof EncodedBody encoded
+              ? encoded.json
+              : databind(body.getClass()).keysOf(body);
+      String keys = new String(object, 1, object.length - 2, StandardCharsets.UTF_8);
+      json.writeRaw(keys.isEmpty() ? "" : "," + keys);
     }
   }
 

@@ -18,7 +18,13 @@ public final class BodyMeter extends OutputStream {
 
   public static BodyMeter measure(Body body, BodyFormat bodies) {
     BodyMeter meter = new BodyMeter();
-    bodies.encode(body, meter);
+    if (body instanceof EncodedBody encoded) {
+      for (byte next : encoded.json) {
+        meter.write(next);
+      }
+    } else {
+      bodies.encode(body, meter);
+    }
     return meter;
   }
 

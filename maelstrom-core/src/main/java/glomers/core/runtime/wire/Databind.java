@@ -1,25 +1,26 @@
 package glomers.core.runtime.wire;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.core.json.Values;
 import glomers.core.message.Body;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import java.lang.reflect.RecordComponent;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JsonGenerator;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
@@ -28,6 +29,7 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.ext.jdk8.Jdk8OptionalDeserializer;
 import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.TypeDeserializer;
@@ -53,33 +55,50 @@ public final class Databind {
   /** Accepts whatever a plain mapper accepts, so that a node can read all that another writes. */
   private final JsonMapper binder = builder(JsonLimits.PEERS).build();
 
-  /**
-   * Binds the requests of clients, which have stricter limits, and whose values are never coerced.
-   */
-  private final JsonMapper requestBinder =
-      builder(JsonLimits.REQUESTS)
-          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-          .withCoercionConfig(
-              LogicalType.Textual,
-              config ->
-                  config
-                      .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-                      .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-          .build();
+  private final JsonMapper strictBinder = withoutCoercion(JsonLimits.PEERS);
+  private final JsonMapper requestBinder = withoutCoercion(JsonLimits.REQUESTS);
+
+  /** Writes the keys that a complete body must have, which excludes empty optionals. */
+  private final JsonMapper requiredKeys = omittingEmptyOptionals();
+
+  private static JsonMapper withoutCoercion(JsonLimits limits) {
+    return builder(limits)
+        .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+        .withCoercionConfig(
+            LogicalType.Textual,
+            config ->
+                config
+                    .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+        .build();
+  }
+
+  private static JsonMapper omittingEmptyOptionals() {
+    JsonMapper.Builder builder = builder(JsonLimits.PEERS);
+    var ifPresent = JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, null);
+    for (Class<?> type :
+        List.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)) {
+      builder.withConfigOverride(type, override -> override.setIncludeAsProperty(ifPresent));
+    }
+    return builder.build();
+  }
+
+  private static ObjectWriter forSameTypes(JsonMapper mapper) {
+    return mapper.writer().withAttribute(WritingRules.SAME_TYPES, true);
+  }
 
   private static JsonMapper.Builder builder(JsonLimits limits) {
     return JsonMapper.builder(limits.factory())
-        .annotationIntrospector(new UntypedRecords())
+        .annotationIntrospector(new Introspector())
         .addModule(
             new SimpleModule()
+                .setSerializerModifier(new WritingRules())
                 .setDeserializers(new EmptyOptionals())
                 .addDeserializer(JsonNode.class, new AnyValueDeserializer()))
         // The runtime has chosen the record already, whichever key its family uses for the type.
         .disable(MapperFeature.REQUIRE_TYPE_ID_FOR_SUBTYPES)
-        // An object whose fields Jackson cannot see would otherwise arrive without its data.
-        .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
         // Preserve clients' numbers exactly, even beyond the precision of a double.
         .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
         .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
@@ -87,14 +106,24 @@ public final class Databind {
 
   /** Writes a body's fields as a JSON object. */
   public void encode(Body body, OutputStream out) {
-    binder.writeValue(out, body);
+    forSameTypes(binder).writeValue(out, body);
   }
 
-  /** Appends a body's fields to a JSON object that already has fields. */
-  void writeKeys(Body body, JsonGenerator out) {
-    byte[] object = binder.writeValueAsBytes(new Keys(body));
-    String keys = new String(object, 1, object.length - 2, StandardCharsets.UTF_8);
-    out.writeRaw(keys.isEmpty() ? "" : "," + keys);
+  /** Returns a body's fields as a JSON object without its type, for any receiver. */
+  byte[] keysOf(Body body) {
+    return binder.writeValueAsBytes(new Keys(body));
+  }
+
+  /** See {@link BodyFormat#encodeForNode}. */
+  EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
+    ObjectWriter writer = mayBeReadAsOtherType ? binder.writer() : forSameTypes(binder);
+    var json = new ByteArrayOutputStream();
+    var hidden = new HiddenFields(writer.createGenerator(json), body);
+    try (hidden) {
+      writer.writeValue(hidden, new Keys(body));
+    }
+    return new EncodedBody(
+        MessageTypes.nameOf(body), json.toByteArray(), hidden.losses(binder, mayBeReadAsOtherType));
   }
 
   /** Wraps a body to omit its {@code type}, even if its family has its own {@code JsonTypeInfo}. */
@@ -105,36 +134,39 @@ public final class Databind {
    *
    * @throws tools.jackson.core.JacksonException if the input does not match the type
    */
-  public <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
-    return binder.readValue(bytes, offset, length, type);
-  }
-
-  /** Parses a body that must have a value for every required component. */
-  <T extends Body> T bindStrictly(byte[] bytes, int offset, int length, Class<T> type) {
-    T request = requestBinder.readValue(bytes, offset, length, type);
-    if (type.isRecord()) {
-      for (RecordComponent component : type.getRecordComponents()) {
-        if (isRequired(component) && valueOf(component, request) == null) {
-          throw new StreamReadException(null, "'" + component.getName() + "' is missing or null");
-        }
+  public <T extends Body> T bind(
+      byte[] bytes, int offset, int length, Class<T> type, Validation validation) {
+    JsonMapper mapper =
+        switch (validation) {
+          case NONE, COMPLETE -> binder;
+          case STRICT -> strictBinder;
+          case CLIENT -> requestBinder;
+        };
+    T body = mapper.readValue(bytes, offset, length, type);
+    switch (validation) {
+      case NONE -> {}
+      case COMPLETE -> requireKeys(bytes, offset, length, body);
+      case STRICT -> {
+        Completeness.requireNoNulls(body, "body");
+        requireKeys(bytes, offset, length, body);
       }
+      case CLIENT -> Completeness.requireComponents(body);
     }
-    return request;
+    return body;
   }
 
-  /** A component is required unless an annotation says that its key may be left out. */
-  private static boolean isRequired(RecordComponent component) {
-    return !component.getAccessor().isAnnotationPresent(JsonIgnore.class)
-        && !component.getAccessor().isAnnotationPresent(JsonInclude.class)
-        && !component.getDeclaringRecord().isAnnotationPresent(JsonInclude.class);
-  }
-
-  private static Object valueOf(RecordComponent component, Body record) {
+  private void requireKeys(byte[] bytes, int offset, int length, Body body) {
+    byte[] required;
     try {
-      component.getAccessor().setAccessible(true);
-      return component.getAccessor().invoke(record);
-    } catch (ReflectiveOperationException e) {
-      throw new StreamReadException(null, "cannot read '" + component.getName() + "'", e);
+      required = forSameTypes(requiredKeys).writeValueAsBytes(new Keys(body));
+    } catch (JacksonException e) {
+      // A getter has failed. It may need a missing component, or a field that is never sent.
+      Completeness.requireComponents(body);
+      return;
+    }
+    try (JsonParser received = binder.createParser(bytes, offset, length);
+        JsonParser rewritten = binder.createParser(required)) {
+      Completeness.requireKeys(received, rewritten);
     }
   }
 
@@ -195,10 +227,37 @@ public final class Databind {
     }
   }
 
-  /** Hides the {@code JsonTypeInfo} that a concrete class inherits from {@link Body}. */
-  private static final class UntypedRecords extends JacksonAnnotationIntrospector {
+  /** Makes Databind interpret enums and records as the generated codecs do. */
+  private static final class Introspector extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
+    /** Renames each constant whose label would be read as another constant. */
+    @Override
+    public String[] findEnumValues(
+        MapperConfig<?> config, AnnotatedClass type, Enum<?>[] constants, String[] defaults) {
+      String[] names = super.findEnumValues(config, type, constants, defaults);
+      for (int i = 0; i < names.length; i++) {
+        String name = Values.nameOf(constants[i], constants);
+        if (names[i] == null && !name.equals(constants[i].toString())) {
+          names[i] = name;
+        }
+      }
+      return names;
+    }
+
+    /** Also accepts a constant's name, which the journals of earlier releases hold. */
+    @Override
+    public void findEnumAliases(
+        MapperConfig<?> config, AnnotatedClass type, Enum<?>[] constants, String[][] aliases) {
+      super.findEnumAliases(config, type, constants, aliases);
+      for (int i = 0; i < aliases.length; i++) {
+        if (aliases[i] == null && !constants[i].name().equals(constants[i].toString())) {
+          aliases[i] = new String[] {constants[i].name()};
+        }
+      }
+    }
+
+    /** Hides the {@code JsonTypeInfo} that a concrete class inherits from {@link Body}. */
     @Override
     public JsonTypeInfo.Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated element) {
       // Identity distinguishes Body's annotation from an equal one that a program has declared.

@@ -39,6 +39,11 @@ public final class MessageTypes {
     return codec.isPresent() ? List.of(codec.get().verb()) : TypeAnnotations.namesOf(type);
   }
 
+  /** Returns the name under which a body is written. */
+  public static String nameOf(Body body) {
+    return body instanceof EncodedBody encoded ? encoded.type : nameOf(body.getClass());
+  }
+
   /**
    * Returns the name under which a type is written.
    *

@@ -1,26 +1,32 @@
 package glomers.web.instead.glomers.core.runtime.wire;
 
 import glomers.core.message.Body;
+import glomers.core.runtime.wire.EncodedBody;
+import glomers.core.runtime.wire.Validation;
 import java.io.OutputStream;
-import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.StreamReadException;
 
 /** A stub for the Jackson fallback. In the browser, all bodies are regular and have a codec. */
 public final class Databind {
 
   void encode(Body body, OutputStream out) {
-    writeKeys(body, null);
+    throw noCodec(body);
   }
 
-  void writeKeys(Body body, JsonGenerator out) {
-    throw new IllegalStateException("no codec of " + body.getClass());
+  byte[] keysOf(Body body) {
+    throw noCodec(body);
   }
 
-  <T extends Body> T bindStrictly(byte[] bytes, int offset, int length, Class<T> type) {
-    return bind(bytes, offset, length, type);
+  EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
+    throw noCodec(body);
   }
 
-  <T extends Body> T bind(byte[] bytes, int offset, int length, Class<T> type) {
+  private static IllegalStateException noCodec(Body body) {
+    return new IllegalStateException("no codec of " + body.getClass());
+  }
+
+  <T extends Body> T bind(
+      byte[] bytes, int offset, int length, Class<T> type, Validation validation) {
     throw new StreamReadException(null, "irregular");
   }
 }

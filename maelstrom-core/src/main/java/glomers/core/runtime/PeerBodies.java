@@ -1,0 +1,112 @@
+package glomers.core.runtime;
+
+import glomers.core.message.Body;
+import glomers.core.runtime.wire.BodyCodecs;
+import glomers.core.runtime.wire.BodyFormat;
+import glomers.core.runtime.wire.EncodedBody;
+import glomers.core.runtime.wire.MessageTypes;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+
+/**
+ * Prepares the bodies that a node sends to other nodes, so that a value that cannot arrive is
+ * reported at the line that sends it. Databind writes some values that it cannot read, such as a
+ * map with records as keys. A generated codec exists only for types that always arrive. Not
+ * thread-safe.
+ */
+final class PeerBodies {
+  private final MessageCodec codec;
+  private final BodyFormat bodies;
+  private final Consumer<RuntimeException> warnings;
+  private final Set<String> reportedLosses = new HashSet<>();
+
+  PeerBodies(MessageCodec codec, Consumer<RuntimeException> warnings) {
+    this.codec = codec;
+    this.bodies = codec.bodies;
+    this.warnings = warnings;
+  }
+
+  /**
+   * Returns the body to transmit for a reply. Only the caller knows as which type it is read.
+   *
+   * @throws IllegalArgumentException if the body cannot be written
+   */
+  Body ofReply(Body body) {
+    return hasCodec(body) ? body : encode(body, true);
+  }
+
+  /**
+   * Returns the body to transmit for a request or a one-way message.
+   *
+   * @throws IllegalArgumentException if no node could read the body
+   */
+  Body ofMessage(Body body) {
+    Class<? extends Body> type = body.getClass();
+    Class<? extends Body> readAs = codec.typeNamed(MessageTypes.nameOf(body)).orElse(type);
+    if (readAs != type) {
+      return convert(encode(body, true), readAs);
+    }
+    if (hasCodec(body)) {
+      return body;
+    }
+    EncodedBody encoded = encode(body, false);
+    requireOwnTypeName(body, encoded.json());
+    try {
+      bodies.bind(encoded.json(), 0, encoded.json().length, type);
+    } catch (JacksonException e) {
+      throw unreadable(body, e.getOriginalMessage());
+    }
+    return encoded;
+  }
+
+  /** Adds the keys without which the receiver's type of the same name would be incomplete. */
+  private Body convert(EncodedBody body, Class<? extends Body> readAs) {
+    try {
+      return ofReply(bodies.bind(body.json(), 0, body.json().length, readAs));
+    } catch (JacksonException | IllegalArgumentException e) {
+      return body; // the receiver reports what is wrong
+    }
+  }
+
+  private static boolean hasCodec(Body body) {
+    return BodyCodecs.of(body.getClass()).isPresent();
+  }
+
+  private EncodedBody encode(Body body, boolean mayBeReadAsOtherType) {
+    try {
+      EncodedBody encoded = bodies.encodeForNode(body, mayBeReadAsOtherType);
+      // A loss is only a warning, because the receiver may not need the field.
+      for (String loss : encoded.losses()) {
+        if (reportedLosses.add(loss)) {
+          warnings.accept(new IllegalArgumentException(loss));
+        }
+      }
+      return encoded;
+    } catch (JacksonException e) {
+      throw unreadable(body, e.getOriginalMessage());
+    }
+  }
+
+  private void requireOwnTypeName(Body body, byte[] json) {
+    try (JsonParser in = bodies.parser(json, 0, json.length)) {
+      in.nextToken();
+      for (String key = in.nextName(); key != null; key = in.nextName()) {
+        in.nextToken();
+        if (key.equals(Body.TYPE)
+            && !MessageTypes.namesOf(body.getClass()).contains(in.getString())) {
+          throw unreadable(
+              body, "its component 'type' replaces the message type. Rename the component");
+        }
+        in.skipChildren();
+      }
+    }
+  }
+
+  private static IllegalArgumentException unreadable(Body body, String reason) {
+    return new IllegalArgumentException(
+        "no node could read this " + body.getClass().getSimpleName() + ": " + reason);
+  }
+}

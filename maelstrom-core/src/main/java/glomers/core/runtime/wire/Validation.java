@@ -1,0 +1,16 @@
+package glomers.core.runtime.wire;
+
+/** What a reader requires of a body, apart from JSON that Jackson can bind to the body's type. */
+public enum Validation {
+  /** Nothing. The body may have been written as another record, or by an earlier program. */
+  NONE,
+
+  /** The body has every key that its own type writes. A key's value may be null. */
+  COMPLETE,
+
+  /** The body is complete, contains no null at any depth, and needs no coercion. */
+  STRICT,
+
+  /** The body needs no coercion, keeps a client's limits, and has each required component. */
+  CLIENT
+}

@@ -1,0 +1,159 @@
+package glomers.core.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.message.Body;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
+
+/**
+ * Tests that a message arrives with the value that was sent, and that an incomplete one does not.
+ */
+final class PeerBodiesTest {
+  private final List<String> warnings = new ArrayList<>();
+
+  private <B extends Body> B roundTrip(B body, Class<B> type) {
+    var codec = new MessageCodec(type);
+    Body prepared = new PeerBodies(codec, loss -> warnings.add(loss.getMessage())).ofMessage(body);
+    var line = new ByteArrayOutputStream();
+    codec.encode(new Message<>("n0", "n1", prepared), line);
+    var delivered = (Inbound.Delivered) LineDecoder.decode(codec, line.toByteArray()).getFirst();
+    return type.cast(delivered.message().body());
+  }
+
+  enum Kind {
+    PUSH_ALL,
+    PUSH,
+    PUSH_ONE;
+
+    @Override
+    public String toString() {
+      return "PUSH";
+    }
+  }
+
+  @JsonTypeName("kinds")
+  record GeneratedKinds(List<Kind> kinds, String note) implements PeerMessage {}
+
+  @JsonTypeName("kinds")
+  record ReflectiveKinds(EnumSet<Kind> kinds, Map<Kind, Kind> next) implements PeerMessage {}
+
+  /** A null note makes Databind read what the generated codec has written. */
+  @ParameterizedTest
+  @NullAndEmptySource
+  void constants_with_equal_labels_arrive_as_themselves(String note) {
+    var generated = new GeneratedKinds(List.of(Kind.values()), note);
+    var reflective =
+        new ReflectiveKinds(EnumSet.allOf(Kind.class), Map.of(Kind.PUSH, Kind.PUSH_ONE));
+
+    assertThat(roundTrip(generated, GeneratedKinds.class)).isEqualTo(generated);
+    assertThat(roundTrip(reflective, ReflectiveKinds.class)).isEqualTo(reflective);
+  }
+
+  interface Draining {
+    List<Integer> queue();
+
+    default int getNext() {
+      return queue().removeFirst();
+    }
+  }
+
+  static final class Marker {}
+
+  @JsonTypeName("batch")
+  record Batch(List<Integer> queue, Iterable<Integer> once, Marker marker)
+      implements PeerMessage, Draining {}
+
+  @Test
+  void sending_reads_each_component_once_and_calls_no_inherited_getter() {
+    var sent = new Batch(new ArrayList<>(List.of(1)), Stream.of(2, 3)::iterator, new Marker());
+
+    Batch received = roundTrip(sent, Batch.class);
+
+    assertThat(received.queue()).containsExactly(1).isEqualTo(sent.queue());
+    assertThat(received.once()).containsExactly(2, 3);
+    assertThat(received.marker()).isNotNull();
+    assertThat(warnings).isEmpty();
+  }
+
+  static final class Clock {
+    public long round;
+    final Map<String, Long> times = new HashMap<>();
+    transient int cachedHash;
+  }
+
+  @JsonTypeName("state")
+  record State(List<Clock> clocks, BitSet seen) implements PeerMessage {}
+
+  @Test
+  void a_class_that_loses_data_is_named_with_the_remedy() {
+    var clock = new Clock();
+    clock.round = 1;
+    clock.cachedHash = 1;
+    var state = new State(List.of(clock), new BitSet());
+    roundTrip(state, State.class);
+    assertThat(warnings).isEmpty();
+
+    clock.times.put("n0", 1L);
+    state.seen().set(3);
+    roundTrip(state, State.class);
+
+    assertThat(warnings)
+        .satisfiesExactly(
+            first -> assertThat(first).contains("Clock arrives without 'times',", "a record"),
+            second -> assertThat(second).contains("BitSet arrives empty", "a list"));
+  }
+
+  record Entry(String key) {}
+
+  @JsonTypeName("append")
+  record Append(long term, List<Entry> entries, Optional<String> hint) implements PeerMessage {}
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "term":1,"entries":[{"key":"a"}]     |         |
+          "term":1,"entries":null              |         | entries
+          "term":1,"entries":[null]            |         | entries
+          "term":1,"entries":[{"key":null}]    |         | key
+          "term":1,"entries":[{"key":7}]       |         | coerce
+          "entries":[]                         | term    | term
+          "term":1                             | entries | entries
+          "term":1,"entries":[{"key":null},{}] | key     | key
+          """)
+  void a_missing_key_is_always_rejected_and_null_only_by_a_strict_program(
+      String keys, String reason, String strictReason) {
+    assertDecoding(new MessageCodec(false, Append.class), keys, reason);
+    assertDecoding(new MessageCodec(true, Append.class), keys, strictReason);
+  }
+
+  private static void assertDecoding(MessageCodec codec, String keys, String reason) {
+    String line = "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"append\"," + keys + "}}";
+    Inbound inbound = LineDecoder.decode(codec, line.getBytes(UTF_8)).getFirst();
+    if (reason == null) {
+      assertThat(inbound).isInstanceOf(Inbound.Delivered.class);
+    } else {
+      assertThat(inbound)
+          .isInstanceOfSatisfying(
+              Inbound.Rejected.class,
+              rejected -> assertThat(rejected.error().text()).contains(reason));
+    }
+  }
+}
