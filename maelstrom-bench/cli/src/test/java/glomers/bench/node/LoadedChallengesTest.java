@@ -44,7 +44,9 @@ final class LoadedChallengesTest {
   @MethodSource("ownChallenges")
   void the_nodes_of_each_challenge_can_share_their_loaded_classes(Class<?> program)
       throws Exception {
-    assertThat(LoadedProgram.load(placeOf(program), program.getName(), List.of()).diagnostic())
+    assertThat(
+            LoadedProgram.load(List.of(placeOf(program)), program.getName(), List.of())
+                .diagnostic())
         .isEmpty();
   }
 
@@ -52,7 +54,7 @@ final class LoadedChallengesTest {
   void new_arguments_for_a_loaded_program_are_validated() throws Exception {
     LoadedProgram best =
         LoadedProgram.load(
-            placeOf(BroadcastProgram.class), BroadcastProgram.class.getName(), List.of());
+            List.of(placeOf(BroadcastProgram.class)), BroadcastProgram.class.getName(), List.of());
     assertThat(best.with(List.of())).isSameAs(best);
     assertThat(best.with(List.of("--step", "flood"))).isNotSameAs(best);
     assertThatIllegalArgumentException()

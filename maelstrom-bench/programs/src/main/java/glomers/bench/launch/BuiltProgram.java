@@ -5,6 +5,7 @@ import glomers.bench.node.ProgramFile;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,9 +36,9 @@ public record BuiltProgram(Path file, Optional<Launch> process, Simulation simul
   /**
    * A program that is built on {@code maelstrom-core}, and runs inside the bench's JVM.
    *
-   * @param classes a jar or a class folder
+   * @param classPath the program's jar or class folder, followed by its libraries
    */
-  public record InProcess(Path classes, String mainClass) implements Simulation {}
+  public record InProcess(List<Path> classPath, String mainClass) implements Simulation {}
 
   /** A WebAssembly module for WASI. */
   public record WebAssembly(Path module) implements Simulation {}

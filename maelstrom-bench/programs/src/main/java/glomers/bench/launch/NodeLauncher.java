@@ -106,10 +106,11 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
   /** Loads classes that share the bench's {@code maelstrom-core}, so both use the same types. */
   private ProgramSource load(InProcess code, Map<Path, LoadedProgram> loaded)
       throws IOException, ReflectiveOperationException {
-    if (!loaded.containsKey(code.classes())) {
-      loaded.put(code.classes(), LoadedProgram.load(code.classes(), code.mainClass(), arguments));
+    Path classes = code.classPath().getFirst();
+    if (!loaded.containsKey(classes)) {
+      loaded.put(classes, LoadedProgram.load(code.classPath(), code.mainClass(), arguments));
     }
-    return loaded.get(code.classes()).with(arguments);
+    return loaded.get(classes).with(arguments);
   }
 
   private ProgramSource load(Path module) throws IOException {

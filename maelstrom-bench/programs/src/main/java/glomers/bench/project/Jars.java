@@ -149,7 +149,9 @@ final class Jars {
             .orElseThrow(
                 () -> NodeLauncher.cannotSimulate(file, "its manifest names no Main-Class"));
     return new BuiltProgram(
-        file, Optional.of(launch).filter(_ -> !Files.isDirectory(file)), new InProcess(file, main));
+        file,
+        Optional.of(launch).filter(_ -> !Files.isDirectory(file)),
+        new InProcess(List.of(file), main));
   }
 
   /** Describes how to start a jar: by its own launcher if it has one, or on the bench's Java. */

@@ -25,18 +25,33 @@ final class JavaFiles extends ForwardingJavaFileManager<StandardJavaFileManager>
 
   private final Path source;
   private final Path classes;
+  private final List<Path> inputs = new ArrayList<>();
   private final Set<String> classesOfMainFile = new TreeSet<>();
 
   JavaFiles(StandardJavaFileManager files, Path source, Path classes) throws IOException {
     super(files);
     this.source = source;
     this.classes = classes;
+    inputs.add(source);
     files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
     files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
   }
 
-  Iterable<? extends JavaFileObject> mainFile() {
-    return fileManager.getJavaFileObjects(source);
+  /** Returns the main file, and the neighbors that the compiler would not find by itself. */
+  Iterable<? extends JavaFileObject> inputs() {
+    return fileManager.getJavaFileObjectsFromPaths(inputs);
+  }
+
+  Iterable<? extends JavaFileObject> open(Path file) {
+    return fileManager.getJavaFileObjects(file);
+  }
+
+  boolean canAdd(Path neighbor) {
+    return !inputs.contains(neighbor) && !SourceTree.hasCode(neighbor, COMPACT_MAIN);
+  }
+
+  void add(Path neighbor) {
+    inputs.add(neighbor);
   }
 
   /** Lets the compiler look up classes below the directory of the unnamed package. */

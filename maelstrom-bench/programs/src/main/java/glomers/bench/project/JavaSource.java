@@ -2,6 +2,7 @@ package glomers.bench.project;
 
 import static glomers.bench.project.ProjectException.require;
 
+import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.InProcess;
 import glomers.bench.launch.TemporaryFolder;
@@ -10,7 +11,6 @@ import glomers.bench.program.Launch;
 import glomers.core.node.NodeProgram;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.Writer;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -26,12 +26,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
  * A node that is a Java source file. It is compiled against the bench's own class path, so it needs
- * no build file.
+ * no build file. It may also use the libraries that Maven has copied for a POM in its folder.
  *
  * @param classes the folder with its compiled classes
  * @param className the class with its {@code main}
@@ -64,10 +67,11 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
     var key = new SourceFile(source.getFileName(), ByteBuffer.wrap(Files.readAllBytes(source)));
     JavaSource compiled =
         COMPILED.containsKey(key) ? COMPILED.get(key) : compile(source, TemporaryFolder.create());
-    if (!compiled.usesNeighbors) {
+    if (!compiled.usesNeighbors && libraries(source).isEmpty()) {
       COMPILED.put(key, compiled);
     }
-    return BuiltProgram.simulatedOnly(source, new InProcess(compiled.classes, compiled.className));
+    return BuiltProgram.simulatedOnly(
+        source, new InProcess(withLibraries(compiled.classes, source), compiled.className));
   }
 
   /** Describes how to start a source file: by its launcher line, or else on the bench's Java. */
@@ -80,7 +84,9 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
     String main = compile(source, scratch).className;
     Path classes = copyToCache(scratch, source, builder);
     return Jars.launch(
-        source, Jars.OWN_JAVA_HOME, List.of("-Xmx256m", "--class-path", classPath(classes), main));
+        source,
+        Jars.OWN_JAVA_HOME,
+        List.of("-Xmx256m", "--class-path", classPath(classes, source), main));
   }
 
   /**
@@ -107,33 +113,22 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     require(compiler != null, "Run the bench on a JDK to compile %s.", source);
 
-    List<String> options = List.of("--class-path", classPath(classes), "-proc:none", "-g");
+    List<String> options = List.of("--class-path", classPath(classes, source), "-proc:none", "-g");
     try (var files =
         new JavaFiles(compiler.getStandardFileManager(null, null, null), source, classes)) {
       // A neighbor such as Node.java hides the class of that name in core. Therefore, a file that
       // compiles by itself is not shown its neighbors.
-      boolean isCompiled =
-          usesCore(source)
-              && compiler
-                  .getTask(Writer.nullWriter(), files, null, options, null, files.mainFile())
-                  .call();
-      boolean usesNeighbors = !isCompiled;
-      var messages = new StringWriter();
+      boolean usesNeighbors = !usesCore(source) || !errorsOf(compiler, files, options).isEmpty();
       if (usesNeighbors) {
-        files.addNeighbors(sourceRoot(source));
-        isCompiled =
-            compiler.getTask(messages, files, null, options, null, files.mainFile()).call();
+        compileWithNeighbors(source, compiler, files, options);
       }
-      require(
-          isCompiled,
-          "%s does not compile%s:\n%s",
-          source,
-          LauncherLine.whyUnused(source),
-          messages);
-
-      URL[] urls = {classes.toUri().toURL()};
+      List<URL> urls = new ArrayList<>();
+      for (Path entry : withLibraries(classes, source)) {
+        urls.add(entry.toUri().toURL());
+      }
       List<String> mains = new ArrayList<>();
-      try (var loader = new URLClassLoader(urls, NodeProgram.class.getClassLoader())) {
+      try (var loader =
+          new URLClassLoader(urls.toArray(URL[]::new), NodeProgram.class.getClassLoader())) {
         for (String name : files.classesOfMainFile()) {
           if (LoadedProgram.hasMain(Class.forName(name, false, loader))) {
             mains.add(name);
@@ -153,6 +148,58 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
     }
   }
 
+  private static void compileWithNeighbors(
+      Path source, JavaCompiler compiler, JavaFiles files, List<String> options)
+      throws IOException {
+    files.addNeighbors(sourceRoot(source));
+    var errors = errorsOf(compiler, files, options);
+    while (!errors.isEmpty()) {
+      Optional<Path> neighbor = JavaNeighbors.declaringUnresolved(errors, compiler, files);
+      require(
+          neighbor.isPresent(),
+          "%s does not compile%s:\n%s%s",
+          source,
+          LauncherLine.whyUnused(source),
+          errors.stream().map(error -> error + "\n").collect(Collectors.joining()),
+          libraryAdvice(source, errors));
+      files.add(neighbor.get());
+      errors = errorsOf(compiler, files, options);
+    }
+  }
+
+  private static List<Diagnostic<? extends JavaFileObject>> errorsOf(
+      JavaCompiler compiler, JavaFiles files, List<String> options) {
+    var diagnostics = new DiagnosticCollector<JavaFileObject>();
+    compiler.getTask(Writer.nullWriter(), files, diagnostics, options, null, files.inputs()).call();
+    return diagnostics.getDiagnostics().stream()
+        .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
+        .toList();
+  }
+
+  private static String libraryAdvice(
+      Path source, List<Diagnostic<? extends JavaFileObject>> errors) {
+    Path pom = sourceRoot(source).resolve("pom.xml");
+    boolean lacksPackage =
+        errors.stream().anyMatch(error -> error.getCode().equals("compiler.err.doesnt.exist"));
+    return lacksPackage && Files.exists(pom)
+        ? "If the package belongs to a dependency in pom.xml, run this command and check again:\n  "
+            + ShellWords.join(List.of("mvn", "-f", pom.toString(), "dependency:copy-dependencies"))
+        : "";
+  }
+
+  /** Returns the jars that the command of {@link #libraryAdvice} has copied. */
+  private static List<Path> libraries(Path source) {
+    try (Stream<Path> files = Files.list(sourceRoot(source).resolve("target/dependency"))) {
+      return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  private static List<Path> withLibraries(Path classes, Path source) {
+    return Stream.concat(Stream.of(classes), libraries(source).stream()).toList();
+  }
+
   /** Returns the directory that corresponds to the unnamed package. */
   private static Path sourceRoot(Path source) {
     Path directory = source.toAbsolutePath().getParent();
@@ -163,9 +210,12 @@ record JavaSource(Path classes, String className, boolean usesNeighbors) {
   }
 
   /** Returns the class path with absolute paths, because nodes run in a different directory. */
-  private static String classPath(Path classes) {
-    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-        .map(entry -> Path.of(entry).toAbsolutePath().toString())
+  private static String classPath(Path classes, Path source) {
+    Stream<Path> bench =
+        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(Path::of);
+    return Stream.concat(bench, libraries(source).stream())
+        .map(entry -> entry.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator, classes + File.pathSeparator, ""));
   }
 }

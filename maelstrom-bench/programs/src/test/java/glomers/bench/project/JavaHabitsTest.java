@@ -270,7 +270,7 @@ final class JavaHabitsTest {
   void console_output_goes_to_the_nodes_log() throws IOException {
     TestResult result =
         run(
-            "Object banner = System.out.printf(\"starting%n\");",
+            "Object banner = System.err.printf(\"starting%n\");",
             """
             System.out.print("got ");
             IO.println(context.self());

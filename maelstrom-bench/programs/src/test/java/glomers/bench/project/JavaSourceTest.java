@@ -126,13 +126,7 @@ final class JavaSourceTest {
   }
 
   @Test
-  void a_main_method_that_starts_two_nodes_or_throws_is_rejected() throws IOException {
-    String node = Files.readString(source);
-    int run = node.indexOf("  Nodes.run");
-    String call = node.substring(run, node.lastIndexOf('}'));
-    Files.writeString(source, node.substring(0, run) + call + call + "}");
-    assertRejected(() -> NamedPrograms.simulated(source), "Counting.main starts a second node");
-
+  void a_main_method_that_throws_is_rejected() throws IOException {
     Files.writeString(
         source,
         "import glomers.core.runtime.Nodes; void main(String[] options) { throw new IllegalStateException(\"no idea\"); }");

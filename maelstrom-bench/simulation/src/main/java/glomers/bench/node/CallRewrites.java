@@ -4,6 +4,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import java.util.stream.BaseStream;
 
@@ -27,6 +29,7 @@ final class CallRewrites {
   private static final ClassDesc SYSTEM = describe(GuestSystem.class);
   private static final ClassDesc RANDOM = describe(GuestRandom.class);
   private static final ClassDesc CONCURRENCY = describe(GuestConcurrency.class);
+  private static final ClassDesc GLOBALS = describe(GuestGlobals.class);
   private static final ClassDesc CLOCK = describe(Clock.class);
   private static final ClassDesc GENERATOR = describe(RandomGenerator.class);
   private static final ClassDesc TIME_UNIT = describe(TimeUnit.class);
@@ -48,6 +51,27 @@ final class CallRewrites {
 
   static void replaceDelay(CodeBuilder code, InvokeInstruction call) {
     redirect(code, call, CONCURRENCY, describe(CompletableFuture.class));
+  }
+
+  static void replaceGlobal(CodeBuilder code, InvokeInstruction call) {
+    redirect(code, call, GLOBALS, call.owner().asSymbol());
+  }
+
+  /** Leaves a subclass alone, whose instances other nodes do not share. */
+  static void replaceLoggerMethod(CodeBuilder code, InvokeInstruction call) {
+    if (call.opcode() == Opcode.INVOKEVIRTUAL && call.owner().matches(describe(Logger.class))) {
+      replaceGlobal(code, call);
+    } else {
+      code.with(call);
+    }
+  }
+
+  static void replaceOutput(CodeBuilder code, FieldInstruction access) {
+    code.invokestatic(GLOBALS, access.name().stringValue(), MethodTypeDesc.of(access.typeSymbol()));
+  }
+
+  static void suspendMain(CodeBuilder code, InvokeInstruction call) {
+    code.with(call).invokestatic(describe(GuestMain.class), "suspend", ConstantDescs.MTD_void);
   }
 
   private static void redirect(

@@ -1,5 +1,7 @@
 package glomers.bench.node;
 
+import static java.util.function.Predicate.not;
+
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -8,10 +10,12 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -36,11 +40,12 @@ import java.util.Set;
  * <p>Java cannot stop an uncooperative thread, so every backward jump and method entry calls {@link
  * Watchdog#turn}. The calls at method entries catch an endless loop in library code that calls back
  * into the node. The {@link InterceptedCalls} are replaced, also where a method reference makes
- * them.
+ * them. Every exception handler begins with {@link GuestMain#skipHandlerIfSuspended}.
  */
 final class GuestCode {
 
-  private static final ClassDesc WATCHDOG = Watchdog.class.describeConstable().orElseThrow();
+  private static final ClassDesc WATCHDOG = CallRewrites.describe(Watchdog.class);
+  private static final ClassDesc MAIN = CallRewrites.describe(GuestMain.class);
 
   /** The position of a lambda's implementation among the arguments of its bootstrap method. */
   private static final int IMPLEMENTATION = 1;
@@ -135,6 +140,11 @@ final class GuestCode {
 
   private final class MethodRewriter implements CodeTransform {
     private final Set<Label> passed = new HashSet<>();
+    private final List<ExceptionCatch> catches = new ArrayList<>();
+
+    /** The exception handlers that have begun, and do not yet call {@link GuestMain}. */
+    private final Set<Label> unguardedHandlers = new HashSet<>();
+
     private int line;
 
     @Override
@@ -144,7 +154,14 @@ final class GuestCode {
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
+      if (element instanceof Instruction && unguardedHandlers.removeIf(not(this::catchesHere))) {
+        code.invokestatic(MAIN, "skipHandlerIfSuspended", ConstantDescs.MTD_void);
+      }
       switch (element) {
+        case ExceptionCatch entry -> {
+          catches.add(entry);
+          code.with(element);
+        }
         case InvokeInstruction call -> calls.emit(code, call);
         case FieldInstruction access -> calls.emit(code, access);
         case InvokeDynamicInstruction call when isLambda(call) ->
@@ -155,6 +172,9 @@ final class GuestCode {
         }
         case LabelTarget target -> {
           passed.add(target.label());
+          if (catches.stream().anyMatch(entry -> entry.handler().equals(target.label()))) {
+            unguardedHandlers.add(target.label());
+          }
           code.with(element);
         }
         case BranchInstruction jump when passed.contains(jump.target()) -> {
@@ -163,6 +183,16 @@ final class GuestCode {
         }
         default -> code.with(element);
       }
+    }
+
+    /**
+     * Returns whether a handler covers the next instruction. A handler can cover its own first
+     * instructions, such as the release of a monitor, and throwing there would loop forever.
+     */
+    private boolean catchesHere(Label handler) {
+      return catches.stream()
+          .filter(entry -> entry.handler().equals(handler))
+          .anyMatch(entry -> passed.contains(entry.tryStart()) && !passed.contains(entry.tryEnd()));
     }
   }
 }

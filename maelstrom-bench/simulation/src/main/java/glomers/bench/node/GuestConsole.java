@@ -3,25 +3,26 @@ package glomers.bench.node;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Replaces {@code System.out} and {@code System.err}, so that whatever a simulated Java node prints
- * goes to its log, as it does in a process. That includes stack traces and the output of logging
- * libraries. The output of all other code passes through unchanged.
+ * Replaces {@code System.out} and {@code System.err}, so that whatever the JDK prints for a
+ * simulated Java node goes to the node's {@link JavaStreams}. That includes stack traces and log
+ * records. The output of all other code passes through unchanged.
  */
 final class GuestConsole extends PrintStream {
 
-  private GuestConsole(PrintStream console) {
-    super(new Router(console), false, console.charset());
+  private GuestConsole(PrintStream console, Function<JavaStreams, PrintStream> ofNode) {
+    super(new Router(console, ofNode), false, console.charset());
   }
 
   /** Replaces both streams, unless that has already happened. */
   static synchronized void install() {
     if (!(System.out instanceof GuestConsole)) {
-      System.setOut(new GuestConsole(System.out));
+      System.setOut(new GuestConsole(System.out, JavaStreams::out));
     }
     if (!(System.err instanceof GuestConsole)) {
-      System.setErr(new GuestConsole(System.err));
+      System.setErr(new GuestConsole(System.err, JavaStreams::err));
     }
   }
 
@@ -33,9 +34,11 @@ final class GuestConsole extends PrintStream {
 
   private static final class Router extends OutputStream {
     private final PrintStream console;
+    private final Function<JavaStreams, PrintStream> ofNode;
 
-    Router(PrintStream console) {
+    Router(PrintStream console, Function<JavaStreams, PrintStream> ofNode) {
       this.console = console;
+      this.ofNode = ofNode;
     }
 
     @Override
@@ -50,9 +53,8 @@ final class GuestConsole extends PrintStream {
         console.write(bytes, offset, length);
         return;
       }
-      for (int i = offset; i < offset + length; i++) {
-        node.get().print(bytes[i]);
-      }
+      JavaStreams streams = node.get().streams;
+      streams.forward(ofNode.apply(streams), bytes, offset, length);
     }
 
     @Override

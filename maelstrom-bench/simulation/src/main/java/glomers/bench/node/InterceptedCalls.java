@@ -1,5 +1,6 @@
 package glomers.bench.node;
 
+import glomers.core.runtime.Nodes;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -40,6 +41,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiConsumer;
+import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.regex.Pattern;
@@ -47,9 +49,9 @@ import java.util.stream.BaseStream;
 import java.util.stream.Gatherers;
 
 /**
- * The JDK methods that a simulated Java node cannot call directly, because they read the real clock
- * or a random source, block, use another thread or exit. The first matching rule applies one of the
- * {@link CallRewrites}. Thread-safe.
+ * The methods that a simulated Java node cannot call directly, because they read the real clock or
+ * a random source, block, use another thread, share state with other nodes or exit. The first
+ * matching rule applies one of the {@link CallRewrites}. Thread-safe.
  */
 final class InterceptedCalls {
 
@@ -70,6 +72,10 @@ final class InterceptedCalls {
       List.of(
           new Rule(System.class, "exit|nanoTime|currentTimeMillis", CallRewrites::replace),
           new Rule(Runtime.class, "exit|halt|addShutdownHook", CallRewrites::replace),
+          new Rule(
+              System.class, "setOut|setErr|(get|set|clear)Property", CallRewrites::replaceGlobal),
+          new Rule(Logger.class, "addHandler", CallRewrites::replaceLoggerMethod),
+          new Rule(Nodes.class, "run", CallRewrites::suspendMain),
           new Rule(InstantSource.class, "system(UTC|DefaultZone)?", CallRewrites::replace),
           new Rule(Temporal.class, "now", CallRewrites::passClock),
           new Rule(Date.class, "<init>", CallRewrites::passMillis),
@@ -147,13 +153,14 @@ final class InterceptedCalls {
         .ifPresentOrElse(rule -> rule.rewrite.accept(code, call), () -> code.with(call));
   }
 
-  /** Emits a field access, which is refused for {@code System.in}. */
+  /** Emits a field access, or its replacement if the field is a standard stream. */
   void emit(CodeBuilder code, FieldInstruction access) {
-    if (access.name().equalsString("in")
-        && access.owner().matches(CallRewrites.describe(System.class))) {
+    if (!access.owner().matches(CallRewrites.describe(System.class))) {
+      code.with(access);
+    } else if (access.name().equalsString("in")) {
       CallRewrites.refuseInput(code, access);
     } else {
-      code.with(access);
+      CallRewrites.replaceOutput(code, access);
     }
   }
 
@@ -163,12 +170,12 @@ final class InterceptedCalls {
         _ ->
             RULES.stream()
                 .filter(rule -> rule.methods.matcher(member.name).matches())
-                .filter(rule -> isJdkMemberOf(rule.owner, member))
+                .filter(rule -> isLibraryMemberOf(rule.owner, member))
                 .findFirst());
   }
 
   /** Returns whether a member belongs to a type or a subtype, and the program did not write it. */
-  private boolean isJdkMemberOf(Class<?> type, Member member) {
+  private boolean isLibraryMemberOf(Class<?> type, Member member) {
     String descriptor = member.owner.descriptorString();
     if (member.name.equals(ConstantDescs.INIT_NAME)) {
       return descriptor.startsWith("Ljava/")
@@ -178,7 +185,7 @@ final class InterceptedCalls {
         .flatMap(owner -> Arrays.stream(owner.getMethods()))
         .filter(method -> method.getName().equals(member.name))
         .anyMatch(method ->
-            method.getDeclaringClass().getClassLoader() == null
+            method.getDeclaringClass().getClassLoader() == type.getClassLoader()
                 && parametersOf(method).equals(member.type.parameterList()));
   }
 

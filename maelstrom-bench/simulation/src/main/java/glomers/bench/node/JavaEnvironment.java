@@ -1,6 +1,9 @@
 package glomers.bench.node;
 
-import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -18,22 +21,31 @@ import java.util.random.RandomGenerator;
  * its own clocks ahead of the simulation, and {@link LoadedGuest} then holds back its messages
  * until the simulation has caught up. Not thread-safe.
  */
-final class JavaEnvironment {
+final class JavaEnvironment implements AutoCloseable {
 
   private static final ScopedValue<JavaEnvironment> CURRENT = ScopedValue.newInstance();
 
   final BackgroundTasks background = new BackgroundTasks();
   final FailedStages failedStages = new FailedStages();
 
+  final JavaStreams streams;
+
+  /** The system properties that the node has set or cleared. */
+  final Map<String, Optional<String>> properties = new HashMap<>();
+
+  /** Whether {@link GuestMain} is unwinding the stack. */
+  boolean isLeavingMain;
+
   private final Random random;
   private final long pid;
   private final LongSupplier monotonicNanos;
   private final LongSupplier wallNanos;
   private final Consumer<String> log;
-  private final ByteArrayOutputStream unfinishedLine = new ByteArrayOutputStream();
+  private final List<Runnable> cleanups = new ArrayList<>();
   private long wakeUpNanos;
   private long clockReads;
   private boolean hasBeenRead;
+  private boolean hasChangedGlobals;
 
   JavaEnvironment(
       LongSupplier monotonicNanos,
@@ -46,6 +58,7 @@ final class JavaEnvironment {
     this.monotonicNanos = monotonicNanos;
     this.wallNanos = wallNanos;
     this.log = log;
+    this.streams = new JavaStreams(log);
   }
 
   /**
@@ -72,9 +85,7 @@ final class JavaEnvironment {
     try {
       return ScopedValue.where(CURRENT, this).call(code);
     } finally {
-      if (unfinishedLine.size() > 0) {
-        endLine();
-      }
+      streams.endLogLine();
     }
   }
 
@@ -127,18 +138,25 @@ final class JavaEnvironment {
     text.lines().forEach(log);
   }
 
-  /** Appends a byte of console output to the node's log. */
-  void print(byte next) {
-    if (next == '\n') {
-      endLine();
-    } else {
-      unfinishedLine.write(next);
-    }
+  void markGlobalsChanged() {
+    hasChangedGlobals = true;
   }
 
-  private void endLine() {
-    String line = unfinishedLine.toString(System.out.charset());
-    unfinishedLine.reset();
-    log.accept(line);
+  /**
+   * Returns whether the program has printed to STDOUT, or changed one of the {@link GuestGlobals}.
+   */
+  boolean hasChangedGlobals() {
+    return hasChangedGlobals || streams.hasStdout();
+  }
+
+  void onEnd(Runnable cleanup) {
+    cleanups.add(cleanup);
+  }
+
+  /** Releases what the end of a process would release. */
+  @Override
+  public void close() {
+    cleanups.forEach(Runnable::run);
+    cleanups.clear();
   }
 }

@@ -14,7 +14,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class LoadedGuest extends JavaGuest {
 
+  private static final String STDOUT_ADVICE =
+      "\n  Until Nodes.run is called, System.out is the stream of messages. Print to System.err.";
+
   private final JavaEnvironment environment;
+  private final OutputLines stdout;
   private final Queue<Runnable> unsent = new ArrayDeque<>();
   private final Queue<Packet> unread = new ArrayDeque<>();
 
@@ -29,6 +33,7 @@ final class LoadedGuest extends JavaGuest {
       JavaEnvironment environment) {
     super(program, codec, arguments, world);
     this.environment = environment;
+    this.stdout = new OutputLines("STDOUT", line -> world.output().take(line, () -> STDOUT_ADVICE));
     environment.failedStages.follow(this::currentRequest);
   }
 
@@ -61,6 +66,15 @@ final class LoadedGuest extends JavaGuest {
     }
     while (isAwake() && !batch.isEmpty()) {
       environment.run(batch.remove());
+      flushStdout();
+    }
+  }
+
+  /** Passes on what the program itself has printed to STDOUT. */
+  private void flushStdout() {
+    if (environment.streams.hasStdout()) {
+      byte[] printed = environment.streams.takeStdout();
+      stdout.write(printed, 0, printed.length);
     }
   }
 
@@ -77,7 +91,11 @@ final class LoadedGuest extends JavaGuest {
 
   @Override
   void send(String src, String dest, byte[] json, Origin origin) {
-    if (isAwake()) {
+    flushStdout();
+    if (stdout.open().length > 0) { // the message continues the program's unterminated line
+      stdout.write(json, 0, json.length);
+      stdout.endOpen();
+    } else if (isAwake()) {
       super.send(src, dest, json, origin);
     } else {
       unsent.add(() -> super.send(src, dest, json, origin));
@@ -102,6 +120,11 @@ final class LoadedGuest extends JavaGuest {
   @Override
   public void logHiddenException() {
     environment.failedStages.logFirstUnanswered(this::log);
+  }
+
+  @Override
+  public void end() {
+    environment.close();
   }
 
   /** Returns whether, in a process, another thread would be running beside the handler. */

@@ -15,10 +15,12 @@ import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,14 +46,16 @@ public final class LoadedProgram implements ProgramSource {
    */
   private final Classes others;
 
-  private final Optional<String> changingField;
+  /** Why each incarnation needs its own classes, if it does. */
+  private final Optional<String> reloadReason;
+
   private final List<String> arguments;
 
   private LoadedProgram(
-      Classes classes, Classes others, Optional<String> changingField, List<String> arguments) {
+      Classes classes, Classes others, Optional<String> reloadReason, List<String> arguments) {
     this.classes = classes;
     this.others = others;
-    this.changingField = changingField;
+    this.reloadReason = reloadReason;
     this.arguments = arguments;
   }
 
@@ -62,11 +66,13 @@ public final class LoadedProgram implements ProgramSource {
     var own = new OwnClasses(all);
     Classes classes = Classes.load(own, mainClass, method);
     Classes others = classes.again();
-    try {
-      Optional<String> changingField =
-          StaticFields.changing(own.usedBy(mainClass), classes.loader(), others.loader())
-              .findFirst();
-      return new LoadedProgram(classes, others, changingField, arguments).tried();
+    try (var inspection = JavaEnvironment.forInspection()) {
+      Optional<String> reloadReason =
+          StaticFields.changing(
+                  own.usedBy(mainClass), classes.loader(), others.loader(), inspection)
+              .findFirst()
+              .map(field -> field + " is a mutable static field");
+      return new LoadedProgram(classes, others, reloadReason, arguments).tried(inspection);
     } catch (Guest.Breakdown end) {
       throw rejection("a static initializer", end);
     } catch (LinkageError e) {
@@ -94,31 +100,43 @@ public final class LoadedProgram implements ProgramSource {
         code + " " + end.getMessage() + end.advice().map(". "::concat).orElse(""), end);
   }
 
-  /** Instantiates the program once, so that a failure is reported before any run begins. */
-  private LoadedProgram tried() throws ReflectiveOperationException {
+  /**
+   * Runs {@code main} for two nodes, so that a failure or a conflict between nodes is reported
+   * before any run begins.
+   */
+  private LoadedProgram tried(JavaEnvironment inspection) throws ReflectiveOperationException {
     try {
-      classes.codecFor(
-          Watchdog.runWhileLoading(
-              () -> classes.program(arguments, JavaEnvironment.forInspection())));
+      classes.codecFor(Watchdog.runWhileLoading(() -> classes.program(arguments, inspection)));
+      // The change may come from a static initializer, which must then run for each node.
+      Optional<String> reason =
+          reloadReason.isEmpty() && inspection.hasChangedGlobals()
+              ? Optional.of("The program changes the JVM's streams, properties or loggers")
+              : reloadReason;
+      var tried = new LoadedProgram(classes, others, reason, arguments);
+      Watchdog.runWhileLoading(tried::program);
+      return tried;
     } catch (Guest.Breakdown end) {
       throw rejection("its main", end);
     }
-    return this;
   }
 
   /**
-   * Loads a program from a jar or a folder.
+   * Loads a program from jars or folders.
    *
    * @param mainClass the class whose {@code main} starts the node
    * @throws IllegalArgumentException if there is no {@code main}, if it starts no node, or if it
    *     rejects the arguments
    * @throws LinkageError if the program was built against incompatible libraries
    */
-  public static LoadedProgram load(Path bin, String mainClass, List<String> arguments)
+  public static LoadedProgram load(List<Path> classPath, String mainClass, List<String> arguments)
       throws IOException, ReflectiveOperationException {
+    List<URL> urls = new ArrayList<>();
+    for (Path entry : classPath) {
+      urls.add(entry.toUri().toURL());
+    }
     // The loader stays open, because a program may load resources at any time.
-    URL[] places = {bin.toUri().toURL()};
-    ClassLoader all = new URLClassLoader(places, NodeProgram.class.getClassLoader());
+    ClassLoader all =
+        new URLClassLoader(urls.toArray(URL[]::new), NodeProgram.class.getClassLoader());
     return load(all, mainClass, MAIN, arguments);
   }
 
@@ -159,9 +177,13 @@ public final class LoadedProgram implements ProgramSource {
    * @throws IllegalArgumentException if the program rejects the arguments
    */
   public LoadedProgram with(List<String> otherArguments) throws ReflectiveOperationException {
-    return otherArguments.equals(arguments)
-        ? this
-        : new LoadedProgram(classes, others, changingField, otherArguments).tried();
+    if (otherArguments.equals(arguments)) {
+      return this;
+    }
+    try (var inspection = JavaEnvironment.forInspection()) {
+      return new LoadedProgram(classesForNode(), others, reloadReason, otherArguments)
+          .tried(inspection);
+    }
   }
 
   /** Returns whether a class has a callable {@code main}. */
@@ -183,19 +205,21 @@ public final class LoadedProgram implements ProgramSource {
 
   @Override
   public LoadedProgram withFreshClasses() {
-    return new LoadedProgram(others, others, changingField, arguments);
+    return new LoadedProgram(others, others, reloadReason, arguments);
   }
 
   @Override
   public Optional<NodeProgram<?, ?>> program() {
-    return Optional.of(newProgram(classes, JavaEnvironment.forInspection()));
+    try (var inspection = JavaEnvironment.forInspection()) {
+      return Optional.of(newProgram(classesForNode(), inspection));
+    }
   }
 
   @Override
   public Optional<String> diagnostic() {
-    return changingField.map(field ->
-        field
-            + " is a mutable static field, so the program's classes are reloaded whenever a node starts, which is slower.");
+    return reloadReason.map(reason ->
+        reason
+            + ", so the program's classes are reloaded whenever a node starts, which is slower.");
   }
 
   @Override
@@ -226,7 +250,7 @@ public final class LoadedProgram implements ProgramSource {
 
   private Function<Guest.World, Guest> starter(List<String> arguments, AtomicLong nextPid) {
     return world -> {
-      Classes own = changingField.isPresent() ? classes.again() : classes;
+      Classes own = classesForNode();
       var environment =
           new JavaEnvironment(
               world::nanoTime,
@@ -239,11 +263,23 @@ public final class LoadedProgram implements ProgramSource {
     };
   }
 
+  private Classes classesForNode() {
+    return reloadReason.isPresent() ? classes.again() : classes;
+  }
+
+  /**
+   * Runs {@code main} again. It has succeeded before, so an exception suggests that nodes compete
+   * for something of which a JVM has only one, and the next runtime decides.
+   */
   private NodeProgram<?, ?> newProgram(Classes own, JavaEnvironment environment) {
     try {
       return own.program(arguments, environment);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot create another instance of the node program", e);
+    } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+      environment.close();
+      throw new Guest.Unsupported(
+          "The simulator for Java runs all nodes in one JVM, where another start of main failed with "
+              + Objects.requireNonNullElse(e.getCause(), e),
+          Guest.Unsupported.USE_PROCESSES);
     }
   }
 
@@ -280,8 +316,10 @@ public final class LoadedProgram implements ProgramSource {
     NodeProgram<?, ?> program(List<String> commandLine, JavaEnvironment environment)
         throws ReflectiveOperationException {
       try {
-        return environment.call(
-            () -> Nodes.programOf(this::callMain, commandLine.toArray(String[]::new)));
+        return environment.call(() ->
+            Nodes.programOf(
+                words -> runUntilNodeStarts(words, environment),
+                commandLine.toArray(String[]::new)));
       } catch (InvocationTargetException e) {
         switch (e.getCause()) {
           case IllegalArgumentException nonsense -> throw nonsense;
@@ -292,6 +330,19 @@ public final class LoadedProgram implements ProgramSource {
         throw new IllegalArgumentException(
             main.getDeclaringClass().getName() + "." + e.getMessage(), e);
       }
+    }
+
+    private void runUntilNodeStarts(String[] commandLine, JavaEnvironment environment)
+        throws ReflectiveOperationException {
+      try {
+        callMain(commandLine);
+      } catch (InvocationTargetException e) {
+        if (!environment.isLeavingMain) {
+          throw e;
+        }
+      }
+      environment.isLeavingMain = false;
+      environment.streams.setOut(environment.streams.err()); // as Nodes.run does in a process
     }
 
     private void callMain(String[] commandLine) throws ReflectiveOperationException {

@@ -41,19 +41,25 @@ final class StaticFields {
 
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private final JavaEnvironment environment = JavaEnvironment.forInspection();
+  private final JavaEnvironment environment;
 
-  private StaticFields() {}
+  private StaticFields(JavaEnvironment environment) {
+    this.environment = environment;
+  }
 
   /**
    * Returns the static fields that nodes cannot share, with their classes. Classes are inspected
    * lazily.
    *
    * @param secondLoader loads a second copy of each class, whose constants must equal the first's
+   * @param environment runs the static initializers of the first copy
    */
   static Stream<String> changing(
-      Collection<String> classes, ClassLoader loader, ClassLoader secondLoader) {
-    var look = new StaticFields();
+      Collection<String> classes,
+      ClassLoader loader,
+      ClassLoader secondLoader,
+      JavaEnvironment environment) {
+    var look = new StaticFields(environment);
     return classes.stream()
         .flatMap(name -> look.changingOf(name, loader, secondLoader).stream())
         .map(field ->
@@ -97,10 +103,9 @@ final class StaticFields {
     if (!(value instanceof Comparable) || value.getClass().getClassLoader() != null) {
       return false;
     }
-    try {
+    try (var other = JavaEnvironment.forInspection()) {
       Class<?> copy = Class.forName(field.getDeclaringClass().getName(), false, secondLoader);
-      return !value.equals(
-          read(copy.getDeclaredField(field.getName()), null, JavaEnvironment.forInspection()));
+      return !value.equals(read(copy.getDeclaredField(field.getName()), null, other));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

@@ -167,7 +167,7 @@ final class LoadedProgramTest {
 
   private static LoadedProgram load(String field) throws IOException, ReflectiveOperationException {
     Path classes = CLASSES.get(field);
-    return LoadedProgram.load(classes, classes.getFileName() + ".Program", List.of());
+    return LoadedProgram.load(List.of(classes), classes.getFileName() + ".Program", List.of());
   }
 
   @ParameterizedTest
@@ -203,7 +203,10 @@ final class LoadedProgramTest {
     List<String> names = classNamesIn(placeOf(NodeHost.class));
     assertThat(
             StaticFields.changing(
-                names, NodeHost.class.getClassLoader(), NodeHost.class.getClassLoader()))
+                names,
+                NodeHost.class.getClassLoader(),
+                NodeHost.class.getClassLoader(),
+                JavaEnvironment.forInspection()))
         .containsExactlyInAnyOrder(
             "GCounter.ZERO",
             "Values.SMALL_NUMBERS",

@@ -1,0 +1,150 @@
+package glomers.bench.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import glomers.bench.fixture.TestResult;
+import glomers.bench.launch.BuiltProgram;
+import glomers.bench.launch.NamedPrograms;
+import glomers.bench.launch.NodeLauncher;
+import glomers.bench.launch.NodeOptions;
+import glomers.bench.node.Guest;
+import glomers.bench.node.ProgramSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a simulated node's {@code main} has the life cycle of a process's. */
+@Tag("integration")
+final class JavaMainTest {
+  private static final String OPTIONS = "-w echo --node-count 2 --seed 1 --time-limit 1 --rate 10";
+  private static final String NODE =
+      """
+      import glomers.core.message.EchoVerbs.*;
+      import java.util.logging.*;
+      Runnable onRequest = () -> {};
+      void run() {
+        glomers.core.runtime.Nodes.run(new String[0], Request.class, context -> request -> {
+          onRequest.run();
+          context.reply(request, new EchoOk(((Echo) request.body()).echo()));
+        });
+      }
+      void main() throws Exception { %s }
+      """;
+
+  @TempDir Path directory;
+
+  private Path write(String main) throws IOException {
+    return Files.writeString(directory.resolve("Life.java"), NODE.formatted(main));
+  }
+
+  /** Loads the program into this JVM, without a next runtime. */
+  private ProgramSource load(String main) throws IOException {
+    BuiltProgram built =
+        NamedFile.describe(write(main), Builder.inUserCache(_ -> {}), Target.SIMULATION);
+    return new NodeLauncher(built, List.of(), NodeOptions.DEFAULTS).simulate();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run(); run(); System.exit(1);",
+        "try { synchronized (this) { run(); } } finally { System.exit(1); }",
+        "synchronized (this) { try (AutoCloseable _ = () -> System.exit(1)) { run(); } }",
+        "try { getClass().getDeclaredMethod(\"run\").invoke(this); } catch (Exception e) { System.exit(1); }",
+        "glomers.core.runtime.Nodes.programOf(_ -> run()); run(); System.exit(1);"
+      })
+  void nothing_that_follows_the_start_of_the_node_runs(String main) throws IOException {
+    TestResult.of(load(main), OPTIONS).assertValid();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "System.out.println(\"hello\"); run();",
+        "IO.print(\"hello\"); run();",
+        "class Banner { static { System.out.println(\"hello\"); } } new Banner(); run();",
+        "var out = System.out; onRequest = () -> out.println(\"hello\"); run();"
+      })
+  void output_on_the_original_stdout_fails_the_run(String main) throws IOException {
+    assertThat(TestResult.of(load(main), OPTIONS).text())
+        .startsWith("INVALID")
+        .contains("hello", "Print to System.err");
+  }
+
+  @Test
+  void a_log_file_gets_its_own_nodes_records_and_is_closed_when_the_node_ends() throws IOException {
+    ProgramSource program =
+        load(
+            """
+            Logger log = Logger.getLogger("life");
+            log.addHandler(new FileHandler("%s/node%%u.log"));
+            log.info("started");
+            run();
+            """
+                .formatted(directory));
+
+    for (int run = 0; run < 51; run++) {
+      TestResult.of(program, OPTIONS).assertValid();
+    }
+
+    assertThat(directory.resolve("node0.log")).content().containsOnlyOnce("started");
+    assertThat(directory).isDirectoryNotContaining("glob:**.lck");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ScopedValue.where(ScopedValue.newInstance(), 1).run(this::run);",
+        """
+        java.lang.management.ManagementFactory.getPlatformMBeanServer().registerMBean(
+            new javax.management.timer.Timer(), new javax.management.ObjectName("life:name=once"));
+        run();
+        """
+      })
+  void a_main_that_cannot_share_the_jvm_is_left_to_the_next_runtime(String main) {
+    assertThatThrownBy(() -> load(main)).isInstanceOf(Guest.Unsupported.class);
+  }
+
+  @Test
+  void a_type_is_taken_from_a_neighbor_that_is_not_another_solution() throws IOException {
+    Files.writeString(
+        directory.resolve("Attempt.java"),
+        "class Attempt { void main() { unfinished(); } } record Note() {}");
+    Files.writeString(directory.resolve("Messages.java"), "record Note(Urgency level) {}");
+    Files.writeString(directory.resolve("Types.java"), "enum Urgency { LOW }");
+
+    TestResult.of(load("new Note(null); run();"), OPTIONS).assertValid();
+  }
+
+  @Test
+  void a_dependency_of_the_pom_works_after_the_command_that_the_error_names() throws IOException {
+    String main = "onRequest = library.Util::call; run();";
+    Files.writeString(directory.resolve("pom.xml"), "<project/>");
+    assertThatThrownBy(() -> load(main)).hasMessageContaining("dependency:copy-dependencies");
+
+    Path folder = Files.createDirectories(directory.resolve("target/dependency"));
+    Path library =
+        Files.writeString(
+            folder.resolve("Util.java"),
+            "package library; public class Util { public static void call() {} }");
+    runTool("javac", "-d", folder.toString(), library.toString());
+    runTool(
+        "jar", "cf", folder.resolve("library.jar").toString(), "-C", folder.toString(), "library");
+
+    TestResult.of(load(main), OPTIONS).assertValid();
+    NamedPrograms.runProcesses(write(main), OPTIONS).assertValid();
+  }
+
+  private static void runTool(String name, String... arguments) {
+    assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
+        .isZero();
+  }
+}
