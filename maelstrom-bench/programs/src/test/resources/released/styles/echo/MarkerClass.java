@@ -1,0 +1,51 @@
+// A message holds an object without fields.
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import glomers.core.message.EchoVerbs.Echo;
+import glomers.core.message.EchoVerbs.EchoOk;
+import glomers.core.message.EchoVerbs.Request;
+import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
+import glomers.core.message.Reply;
+import glomers.core.node.CallResult;
+import glomers.core.node.Context;
+import glomers.core.node.Node;
+import glomers.core.node.NodeProgram;
+import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.Nodes;
+import java.time.Duration;
+import tools.jackson.databind.node.StringNode;
+
+record MarkerClass(Context context) implements Node<Request, MarkerClass.Relay> {
+  static class Urgent {}
+
+  @JsonTypeName("relay")
+  record Relay(String text, Urgent urgent) implements PeerMessage {}
+
+  @JsonTypeName("relay_ok")
+  record RelayOk(String text) implements Reply {}
+
+  public void onRequest(Message<Request> request) {
+    String text = ((Echo) request.body()).echo().asString();
+    var retry = RetryPolicy.forever(Duration.ofSeconds(30), Duration.ofSeconds(30));
+    context.call(
+        context.peers().getFirst(),
+        new Relay(text, new Urgent()),
+        RelayOk.class,
+        retry,
+        result -> {
+          if (result instanceof CallResult.Answered(RelayOk ok)) {
+            context.reply(request, new EchoOk(StringNode.valueOf(ok.text())));
+          }
+        });
+  }
+
+  public void onPeerMessage(Message<Relay> message) {
+    var body = message.body();
+    context.reply(message, new RelayOk(body.urgent() != null ? body.text() : "wrong"));
+  }
+
+  public static void main(String[] options) {
+    Nodes.run(options, NodeProgram.of(Request.class, Relay.class, MarkerClass::new));
+  }
+}
