@@ -28,6 +28,11 @@ final class HandlerRunner {
   /** The peer's call that the running handler has not answered yet, or null. */
   private Message<?> openPeerCall;
 
+  /** The request whose first handler is running, or null. Most replies go to this request. */
+  private Message<?> dispatched;
+
+  private final Supplier<String> describeDispatched = () -> describe(dispatched);
+
   private OpenRequest open;
   private long unansweredCount;
 
@@ -53,7 +58,9 @@ final class HandlerRunner {
     OpenRequest entry = recent.unansweredOr(new OpenRequest(request));
     entry.owedReplies++;
     unansweredCount += entry.msgId.isPresent() ? 1 : 0;
-    run(() -> describe(request), entry, handler);
+    dispatched = request;
+    run(describeDispatched, entry, handler);
+    dispatched = null;
     if (!entry.isAnswered()) {
       recent.addUnanswered(entry);
     }
@@ -127,6 +134,10 @@ final class HandlerRunner {
 
   /** Implements {@link Context#reply}. */
   void reply(Message<?> request, Body body) {
+    if (request == dispatched) {
+      replyOnce(open, body);
+      return;
+    }
     OpenRequest key = new OpenRequest(request);
     OpenRequest entry = recent.unansweredOr(key.equals(open) ? open : key);
     if (entry != key) {
@@ -144,7 +155,7 @@ final class HandlerRunner {
     if (!request.isAnswered()) {
       transmitReply(request, body); // first, so that a reply that cannot be encoded is still owed
       request.owedReplies--;
-      request.isAnsweredByOwnWork = request.equals(open);
+      request.isAnsweredByOwnWork = request == open;
       unansweredCount -= request.msgId.isPresent() ? 1 : 0;
       if (request.isAnswered()) {
         recent.addAnswered(request);

@@ -217,18 +217,23 @@ public final class MessageCodec {
 
   <B extends Body> void write(Message<B> message, JsonGenerator json) {
     B body = message.body();
+    BodyCodec<B> codec = BodyCodecs.ofClassOf(body).orElse(null);
     json.writeStartObject();
     json.writeName(SRC).writeString(message.src());
     json.writeName(DEST).writeString(message.dest());
     json.writeName(BODY).writeStartObject();
-    json.writeName(TYPE).writeString(MessageTypes.nameOf(body));
+    json.writeName(TYPE).writeString(codec != null ? codec.verb() : MessageTypes.nameOf(body));
     if (message.msgId().isPresent()) {
       json.writeName(MSG_ID).writeNumber(message.msgId().getAsLong());
     }
     if (message.inReplyTo().isPresent()) {
       json.writeName(IN_REPLY_TO).writeNumber(message.inReplyTo().getAsLong());
     }
-    bodies.writeKeys(body, json);
+    if (codec != null) {
+      codec.writeKeys(body, json);
+    } else {
+      bodies.writeKeysWithoutCodec(body, json);
+    }
     json.writeEndObject();
     json.writeEndObject();
   }

@@ -110,7 +110,7 @@ public final class LoadedProgram implements ProgramSource {
       // The change may come from a static initializer, which must then run for each node.
       Optional<String> reason =
           reloadReason.isEmpty() && inspection.hasChangedGlobals()
-              ? Optional.of("The program changes the JVM's streams, properties or loggers")
+              ? Optional.of("Startup code changes a standard stream, a property or a logger")
               : reloadReason;
       var tried = new LoadedProgram(classes, others, reason, arguments);
       Watchdog.runWhileLoading(tried::program);

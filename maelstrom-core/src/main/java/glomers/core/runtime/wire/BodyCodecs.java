@@ -26,8 +26,9 @@ public final class BodyCodecs {
     return (Optional<BodyCodec<B>>) (Optional<?>) BY_BODY.get(body);
   }
 
+  /** Returns the codec of a body's class, if it has one. */
   @SuppressWarnings("unchecked") // getClass() of a B is a Class<B>
-  static <B extends Body> Optional<BodyCodec<B>> ofClassOf(B body) {
+  public static <B extends Body> Optional<BodyCodec<B>> ofClassOf(B body) {
     return of((Class<B>) body.getClass());
   }
 

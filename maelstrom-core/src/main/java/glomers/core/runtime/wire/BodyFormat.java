@@ -124,18 +124,11 @@ public final class BodyFormat {
   }
 
   /** Appends a body's fields to a JSON object that already has fields. */
-  public <B extends Body> void writeKeys(B body, JsonGenerator json) {
-    Optional<BodyCodec<B>> codec = BodyCodecs.ofClassOf(body);
-    if (codec.isPresent()) {
-      codec.get().writeKeys(body, json);
-    } else {
-      byte[] object =
-          body instanceof EncodedBody encoded
-              ? encoded.json
-              : databind(body.getClass()).keysOf(body);
-      String keys = new String(object, 1, object.length - 2, StandardCharsets.UTF_8);
-      json.writeRaw(keys.isEmpty() ? "" : "," + keys);
-    }
+  public void writeKeysWithoutCodec(Body body, JsonGenerator json) {
+    byte[] object =
+        body instanceof EncodedBody encoded ? encoded.json : databind(body.getClass()).keysOf(body);
+    String keys = new String(object, 1, object.length - 2, StandardCharsets.UTF_8);
+    json.writeRaw(keys.isEmpty() ? "" : "," + keys);
   }
 
   /** Creates a parser with the limits that apply to messages between nodes. */
