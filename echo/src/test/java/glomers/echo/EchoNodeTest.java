@@ -6,6 +6,9 @@ import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
 import glomers.core.runtime.Nodes;
+import glomers.core.testing.SlowNode;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -22,5 +25,15 @@ class EchoNodeTest {
     JsonNode value = JsonMapper.shared().readTree(json);
     assertThat(cluster.askNow("n0", new Echo(value), EchoOk.class).echo().toString())
         .isEqualTo(value.toString());
+  }
+
+  @Test
+  void a_slow_node_delays_no_echo() {
+    var slow = new SlowNode("n0", Duration.ofMillis(400));
+    var uneven = ScriptedCluster.of(slow.in(Nodes.programOf(EchoProgram::main)), 3, 1);
+    for (String node : uneven.names()) {
+      JsonNode value = JsonMapper.shared().valueToTree(node);
+      assertThat(uneven.askNow(node, new Echo(value), EchoOk.class).echo()).isEqualTo(value);
+    }
   }
 }

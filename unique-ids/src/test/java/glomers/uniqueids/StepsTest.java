@@ -6,6 +6,7 @@ import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.UniqueIdsVerbs.Generate;
 import glomers.core.message.UniqueIdsVerbs.GenerateOk;
 import glomers.core.runtime.Nodes;
+import glomers.core.testing.SlowNode;
 import glomers.uniqueids.ids.IdGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,13 @@ class StepsTest {
 
   private static String generate(ScriptedCluster cluster, String node) {
     return cluster.askNow(node, new Generate(), GenerateOk.class).id();
+  }
+
+  @Test
+  void a_slow_node_delays_no_id() {
+    var slow = new SlowNode("n0", Duration.ofMillis(400));
+    var uneven = ScriptedCluster.of(slow.in(Nodes.programOf(UniqueIdsProgram::main)), 3, 1);
+    assertThat(uneven.names()).map(node -> generate(uneven, node)).doesNotHaveDuplicates();
   }
 
   @Test
