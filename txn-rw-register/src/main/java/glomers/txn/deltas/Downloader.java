@@ -8,9 +8,7 @@ import glomers.txn.deltas.DeltaMessage.Fetch;
 import glomers.txn.deltas.DeltaMessage.Offer;
 import glomers.txn.deltas.DeltaMessage.Page;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -24,37 +22,35 @@ final class Downloader {
   /** How many pages may be in transit at once. */
   private static final int WINDOW = 8;
 
-  /** A download has stalled if no page has arrived for this many timeouts. */
-  private static final int TIMEOUTS_UNTIL_STALLED = 3;
-
   private record Download(String peer, Offer offer, RetryPolicy retries) {}
 
   private final Context context;
   private final RetryPolicy pullRetries;
   private final Consumer<Delta> onDelta;
+  private final DownloadQueue queue;
 
   private Download current; // null between downloads
   private final SortedMap<Integer, List<Version>> pages = new TreeMap<>();
   private long progress;
-  private long stallsAtNanos;
-
-  /** The peers that have made an offer since the current download began. */
-  private final Set<String> offerers = new HashSet<>();
 
   Downloader(Context context, RetryPolicy pullRetries, Consumer<Delta> onDelta) {
     this.context = context;
     this.pullRetries = pullRetries;
     this.onDelta = onDelta;
+    queue = new DownloadQueue(context);
   }
 
   /** Returns whether a pull would only bring another offer that this node cannot accept yet. */
   boolean postponesPullFrom(String peer) {
-    return offerers.contains(peer) && !wantsOfferFrom(peer);
+    return current != null && queue.contains(peer) && !mayTakeOver(peer);
   }
 
-  /** Returns whether no download is running, or this peer could replace one that has stalled. */
-  private boolean wantsOfferFrom(String peer) {
-    return current == null || (context.nanoTime() > stallsAtNanos && !peer.equals(current.peer()));
+  boolean isWaitingForTurn(String peer) {
+    return queue.contains(peer) && !queue.hasTurn(peer);
+  }
+
+  private boolean mayTakeOver(String peer) {
+    return queue.mayTakeOver(peer, (current == null ? pullRetries : current.retries()).max());
   }
 
   /** Returns a counter that grows whenever a download starts or receives a page. */
@@ -62,17 +58,28 @@ final class Downloader {
     return progress;
   }
 
-  /** Accepts an offer, unless another download is running or has advanced since the pull. */
+  /** Queues a peer, and accepts its offer if the peer has the turn or can take it over. */
   void onOffer(String peer, Offer offer, long progressAtPull) {
-    if (wantsOfferFrom(peer) && progress == progressAtPull) {
+    queue.add(peer);
+    if (progress != progressAtPull) {
+      return; // the offer may repeat pages that have arrived since, so the node pulls again
+    }
+    if (mayTakeOver(peer)) {
+      queue.takeOver(peer);
+    }
+    if (queue.hasTurn(peer)) {
       start(peer, offer);
     }
-    offerers.add(peer);
+  }
+
+  /** Removes a peer from the queue, because its delta no longer needs a download. */
+  void onSmallDelta(String peer) {
+    queue.remove(peer);
   }
 
   /** Starts a download, which replaces the current one. */
   private void start(String peer, Offer offer) {
-    discardDownload();
+    pages.clear();
     int window = Math.min(WINDOW, offer.pageCount());
     current = new Download(peer, offer, retriesFor(window * offer.maxPageBytes()));
     recordProgress();
@@ -102,7 +109,7 @@ final class Downloader {
           if (result instanceof Answered(Page page)) {
             onPage(index, page);
           } else {
-            discardDownload(); // the peer no longer has the pages, so the next pull starts over
+            endDownload(); // the peer no longer has the pages, so the next pull starts over
           }
         });
   }
@@ -113,7 +120,7 @@ final class Downloader {
     Offer offer = current.offer();
     if (pages.size() == offer.pageCount()) {
       onDelta.accept(Delta.join(pages.values(), offer.known()));
-      discardDownload();
+      endDownload();
     } else if (index + WINDOW < offer.pageCount()) {
       fetch(current, index + WINDOW);
     }
@@ -121,12 +128,12 @@ final class Downloader {
 
   private void recordProgress() {
     progress++;
-    stallsAtNanos = context.nanoTime() + TIMEOUTS_UNTIL_STALLED * current.retries().max().toNanos();
+    queue.recordProgress(current.peer());
   }
 
-  private void discardDownload() {
+  private void endDownload() {
+    queue.remove(current.peer());
     current = null;
     pages.clear();
-    offerers.clear();
   }
 }

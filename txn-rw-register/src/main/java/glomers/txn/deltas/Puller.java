@@ -62,7 +62,8 @@ final class Puller {
     if (registers.known().covers(knownByPeer)) {
       return;
     }
-    if (mayPullFrom(peer)) {
+    // Two nodes that decline each other's offers must not pull back and forth without pause.
+    if (mayPullFrom(peer) && !downloader.isWaitingForTurn(peer)) {
       pull(peer);
     } else {
       queue.add(peer);
@@ -92,9 +93,10 @@ final class Puller {
         result -> {
           awaitingReply.remove(peer);
           if (result instanceof Answered(Delta delta)) {
+            downloader.onSmallDelta(peer);
             onDelta.accept(delta);
           } else {
-            queue.add(peer); // only a delta ends a peer's turn, because a download can fail
+            queue.add(peer); // pull until a delta arrives, because a download can fail
           }
           if (result instanceof Answered(Offer offer)) {
             downloader.onOffer(peer, offer, progressAtPull);

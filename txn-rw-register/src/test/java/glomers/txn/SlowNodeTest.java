@@ -1,0 +1,89 @@
+package glomers.txn;
+
+import static glomers.txn.Txns.readTexts;
+import static glomers.txn.Txns.run;
+import static glomers.txn.Txns.w;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.script.ScriptedCluster;
+import glomers.core.testing.SlowNode;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code deltas} with a distant n0, while the other nodes keep writing. */
+final class SlowNodeTest {
+
+  private static final int WRITE_INTERVAL_MILLIS = 80;
+
+  private ScriptedCluster cluster;
+  private String value;
+
+  /** A value of 1,200 bytes exceeds a page here, and needs a download. */
+  @ParameterizedTest(name = "{0} nodes, {1} ms, {2} bytes")
+  @CsvSource({
+    "3, 400, 1, 2500",
+    "3, 100, 1200, 1500",
+    "3, 400, 1200, 4000",
+    "5, 400, 1200, 4000",
+    "3, 1500, 1200, 20000"
+  })
+  void all_writes_reach_all_nodes(int nodes, int latencyMillis, int bytes, int withinMillis) {
+    start(nodes, latencyMillis, bytes, "--max-message-bytes", "1000");
+    assertAllWritesSpread(withinMillis);
+  }
+
+  @Tag("integration")
+  @Test
+  void large_values_of_near_nodes_do_not_starve_a_distant_node_with_the_default_options() {
+    start(3, 400, 70_000);
+    assertAllWritesSpread(4_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500", "1000", "1500", "2000", "2500"})
+  void a_distant_node_that_crashes_loses_its_turn(int crashAfterMillis) {
+    start(3, 400, 1_200, "--max-message-bytes", "1000");
+    run(cluster, "n0", w("n0", value));
+    keepWriting(crashAfterMillis);
+    cluster.crash("n0");
+    run(cluster, "n1", w("flag", "1"));
+    keepWriting(2_000);
+    assertThat(readTexts(cluster, "n2", "flag")).containsExactly("1");
+  }
+
+  @Test
+  void near_nodes_send_no_extra_messages_while_they_wait_for_the_distant_node() {
+    start(3, 400, 1_200, "--max-message-bytes", "1000");
+    long before = cluster.messagesBetweenNodes();
+    run(cluster, "n0", w("n0", value));
+    keepWriting(4_000); // twice as long as the start
+    assertThat(cluster.messagesBetweenNodes() - before).isLessThan(2 * before);
+  }
+
+  private void start(int nodes, int latencyMillis, int bytes, String... options) {
+    var slow = new SlowNode("n0", Duration.ofMillis(latencyMillis));
+    cluster = ScriptedCluster.of(slow.in(TxnProgram.deltas()), nodes, 1, options);
+    cluster.latency(Duration.ofMillis(1));
+    value = "'" + "x".repeat(bytes) + "'";
+    keepWriting(2_000);
+  }
+
+  private void assertAllWritesSpread(int withinMillis) {
+    cluster.names().forEach(node -> run(cluster, node, w(node, value), w("flag-" + node, "1")));
+    keepWriting(withinMillis);
+    String[] flags = cluster.names().stream().map(node -> "flag-" + node).toArray(String[]::new);
+    for (String node : cluster.names()) {
+      assertThat(readTexts(cluster, node, flags)).as(node).containsOnly("1");
+    }
+  }
+
+  private void keepWriting(int millis) {
+    for (int i = 0; i < millis / WRITE_INTERVAL_MILLIS; i++) {
+      cluster.names().stream().skip(1).forEach(node -> run(cluster, node, w(node, value)));
+      cluster.run(Duration.ofMillis(WRITE_INTERVAL_MILLIS));
+    }
+  }
+}
