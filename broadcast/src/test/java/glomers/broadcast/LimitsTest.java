@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.IntNode;
@@ -117,6 +118,27 @@ final class LimitsTest {
     cluster.heal();
     cluster.run(Duration.ofSeconds(1));
     broadcast(cluster, "n0", -1);
+  }
+
+  /** Only n1 keeps running, which is cheaper to simulate than a partition. */
+  @Tag("integration")
+  @ParameterizedTest(name = "{0} nodes, {1} MiB")
+  @CsvSource({"250, 96", "25, 1"})
+  void the_unanswered_pulls_of_an_isolated_leaf_do_not_make_it_refuse_values(
+      int nodes, String mib) {
+    ScriptedCluster cluster = ScriptedCluster.of(step("hub"), nodes, 1, "--max-memory-mib", mib);
+    for (int i = 0; i < nodes; i++) {
+      broadcast(cluster, "n" + i, i);
+    }
+    cluster.run(Duration.ofMillis(300));
+    cluster.names().stream().filter(node -> !node.equals("n1")).forEach(cluster::crash);
+
+    for (int i = 1; i <= 500; i++) {
+      cluster.run(Duration.ofMillis(50));
+      broadcast(cluster, "n1", -i);
+    }
+
+    assertThat(read(cluster, "n1")).hasSize(nodes + 500);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package glomers.broadcast.hub;
 
+import glomers.broadcast.hub.Gossip.Pull;
 import glomers.broadcast.hub.Gossip.Push;
 import glomers.core.gossip.VersionVector;
 import glomers.core.node.Context;
@@ -49,27 +50,31 @@ final class Heartbeats {
   }
 
   private void beat() {
-    exchangeWith(hub);
+    exchangeWith(hub, puller.newPull());
     context.after(Duration.ofMillis(INTERVAL_MILLIS), this::beat);
   }
 
   private void restartHubTimeout() {
     isBypassing = false;
-    bypassTimer = context.after(HUB_TIMEOUT, () -> bypassHub(0));
+    bypassTimer = context.after(HUB_TIMEOUT, () -> bypassHub(0, puller.newPull()));
   }
 
-  /** Contacts one peer, and schedules the next. A pass over all takes at most one interval. */
-  private void bypassHub(int peerIndex) {
+  /**
+   * Contacts one peer, and schedules the next. A pass over all takes at most one interval. Its
+   * calls share one pull, because each unanswered pull keeps a version vector in memory.
+   */
+  private void bypassHub(int peerIndex, Pull pull) {
     isBypassing = true;
     List<String> peers = context.peers();
-    exchangeWith(peers.get(peerIndex));
+    exchangeWith(peers.get(peerIndex), pull);
     long pauseMillis = Math.min(MAX_BYPASS_PAUSE_MILLIS, INTERVAL_MILLIS / peers.size());
     int nextIndex = (peerIndex + 1) % peers.size();
-    bypassTimer = context.after(Duration.ofMillis(pauseMillis), () -> bypassHub(nextIndex));
+    Runnable next = () -> bypassHub(nextIndex, nextIndex == 0 ? puller.newPull() : pull);
+    bypassTimer = context.after(Duration.ofMillis(pauseMillis), next);
   }
 
-  private void exchangeWith(String peer) {
-    puller.pull(peer, knownByPeer -> onReply(peer, knownByPeer));
+  private void exchangeWith(String peer, Pull pull) {
+    puller.pull(peer, pull, knownByPeer -> onReply(peer, knownByPeer));
   }
 
   private void onReply(String peer, VersionVector knownByPeer) {

@@ -43,20 +43,23 @@ final class Puller {
   /** Pulls from a peer whose push has revealed that this node is missing values. */
   void pullIfBehind(String peer, VersionVector knownByPeer) {
     if (replica.isBehind(knownByPeer) && recentlyPulled.add(peer)) {
-      pull(peer, _ -> {});
+      pull(peer, newPull(), _ -> {});
       context.after(MIN_PULL_INTERVAL, () -> recentlyPulled.remove(peer));
     }
   }
 
+  Pull newPull() {
+    return new Pull(replica.known());
+  }
+
   /** Pulls from a peer, and passes the peer's version vector to the callback if it replies. */
-  void pull(String peer, Consumer<VersionVector> onReply) {
+  void pull(String peer, Pull pull, Consumer<VersionVector> onReply) {
     Consumer<Values> receive =
         reply -> {
           store.accept(peer, reply.segments());
           downloader.downloadIfBehind(peer, reply.known());
           onReply.accept(reply.known());
         };
-    Pull pull = new Pull(replica.known());
     context.call(peer, pull, Values.class, NO_RETRY, result -> result.ifAnswered(receive));
   }
 }
