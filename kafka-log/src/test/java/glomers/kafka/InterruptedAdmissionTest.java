@@ -2,6 +2,7 @@ package glomers.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.script.ScriptedCluster;
 import glomers.core.message.Body;
 import glomers.core.message.KafkaVerbs.Request;
 import glomers.core.node.Context;
@@ -16,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -65,6 +67,40 @@ class InterruptedAdmissionTest {
       recoveries += isKnown ? 1 : 0;
     }
     assertThat(recoveries).isBetween(1, MESSAGES);
+  }
+
+  @ParameterizedTest(name = "{0} nodes, {1} bytes")
+  @CsvSource({"3, 200", "3, 1", "2, 1", "5, 400"})
+  void a_new_cluster_survives_a_founder_that_crashes_after_its_first_message(
+      int nodes, String maxBytes) {
+    var program =
+        NodeProgram.of(
+            Request.class,
+            RaftMessage.class,
+            (context, options) -> RaftServer.create(firstMessageOfFounder(context), options));
+    Scenario log =
+        Scenario.of(ScriptedCluster.of(program, nodes, 1, "--max-message-bytes", maxBytes));
+    log.runUntilSent("n1", "has up to", 1_000);
+    log.cluster().crash("n0");
+    log.cluster().restart("n0");
+
+    var send = log.send("n1", "k", 1);
+    log.run(3_000);
+    assertThat(send.isOk()).isTrue();
+  }
+
+  /** Drops the requests of the founder's term, 2, except for those that start the log. */
+  private static Context firstMessageOfFounder(Context context) {
+    return new ForwardingContext(context) {
+      @Override
+      public void send(String dest, Body body) {
+        if (!(body instanceof AppendEntries request
+            && request.term() == 2
+            && request.prevLogIndex() > 0)) {
+          super.send(dest, body);
+        }
+      }
+    };
   }
 
   /** A cluster whose leader has fallen silent during an admission. */

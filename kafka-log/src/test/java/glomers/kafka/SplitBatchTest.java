@@ -71,7 +71,7 @@ class SplitBatchTest {
     twoTerms.cluster().restart("n0");
     twoTerms.cluster().takeTrace();
 
-    twoTerms.runUntilSent("n", "-> n0 replicate [start of term 2]", 1_000);
+    twoTerms.runUntilSent("n", "-> n0 replicate [start of term 2,", 1_000);
     twoTerms.run(LATENCY.toMillis() + 1);
 
     assertThat(twoTerms.poll("n0", "k")).hasSize(1);

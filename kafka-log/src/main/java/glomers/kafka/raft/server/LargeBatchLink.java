@@ -5,6 +5,7 @@ import glomers.kafka.raft.RaftMessage.AppendEntries;
 import glomers.kafka.raft.RaftMessage.ExpectDelay;
 import glomers.kafka.raft.RaftOptions;
 import glomers.kafka.raft.paper.ElectionTimer;
+import glomers.kafka.topics.Command.AdmitVoter;
 import glomers.kafka.topics.Entry;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,7 @@ record LargeBatchLink(Context context, String follower, RaftOptions options, Ele
     int start = 0;
     long bytes = 0;
     for (int i = 0; i < entries.size(); i++) {
-      if (bytes >= options.maxMessageBytes()) {
+      if (bytes >= options.maxMessageBytes() && !isFounding(entries.get(i))) {
         context.send(follower, part(batch, start, i));
         start = i;
         bytes = 0;
@@ -45,6 +46,15 @@ record LargeBatchLink(Context context, String follower, RaftOptions options, Ele
       bytes += entries.get(i).wireBytes();
     }
     context.send(follower, part(batch, start, entries.size()));
+  }
+
+  /**
+   * Returns whether an entry must travel with its predecessor. If the leader crashed after sending
+   * only part of the founding batch, its followers would have too few voters to elect a leader, and
+   * could not found a new log either, because theirs would not be empty.
+   */
+  private static boolean isFounding(Entry entry) {
+    return entry.command() instanceof AdmitVoter admission && admission.isFounding();
   }
 
   /** Returns a request for the batch's entries from {@code start} to just before {@code end}. */
