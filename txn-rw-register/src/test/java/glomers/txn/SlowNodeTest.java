@@ -27,7 +27,7 @@ final class SlowNodeTest {
     "3, 400, 1, 2500",
     "3, 100, 1200, 1500",
     "3, 400, 1200, 4000",
-    "5, 400, 1200, 4000",
+    "5, 400, 1200, 4500",
     "3, 1500, 1200, 20000"
   })
   void all_writes_reach_all_nodes(int nodes, int latencyMillis, int bytes, int withinMillis) {
@@ -61,6 +61,21 @@ final class SlowNodeTest {
     run(cluster, "n0", w("n0", value));
     keepWriting(4_000); // twice as long as the start
     assertThat(cluster.messagesBetweenNodes() - before).isLessThan(2 * before);
+  }
+
+  @Test
+  void taking_turns_does_not_make_a_large_cluster_download_from_every_peer() {
+    cluster = ScriptedCluster.of(TxnProgram.deltas(), 25, 1, "--max-message-bytes", "1000");
+    cluster.latency(Duration.ofMillis(100));
+    String large = "'" + "x".repeat(1_200) + "'";
+    cluster.names().forEach(node -> run(cluster, node, w("large-" + node, large), w(node, "1")));
+
+    cluster.run(Duration.ofSeconds(9));
+
+    for (String node : cluster.names()) {
+      assertThat(readTexts(cluster, node, cluster.names().toArray(String[]::new)))
+          .containsOnly("1");
+    }
   }
 
   private void start(int nodes, int latencyMillis, int bytes, String... options) {

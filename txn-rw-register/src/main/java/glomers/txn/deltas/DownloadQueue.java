@@ -2,9 +2,10 @@ package glomers.txn.deltas;
 
 import glomers.core.node.Context;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,7 +18,8 @@ final class DownloadQueue {
   private static final long TIMEOUTS_UNTIL_STALLED = 3;
 
   private final Context context;
-  private final Deque<String> peers = new ArrayDeque<>();
+  private final List<String> peers = new ArrayList<>();
+  private int turnsUntilShuffle;
   private long lastProgressNanos;
 
   /** A stalled peer may only be distant, so each turn that it loses doubles its time to reply. */
@@ -37,9 +39,15 @@ final class DownloadQueue {
 
   /** Removes a peer. If that peer had the turn, the next turn starts now. */
   void remove(String peer) {
+    boolean hadTurn = hasTurn(peer);
     recordProgress(peer);
     peers.remove(peer);
     lostTurns.remove(peer);
+    // If all nodes used the same order, each download would bring the writes of only one more node.
+    if (hadTurn && --turnsUntilShuffle <= 0) {
+      Collections.shuffle(peers, context.random());
+      turnsUntilShuffle = peers.size();
+    }
   }
 
   void recordProgress(String peer) {

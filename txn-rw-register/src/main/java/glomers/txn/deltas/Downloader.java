@@ -45,6 +45,10 @@ final class Downloader {
     return current != null && queue.contains(peer) && !mayTakeOver(peer);
   }
 
+  boolean hasTurn(String peer) {
+    return queue.hasTurn(peer);
+  }
+
   boolean isWaitingForTurn(String peer) {
     return queue.contains(peer) && !queue.hasTurn(peer);
   }

@@ -6,6 +6,7 @@ import glomers.core.node.Context;
 import glomers.txn.deltas.DeltaMessage.Offer;
 import glomers.txn.deltas.DeltaMessage.Pull;
 import glomers.txn.deltas.DeltaMessage.PullReply;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +73,12 @@ final class Puller {
 
   private void runRound() {
     int fanout = 1 + (context.peers().size() - 1) / MAX_ROUNDS_FOR_ALL_PEERS;
-    List<String> chosen = queue.stream().filter(this::mayPullFrom).limit(fanout).toList();
+    List<String> chosen =
+        queue.stream()
+            .filter(this::mayPullFrom)
+            .sorted(Comparator.comparing(downloader::hasTurn).reversed())
+            .limit(fanout)
+            .toList();
     chosen.forEach(this::pull);
     context.after(options.roundLength(), this::runRound);
   }
