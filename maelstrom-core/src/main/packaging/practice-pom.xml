@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Open this folder in your IDE. The link "glomers" adds the sources of maelstrom-core.
-     After you add a dependency, run "mvn dependency:copy-dependencies" here, so that the checks find it. -->
+     After you add a dependency, run "mvn clean dependency:copy-dependencies" here, so that the checks find it. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>glomers</groupId>

@@ -94,6 +94,8 @@ final class PeerBodiesTest {
   static final class Clock {
     public long round;
     final Map<String, Long> times = new HashMap<>();
+    long last = -1;
+    final BitSet bits = new BitSet();
     transient int cachedHash;
   }
 
@@ -105,18 +107,22 @@ final class PeerBodiesTest {
     var clock = new Clock();
     clock.round = 1;
     clock.cachedHash = 1;
-    var state = new State(List.of(clock), new BitSet());
+    var state = new State(List.of(clock, new Clock()), new BitSet());
     roundTrip(state, State.class);
     assertThat(warnings).isEmpty();
 
     clock.times.put("n0", 1L);
+    clock.last = 5;
+    clock.bits.set(1);
     state.seen().set(3);
     roundTrip(state, State.class);
 
     assertThat(warnings)
         .satisfiesExactly(
-            first -> assertThat(first).contains("Clock arrives without 'times',", "a record"),
-            second -> assertThat(second).contains("BitSet arrives empty", "a list"));
+            first ->
+                assertThat(first)
+                    .contains("Clock would arrive without 'times', 'last', 'bits',", "a record"),
+            second -> assertThat(second).contains("BitSet would arrive empty", "a list"));
   }
 
   record Entry(String key) {}

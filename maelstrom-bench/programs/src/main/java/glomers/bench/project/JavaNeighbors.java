@@ -43,9 +43,12 @@ final class JavaNeighbors {
         String source = error.getSource().getCharContent(true).toString();
         String name =
             source.substring((int) error.getStartPosition(), (int) error.getEndPosition());
+        List<String> parts = List.of(name.split("\\P{javaJavaIdentifierPart}+"));
+        // The compiler takes the unknown first part of a qualified name for a package.
+        boolean isPackage = error.getCode().endsWith("exist");
         namesByFolder
             .computeIfAbsent(Path.of(error.getSource().toUri()).getParent(), _ -> new HashSet<>())
-            .addAll(List.of(name.split("\\P{javaJavaIdentifierPart}+")));
+            .add(isPackage ? parts.getFirst() : parts.getLast());
       }
     }
     for (Path folder : namesByFolder.keySet()) {

@@ -114,6 +114,22 @@ final class JavaMainTest {
   }
 
   @Test
+  void each_node_has_its_own_properties_and_log_handlers() throws IOException {
+    String main =
+        """
+        Logger log = Logger.getLogger("own");
+        if (log.getHandlers().length > 0 || Integer.getInteger("own.count", 0) > 0) System.exit(1);
+        log.addHandler(new ConsoleHandler());
+        System.setProperty("own.count", "1");
+        System.getProperties().put("own.count", "2");
+        if (Long.getLong("own.count") != 2) System.exit(2);
+        run();
+        """;
+
+    TestResult.of(load(main), OPTIONS).assertValid();
+  }
+
+  @Test
   void a_type_is_taken_from_a_neighbor_that_is_not_another_solution() throws IOException {
     Files.writeString(
         directory.resolve("Attempt.java"),

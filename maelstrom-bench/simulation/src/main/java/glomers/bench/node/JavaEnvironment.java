@@ -1,10 +1,9 @@
 package glomers.bench.node;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,8 +29,8 @@ final class JavaEnvironment implements AutoCloseable {
 
   final JavaStreams streams;
 
-  /** The system properties that the node has set or cleared. */
-  final Map<String, Optional<String>> properties = new HashMap<>();
+  /** The node's system properties, which {@link GuestGlobals} fills on first use. */
+  final Properties properties = new Properties();
 
   /** Whether {@link GuestMain} is unwinding the stack. */
   boolean isLeavingMain;

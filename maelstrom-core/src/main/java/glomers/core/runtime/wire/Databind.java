@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
@@ -79,14 +80,19 @@ public final class Databind {
     JsonMapper.Builder builder = builder(JsonLimits.PEERS);
     var ifPresent = JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, null);
     for (Class<?> type :
-        List.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)) {
+        List.of(
+            Optional.class,
+            OptionalInt.class,
+            OptionalLong.class,
+            OptionalDouble.class,
+            AtomicReference.class)) {
       builder.withConfigOverride(type, override -> override.setIncludeAsProperty(ifPresent));
     }
     return builder.build();
   }
 
-  private static ObjectWriter forSameTypes(JsonMapper mapper) {
-    return mapper.writer().withAttribute(WritingRules.SAME_TYPES, true);
+  private static ObjectWriter forSameType(Body body, JsonMapper mapper) {
+    return mapper.writer().withAttribute(WritingRules.READ_AS_ITSELF, body);
   }
 
   private static JsonMapper.Builder builder(JsonLimits limits) {
@@ -106,7 +112,7 @@ public final class Databind {
 
   /** Writes a body's fields as a JSON object. */
   public void encode(Body body, OutputStream out) {
-    forSameTypes(binder).writeValue(out, body);
+    forSameType(body, binder).writeValue(out, body);
   }
 
   /** Returns a body's fields as a JSON object without its type, for any receiver. */
@@ -116,7 +122,7 @@ public final class Databind {
 
   /** See {@link BodyFormat#encodeForNode}. */
   EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
-    ObjectWriter writer = mayBeReadAsOtherType ? binder.writer() : forSameTypes(binder);
+    ObjectWriter writer = mayBeReadAsOtherType ? binder.writer() : forSameType(body, binder);
     var json = new ByteArrayOutputStream();
     var hidden = new HiddenFields(writer.createGenerator(json), body);
     try (hidden) {
@@ -158,7 +164,7 @@ public final class Databind {
   private void requireKeys(byte[] bytes, int offset, int length, Body body) {
     byte[] required;
     try {
-      required = forSameTypes(requiredKeys).writeValueAsBytes(new Keys(body));
+      required = forSameType(body, requiredKeys).writeValueAsBytes(new Keys(body));
     } catch (JacksonException e) {
       // A getter has failed. It may need a missing component, or a field that is never sent.
       Completeness.requireComponents(body);

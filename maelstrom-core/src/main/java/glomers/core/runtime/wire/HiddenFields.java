@@ -2,7 +2,6 @@ package glomers.core.runtime.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -10,8 +9,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.JsonNode;
@@ -19,11 +18,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A generator that finds the data that a message silently loses, because Jackson cannot access a
- * field. It keeps the last object of each ordinary class that it writes, and compares that object
- * with a copy that has made the round trip. Records need no such check. Not thread-safe.
+ * field. It keeps a few objects of each ordinary class that it writes, and compares each with a
+ * copy that has made the round trip. Records need no such check. Not thread-safe.
  */
 final class HiddenFields extends JsonGeneratorDelegate {
-  private final Map<Class<?>, Object> samples = new LinkedHashMap<>();
+  private static final int MAX_SAMPLES = 8;
+
+  private final Map<Class<?>, List<Object>> samples = new LinkedHashMap<>();
 
   HiddenFields(JsonGenerator out, Object body) {
     super(out);
@@ -39,7 +40,11 @@ final class HiddenFields extends JsonGeneratorDelegate {
   private void sample(Object value) {
     if (value != null
         && !(value instanceof Record || value instanceof Map || value instanceof JsonNode)) {
-      samples.put(value.getClass(), value);
+      List<Object> kept = samples.computeIfAbsent(value.getClass(), _ -> new ArrayList<>());
+      if (kept.size() == MAX_SAMPLES) {
+        kept.removeLast(); // the first objects and the very last remain
+      }
+      kept.add(value);
     }
   }
 
@@ -50,53 +55,53 @@ final class HiddenFields extends JsonGeneratorDelegate {
    *     only data that is not written counts as lost
    */
   List<String> losses(JsonMapper mapper, boolean mayBeReadAsOtherType) {
-    List<String> losses = new ArrayList<>();
-    for (Object sent : samples.values()) {
-      try {
-        JsonNode json = mapper.valueToTree(sent);
-        // A boolean usually comes from a method such as isEmpty.
-        if (!mayBeReadAsOtherType || json.valueStream().allMatch(JsonNode::isBoolean)) {
-          lossOf(sent, json, mapper).ifPresent(losses::add);
-        }
-      } catch (RuntimeException | IllegalAccessException e) {
-        // The object cannot make the round trip by itself, so there is no copy to compare.
-      }
-    }
-    return losses;
+    return samples.values().stream()
+        .flatMap(List::stream)
+        .flatMap(sent -> lossOf(sent, mapper, mayBeReadAsOtherType).stream())
+        .distinct()
+        .toList();
   }
 
-  private static Optional<String> lossOf(Object sent, JsonNode json, JsonMapper mapper)
-      throws IllegalAccessException {
+  private static Optional<String> lossOf(
+      Object sent, JsonMapper mapper, boolean mayBeReadAsOtherType) {
     Class<?> type = sent.getClass();
-    Object copy = mapper.treeToValue(json, type);
     List<Field> lost = new ArrayList<>();
-    for (Field field : dataFields(type)) {
-      boolean isLost =
-          field.trySetAccessible()
-              ? isEmpty(field.get(copy)) && !isEmpty(field.get(sent))
-              : !json.equals(mapper.valueToTree(copy));
-      if (isLost) {
-        lost.add(field);
+    try {
+      JsonNode json = mapper.valueToTree(sent);
+      Object copy = mapper.treeToValue(json, type);
+      boolean readsAllThatItWrites = json.equals(mapper.valueToTree(copy));
+      // A boolean usually comes from a method such as isEmpty, and is not the object's data.
+      if (mayBeReadAsOtherType
+          && !readsAllThatItWrites
+          && !json.valueStream().allMatch(JsonNode::isBoolean)) {
+        return Optional.empty();
       }
+      Objects.hash(sent, copy); // a field that caches the hash code is then equal in both
+      for (Field field : dataFields(type)) {
+        if (field.trySetAccessible()
+            ? differ(field.get(sent), field.get(copy), mapper)
+            : !readsAllThatItWrites) {
+          lost.add(field);
+        }
+      }
+    } catch (RuntimeException | IllegalAccessException e) {
+      // The object cannot make the round trip by itself, so there is no copy to compare.
     }
     return lost.isEmpty() ? Optional.empty() : Optional.of(describe(type, lost));
   }
 
-  private static boolean isEmpty(Object value) {
-    return switch (value) {
-      case null -> true;
-      case Boolean flag -> !flag;
-      case Number number -> number.doubleValue() == 0;
-      case CharSequence text -> text.isEmpty();
-      case Collection<?> elements -> elements.isEmpty();
-      case Map<?, ?> map -> map.isEmpty();
-      case Object _ when value.getClass().isArray() -> hasOnlyEmptyElements(value);
-      default -> false;
+  /** Compares containers only by size, because a copy may have another order. */
+  private static boolean differ(Object sent, Object copy, JsonMapper mapper) {
+    return switch (sent) {
+      case null -> false;
+      case Object _ when copy == null -> true;
+      case Collection<?> elements when copy instanceof Collection<?> others ->
+          elements.size() != others.size();
+      case Map<?, ?> map when copy instanceof Map<?, ?> other -> map.size() != other.size();
+      default ->
+          !Objects.deepEquals(sent, copy)
+              && !mapper.writeValueAsString(sent).equals(mapper.writeValueAsString(copy));
     };
-  }
-
-  private static boolean hasOnlyEmptyElements(Object array) {
-    return IntStream.range(0, Array.getLength(array)).allMatch(i -> isEmpty(Array.get(array, i)));
   }
 
   /** Returns a class's instance fields, except for those that the program has excluded. */
@@ -120,11 +125,11 @@ final class HiddenFields extends JsonGeneratorDelegate {
   static String describe(Class<?> type, List<Field> lost) {
     if (type.getClassLoader() == null) {
       return type.getSimpleName()
-          + " arrives empty, because Jackson cannot access its fields."
+          + " would arrive empty, because Jackson cannot access its fields."
           + " Send its contents as a list, an array or a record";
     }
     return type.getSimpleName()
-        + " arrives without "
+        + " would arrive without "
         + String.join(", ", lost.stream().map(field -> "'" + field.getName() + "'").toList())
         + ", which Jackson cannot access. Make the class a record, or mark each field as"
         + " @JsonProperty or transient";

@@ -1,6 +1,5 @@
 package glomers.core.runtime.wire;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
@@ -16,8 +15,8 @@ import tools.jackson.databind.ser.impl.UnknownSerializer;
 
 /** The two ways in which {@link Databind} writes an object differently from a plain mapper. */
 final class WritingRules extends ValueSerializerModifier {
-  /** A writer has this attribute if the JSON will be read as the same types. */
-  static final String SAME_TYPES = "same types";
+  /** The attribute that holds the body, if it will be read as its own type. */
+  static final String READ_AS_ITSELF = "read as itself";
 
   private static final long serialVersionUID = 1L;
 
@@ -49,12 +48,10 @@ final class WritingRules extends ValueSerializerModifier {
   public List<BeanPropertyWriter> changeProperties(
       SerializationConfig config, BeanDescription.Supplier bean, List<BeanPropertyWriter> writers) {
     if (bean.getBeanClass().isRecord()) {
-      JsonTypeInfo typeInfo = bean.getClassInfo().getAnnotation(JsonTypeInfo.class);
       List<String> inherited =
           bean.get().findProperties().stream()
               .filter(WritingRules::isInheritedGetter)
               .map(BeanPropertyDefinition::getName)
-              .filter(name -> typeInfo == null || !name.equals(typeInfo.property()))
               .toList();
       writers.replaceAll(writer ->
           inherited.contains(writer.getName())
@@ -73,7 +70,7 @@ final class WritingRules extends ValueSerializerModifier {
 
   /**
    * A default method that Jackson takes for a property because of its name. It is not part of the
-   * record's value, but a client or a caller that reads other types may depend on it.
+   * record's value, but whoever reads the record as another type may depend on it.
    */
   private static final class InheritedGetter extends BeanPropertyWriter {
     InheritedGetter(BeanPropertyWriter standard, PropertyName name) {
@@ -88,7 +85,7 @@ final class WritingRules extends ValueSerializerModifier {
     @Override
     public void serializeAsProperty(Object record, JsonGenerator out, SerializationContext context)
         throws Exception {
-      if (context.getAttribute(SAME_TYPES) == null && hasValue(record)) {
+      if (record != context.getAttribute(READ_AS_ITSELF) && hasValue(record)) {
         super.serializeAsProperty(record, out, context);
       }
     }
