@@ -1,7 +1,5 @@
 package glomers.bench.node;
 
-import glomers.bench.json.Json;
-import glomers.core.json.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
@@ -12,17 +10,15 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The routing information of a message.
+ * A message that a node has printed.
  *
- * @param isPlain whether the line has only the sender, receiver and body, so that it can be
- *     forwarded unchanged
+ * @param json the message as Maelstrom would deliver it; see {@link RoundTrip}
  * @param rest the text after the message on its line, which Maelstrom ignores
  */
-record Envelope(String src, String dest, boolean isPlain, String rest) {
+@SuppressWarnings("ArrayRecordComponent") // envelopes are never compared with equals
+record Envelope(String src, String dest, byte[] json, String rest) {
 
   /**
    * Jackson allows 500 levels of nesting. The limit is lower because the files of a run nest each
@@ -50,26 +46,29 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
   private static final Pattern PIECE = Pattern.compile("\"(src|dest|body|msg_id|in_reply_to)\"|}}");
 
   /**
-   * Parses only as much of a line as routing needs, and accepts the same lines as Maelstrom.
+   * Parses a line, and accepts the same lines as Maelstrom.
    *
    * @throws IllegalArgumentException if the line is not a message; the text says why, and how to
    *     fix the node
    */
-  static Envelope read(byte[] line) {
-    if (line.length > OutputLines.MAX_LINE_BYTES) {
+  static Envelope read(byte[] printed) {
+    if (printed.length > OutputLines.MAX_LINE_BYTES) {
       throw new LimitExceeded(
           "it is longer than "
               + OutputLines.MAX_LINE_BYTES
               + " bytes. End each message with a newline, and split large ones");
     }
+    boolean hasPlainText = RoundTrip.hasPlainText(printed);
+    byte[] line = hasPlainText ? printed : RoundTrip.withValidCharacters(printed);
     try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw noObject(new String(line, StandardCharsets.UTF_8), "it is not a JSON object");
       }
       String src = null;
       String dest = null;
-      boolean isPlain = true;
-      boolean hasBody = false;
+      int bodyStart = 0;
+      int bodyEnd = 0;
+      boolean keepsBody = false;
       for (String key = parser.nextName(); key != null; key = parser.nextName()) {
         JsonToken value = parser.nextToken();
         String text = value == JsonToken.VALUE_STRING ? parser.getString() : null;
@@ -77,13 +76,14 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
           case "src" -> src = text;
           case "dest" -> dest = text;
           case "body" -> {
-            hasBody = value == JsonToken.START_OBJECT;
-            if (!hasBody && value != JsonToken.VALUE_NULL) {
+            if (value != JsonToken.START_OBJECT && value != JsonToken.VALUE_NULL) {
               throw noMessage("its 'body' is not an object");
             }
+            bodyStart = (int) parser.currentTokenLocation().getByteOffset();
+            keepsBody = value == JsonToken.START_OBJECT && RoundTrip.keepsValue(parser);
+            bodyEnd = (int) parser.currentLocation().getByteOffset();
           }
           case "id" -> {
-            isPlain = false;
             if (value != JsonToken.VALUE_NUMBER_INT) {
               throw noMessage("its 'id' is not an integer; leave it out");
             }
@@ -101,8 +101,11 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
       }
       int end = (int) parser.currentLocation().getByteOffset();
       String rest = new String(line, end, line.length - end, StandardCharsets.UTF_8).strip();
-      return new Envelope(
-          src, dest, isPlain && hasBody && rest.isEmpty() && !hasControlCharacter(line), rest);
+      byte[] json =
+          hasPlainText && keepsBody
+              ? RoundTrip.copied(src, dest, line, bodyStart, bodyEnd)
+              : rewritten(line);
+      return new Envelope(src, dest, json, rest);
     } catch (StreamConstraintsException e) {
       throw new LimitExceeded(exceededLimit(e));
     } catch (JacksonException e) {
@@ -161,25 +164,10 @@ record Envelope(String src, String dest, boolean isPlain, String rest) {
         "printed a line to STDOUT that is not a message: " + reason);
   }
 
-  private static boolean hasControlCharacter(byte[] line) {
-    for (byte character : line) {
-      if (character >= 0 && character < ' ') {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Rewrites a line as a standard message with only the sender, receiver and body. */
-  static byte[] plain(byte[] line) {
+  private static byte[] rewritten(byte[] line) {
     try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line)) {
       parser.nextToken();
-      JsonNode message = Values.readNode(parser);
-      ObjectNode plain = Json.object();
-      plain.set("src", message.get("src"));
-      plain.set("dest", message.get("dest"));
-      plain.set("body", message.path("body").isObject() ? message.get("body") : Json.object());
-      return Json.bytes(plain);
+      return RoundTrip.rewritten(parser);
     }
   }
 }

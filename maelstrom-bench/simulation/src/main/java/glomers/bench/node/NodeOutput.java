@@ -214,8 +214,7 @@ public final class NodeOutput {
       network.statistics().countError(ProtocolError.Kind.UNREAD, name, rest);
     }
     recordOrigin(network.nextMessageId(), () -> origin.apply(envelope.dest()));
-    network.sendFromProgram(
-        envelope.src(), envelope.dest(), envelope.isPlain() ? line : Envelope.plain(line));
+    network.sendFromProgram(envelope.src(), envelope.dest(), envelope.json());
   }
 
   private void recordOrigin(long messageId, Supplier<Origin> origin) {

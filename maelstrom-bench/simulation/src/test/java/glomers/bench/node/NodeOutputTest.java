@@ -25,14 +25,15 @@ final class NodeOutputTest {
         "{'id':7,'src':'a','dest':'b','body':{}} | {'src':'a','dest':'b','body':{}}",
         "{'src':'a','dest':'b','body':{'x':'1\t2'}} | {'src':'a','dest':'b','body':{'x':'1\\t2'}}",
         "{'src':'a','dest':'b','body':{}} ; | {'src':'a','dest':'b','body':{}}",
+        "{'body': {}, 'dest': 'b', 'src': 'a'} | {'src':'a','dest':'b','body':{}}",
+        "{'src':'x','src':'a','dest':'b','body':{'x':1},'body':{}} | {'src':'a','dest':'b','body':{}}",
         "{'src':'a','dest':'b'} | {'src':'a','dest':'b','body':{}}",
         "{'src':'a','dest':'b','body':null} | {'src':'a','dest':'b','body':{}}",
       })
   void a_line_that_maelstrom_accepts_is_accepted_and_normalized(String line, String plain) {
     Envelope envelope = Envelope.read(bytes(line));
-    assertThat(envelope.isPlain()).isEqualTo(line.equals(plain));
     assertThat(envelope.rest()).isEqualTo(line.endsWith(";") ? ";" : "");
-    assertThat(new String(Envelope.plain(bytes(line)), StandardCharsets.UTF_8))
+    assertThat(new String(envelope.json(), StandardCharsets.UTF_8))
         .isEqualTo(plain.replace('\'', '"'));
   }
 
@@ -55,6 +56,38 @@ final class NodeOutputTest {
       })
   void a_line_that_maelstrom_rejects_is_rejected_with_the_reason(String line, String reason) {
     assertThatThrownBy(() -> Envelope.read(bytes(line))).hasMessageContaining(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{'a':1,'b':2,'a':3} | {'a':3,'b':2}",
+        "{'a':[{'c':1,'c':2}]} | {'a':[{'c':2}]}",
+        "{'a':{'a':1},'b':{'a':2}} | {'a':{'a':1},'b':{'a':2}}",
+        "{ 'a b': [1, ' \\' ', '\\\\', 2] } | {'a b':[1,' \\' ','\\\\',2]}",
+        "{'n':[1e2,1.50,-0.0,1e400,12345678.5]} | {'n':[100.0,1.5,-0.0,'Infinity',1.23456785E7]}",
+        "{'n':[-0,10,-1]} | {'n':[0,10,-1]}",
+        "{'n':0.12345678901234567890} | {'n':0.12345678901234568}",
+        "{'n':123456789012345678901234567890} | {'n':123456789012345678901234567890}",
+        "{'s':'\\u003c\\/\\u00e9'} | {'s':'</é'}",
+      })
+  void a_body_arrives_as_maelstrom_would_write_it(String printed, String delivered) {
+    String message = "{'src':'a','dest':'b','body':%s}";
+
+    assertThat(Envelope.read(bytes(message.formatted(printed))).json())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo(message.formatted(delivered).replace('\'', '"'));
+  }
+
+  @Test
+  void a_byte_that_is_not_utf_8_arrives_as_the_replacement_character() {
+    String message = "{'src':'a','dest':'b','body':{'s':'?'}}";
+    byte[] line = bytes(message);
+    line[message.indexOf('?')] = (byte) 0xff;
+
+    assertThat(Envelope.read(line).json()).isEqualTo(bytes(message.replace('?', '\uFFFD')));
   }
 
   @Test
