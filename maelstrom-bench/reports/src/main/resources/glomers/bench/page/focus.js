@@ -1,11 +1,16 @@
 "use strict";
 
-/* exported foldSmallFailure, leadWithDiagram, markFocus, unfold */
+/* exported foldSmallFailure, leadWithDiagram, leadWithMetrics, markFocus, unfold */
 
-/* Directs the reader to a failure's decisive event, and folds the sections that a small failure does not need. */
+/* Directs the reader to a pass's metrics or a failure's decisive event, and folds the sections that a small failure does not need. */
 
 /** The trace of a run with at most this many operations leaves little for the other sections to add. */
 const MAX_SMALL_OPERATIONS = 30;
+
+/** Moves the metrics and the plots to the top, because a run that passed has no event to look up. */
+function leadWithMetrics() {
+  document.querySelector("main")?.prepend(byId("figures"), byId("operations"));
+}
 
 /** Moves the legend and the run's details below the first anomaly, so that its diagram is on the first screen. */
 function leadWithDiagram() {

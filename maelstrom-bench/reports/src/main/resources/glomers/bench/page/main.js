@@ -4,6 +4,9 @@
 
 (async () => {
   const run = await readRun();
+  if (run.results.verdict === "valid") {
+    leadWithMetrics();
+  }
   showSummary(run);
   const messages = new Messages(run);
   showAnomalies(run, messages);

@@ -136,7 +136,7 @@ function latencyChart(run, kinds, messages, canvas) {
     return {
       label,
       clip: 8,
-      data: points(run, operations),
+      data: thinned(run, operations, "operation", (one) => point(one.invokedNanos, one.completedNanos - one.invokedNanos)),
       pointStyle: { ok: "circle", fail: "crossRot", info: "triangle" }[outcome],
       radius: isOk ? (operations.length > 2000 ? 1.5 : 2.5) : 4.5,
       hitRadius: 4,
@@ -149,7 +149,7 @@ function latencyChart(run, kinds, messages, canvas) {
   if (run.stable.length > 0) {
     datasets.push({
       label: STABLE,
-      data: run.stable.map((stable) => ({ ...point(stable.knownNanos, stable.latencyNanos), stable })),
+      data: thinned(run, run.stable, "stable", (one) => point(one.knownNanos, one.latencyNanos)),
       pointStyle: "rectRot",
       radius: run.stable.length > 400 ? 2.5 : 4,
       hitRadius: 4,
@@ -165,16 +165,16 @@ function latencyChart(run, kinds, messages, canvas) {
 
 const point = (nanos, tookNanos) => ({ x: nanos / 1e9, y: Math.max(FLOOR_MILLIS, tookNanos / 1e6) });
 
-/** Of many operations those at one place are drawn once. */
-function points(run, operations) {
+/** Returns the points of some items, each with its item under a name. If there are many, overlapping points are drawn once. */
+function thinned(run, items, name, pointOf) {
   const cells = new Map();
-  operations.forEach((operation, i) => {
-    const { x, y } = point(operation.invokedNanos, operation.completedNanos - operation.invokedNanos);
-    const isCrowded = operations.length > 3000;
+  items.forEach((item, i) => {
+    const { x, y } = pointOf(item);
+    const isCrowded = items.length > 3000;
     const cell = isCrowded ? Math.floor((x * 7e11) / run.endNanos) * 4096 + Math.floor((Math.log10(y) + 4) * 40) : i;
     const there = cells.get(cell);
     if (there === undefined) {
-      cells.set(cell, { x, y, operation, others: 0 });
+      cells.set(cell, { x, y, [name]: item, others: 0 });
     } else {
       there.others++;
     }
@@ -190,6 +190,7 @@ function pointWords({ stable, operation, others }) {
       latencyNanos === 0
         ? "every later read had it"
         : `the last read without it began ${Format.span(latencyNanos)} later`,
+      ...(others > 0 ? [`and ${Format.plural(others, "more value")} at this point`] : []),
     ];
   }
   const { index, process, node, outcome, input, output, error, invokedNanos, completedNanos } = operation;

@@ -500,6 +500,22 @@ final class PageInBrowserTest {
   }
 
   @Test
+  void a_pass_opens_with_its_metrics_and_plots_and_a_failure_with_its_events()
+      throws IOException, InterruptedException {
+    String sections =
+        "[...document.querySelectorAll('main > section')].map(one => one.id).join(' ')";
+    FinishedRun passed = Pages.large(directory, 300, 5);
+    passed.results().put("verdict", "valid");
+    open(passed);
+    assertThat(evaluate(sections).asString()).isEqualTo("figures operations messages repeat nodes");
+
+    open(Pages.withTextEverywhere(directory, "hello"));
+    assertThat(evaluate(sections).asString())
+        .startsWith("anomalies")
+        .endsWith("messages figures repeat operations nodes");
+  }
+
+  @Test
   void tables_fit_on_a_phone() throws IOException, InterruptedException {
     browser.emulate(420, 844, true, false);
     open(Pages.large(directory, 2_000, 5));
@@ -514,22 +530,33 @@ final class PageInBrowserTest {
   void a_large_run_takes_only_a_few_times_as_long_to_render_as_a_small_one()
       throws IOException, InterruptedException {
     onDesktop();
-    open(Pages.large(directory, 3_000, 25)); // warm up the browser
-    open(Pages.large(directory, 300, 5));
-    double smallMillis = browser.processorMillis();
-    for (FinishedRun run :
-        List.of(Pages.large(directory, 3_000, 25), Pages.large(directory, 30_000, 5))) {
-      open(run);
-      System.out.printf(
-          "a page of %,d operations and %,d messages: %,d bytes, drawn in %.0f ms, against %.0f ms for 300 operations%n",
-          run.history().size(),
-          run.messages().size(),
-          Files.size(directory.resolve(PageWriter.NAME)),
-          browser.processorMillis(),
-          smallMillis);
+    double smallMillis = renderingMillis(Pages.large(directory, 300, 5));
+
+    assertThat(renderingMillis(Pages.large(directory, 3_000, 25))).isLessThan(10 * smallMillis);
+    assertThat(renderingMillis(Pages.large(directory, 30_000, 5))).isLessThan(10 * smallMillis);
+    assertThat(
+            evaluate(
+                "Chart.getChart(document.querySelector('.plot canvas')).data.datasets.map(one => one.data.length)"))
+        .as("the marks of each series, of which those that overlap are drawn once")
+        .allSatisfy(marks -> assertThat(marks.asInt()).isLessThan(3_000));
+  }
+
+  /**
+   * Returns the least processor time of three loads, because a cold cache or other programs only
+   * add to it.
+   */
+  private static double renderingMillis(FinishedRun run) throws IOException, InterruptedException {
+    Path page = PageWriter.write(run, OptionalDouble.empty());
+    double millis = Double.MAX_VALUE;
+    for (int load = 0; load < 3; load++) {
+      browser.open(page);
+      unfold();
+      millis = Math.min(millis, browser.processorMillis());
       assertThat(browser.complaints()).isEmpty();
-      assertThat(browser.processorMillis()).isLessThan(10 * smallMillis);
     }
+    System.out.printf(
+        "a page of %,d operations was drawn in %.0f ms%n", run.history().size(), millis);
+    return millis;
   }
 
   @Test
