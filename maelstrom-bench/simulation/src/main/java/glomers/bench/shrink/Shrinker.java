@@ -461,7 +461,7 @@ public final class Shrinker {
     attempts.accept(Simplifications.withSmallDiskLosses(plan()));
     attempts.accept(Simplifications.withShortValues(plan()));
     attempts.accept(Simplifications.withoutLatency(plan()));
-    attempts.accept(Simplifications.renumbered(plan()));
+    attempts.accept(Renumbering.of(plan()));
     attempts.accept(Simplifications.withShortGaps(plan()));
     // Adaptive faults depend on the nodes' timeouts, so moving them earlier seldom preserves the
     // failure.

@@ -10,7 +10,6 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
-import glomers.bench.workload.Padding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -302,20 +301,6 @@ final class Simplifications {
     TestOptions options = plan.options();
     return plan.withOptions(options.withAdversity(options.adversity().withLatency(Latency.NONE)))
         .without(plan.named(Set.of(Kind.LATENCY)));
-  }
-
-  /** Renumbers keys and values as 1, 2, 3 and so on, in order of first use. */
-  static Plan renumbered(Plan plan) {
-    Map<JsonNode, JsonNode> numbers = new HashMap<>();
-    UnaryOperator<JsonNode> renumber =
-        value ->
-            value.isNumber()
-                ? numbers.computeIfAbsent(value, _ -> Json.number(numbers.size() + 1))
-                : value;
-    return plan.withOperations(
-        plan.operations().stream()
-            .map(one -> one.with(Padding.withValues(one.invocation().input(), renumber)))
-            .toList());
   }
 
   /** Returns a plan that starts with its first operation, and ends with its last. */

@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * clear evidence of it, and must not name a different bug.
  */
 @Tag("integration")
-final class PlantedBugsTest {
+public final class PlantedBugsTest {
 
   /** No time limit, so that the results do not depend on the machine's speed. */
   private static final int MAX_SECONDS = Integer.MAX_VALUE;
@@ -209,7 +209,7 @@ final class PlantedBugsTest {
                             node.others.forEach(
                                 other -> node.send(other, Json.object().set("message", value)))))
             .says(
-                "n0 sent {\"message\":1} to n1 at 0 s, a body without a \"type\" string",
+                "n0 sent {\"message\":101} to n1 at 0 s, a body without a \"type\" string",
                 "A body has a type"),
         bug(
                 "a whole message as the body of another",
@@ -302,7 +302,7 @@ final class PlantedBugsTest {
                               "in_reply_to",
                               message.get("msg_id")));
                 })
-            .says("n0 sent “gossip 1” to n1 at 0 s, which replied “error 10: not supported”"),
+            .says("n0 sent “gossip 101” to n1 at 0 s, which replied “error 10: not supported”"),
         bug(
                 "a node that exits on a read",
                 "broadcast --time-limit 3 --rate 1000",
@@ -614,7 +614,7 @@ final class PlantedBugsTest {
                   values(node, (value, _) -> sendToOthers(node, value));
                   node.on("share", _ -> {});
                 })
-            .says("n0 → n1  share 1\n", "n1 still lacks it", "1 delivered"));
+            .says("n0 → n1  share 101\n", "n1 still lacks it", "1 delivered"));
   }
 
   static List<Bug> counters() {
@@ -828,7 +828,7 @@ final class PlantedBugsTest {
                         poll.reply("msgs", found);
                       });
                 })
-            .says("send 1 to key 8, acknowledged at offset 0", "→ 0 at offset 1"),
+            .says("send 101 to key 8, acknowledged at offset 0", "→ 0 at offset 101"),
         bug(
                 "a poll that skips the requested offset",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5",
@@ -847,7 +847,7 @@ final class PlantedBugsTest {
                         poll.reply("msgs", found);
                       });
                 })
-            .says("poll key 9 from offset 0 → 2 at offset 1"),
+            .says("poll key 9 from offset 0 → 102 at offset 1"),
         bug(
                 "polls that return nothing",
                 "kafka --node-count 1 --concurrency 2n --time-limit 5",
@@ -883,7 +883,7 @@ final class PlantedBugsTest {
                 "transactions that are echoed without being applied",
                 two + "--consistency-models read-committed",
                 node -> node.on("txn", message -> message.reply("txn", message.get("txn"))))
-            .says("T0 wrote key 1 = 2, but then read that key as null"),
+            .says("T0 wrote key 1 = 101, but then read that key as null"),
         bug(
                 "writes that others see before their transaction is done",
                 two
@@ -978,6 +978,15 @@ final class PlantedBugsTest {
             .says(
                 "n0 received “add 1” from c2 at 0 s, and sent no matching reply",
                 "n0 → seq-kv  read sum → error 20"));
+  }
+
+  /** Returns the nodes of a workload by the names of their bugs, for other tests. */
+  public static Map<String, Consumer<SmallNode>> nodesOf(String workload) {
+    Map<String, Consumer<SmallNode>> nodes = new TreeMap<>();
+    all().stream()
+        .filter(bug -> bug.options.startsWith(workload + " "))
+        .forEach(bug -> nodes.put(bug.name, bug.node));
+    return nodes;
   }
 
   static List<Bug> all() {

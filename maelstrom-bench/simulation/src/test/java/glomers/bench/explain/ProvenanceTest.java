@@ -52,8 +52,8 @@ final class ProvenanceTest {
             shrunkScreen(
                 test("kafka", 1, "--generator strict", BuggyNodes::sharesSlotsBetweenLogs)))
         .containsPattern(
-            "(?s)send 1 to key \\d.*write key=slot0 value=1.*send 2 to key \\d.*write key=slot0 value=2")
-        .contains("to key \"slot0\" in lin-kv", "which replaced the 1", "needs its own key");
+            "(?s)send 101 to key \\d.*write key=slot0 value=101.*send 102 to key \\d.*write key=slot0 value=102")
+        .contains("to key \"slot0\" in lin-kv", "which replaced the 101", "needs its own key");
   }
 
   @Test
@@ -103,7 +103,7 @@ final class ProvenanceTest {
             BuggyNodes.log((offset, message) -> List.of(message, offset)));
 
     assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.INVALID);
-    assertThat(shrunkScreen(test)).containsSubsequence("lost-write", "send 1 to key", "phantom");
+    assertThat(shrunkScreen(test)).containsSubsequence("lost-write", "send 101 to key", "phantom");
   }
 
   @Test
@@ -360,5 +360,24 @@ final class ProvenanceTest {
 
     assertThat(scenes.facts(scenes.anomaly("wrong-sum", "n0 ended with 3.", 0)).getFirst())
         .startsWith("n1 sent “total 6” to n0");
+  }
+
+  @Test
+  void a_shrunk_message_differs_from_the_offset_that_a_node_stores() {
+    Consumer<SmallNode> alwaysUsesOffsetOne =
+        node -> {
+          BuggyNodes.sharesSlotsBetweenLogs(node);
+          node.on("poll", poll -> poll.reply("msgs", Map.of()));
+          node.on(
+              "send",
+              send -> {
+                node.ask("lin-kv", _ -> {}, "write", "key", "entry", "value", send.get("msg"));
+                node.ask(
+                    "lin-kv", _ -> send.reply("offset", 1), "write", "key", "last", "value", 1);
+              });
+        };
+
+    assertThat(shrunkScreen(test("kafka", 1, "--key-count 1", alwaysUsesOffsetOne)))
+        .contains("key=entry value=101", "message 101 was acknowledged at offset 1");
   }
 }
