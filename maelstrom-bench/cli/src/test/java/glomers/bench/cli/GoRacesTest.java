@@ -7,6 +7,7 @@ import glomers.bench.program.EnabledIfTracingWorks;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,5 +126,55 @@ final class GoRacesTest {
                         .formatted(NODE, folder))
                 .out())
         .containsPattern("duplicate-id: .*\\d000000000");
+  }
+
+  @Test
+  void a_race_with_init_is_recognized_if_the_input_is_decoded_as_a_stream() throws Exception {
+    int minor = HostTools.assumeLockstepGo();
+    String source =
+        """
+        package main
+
+        import ("encoding/json/jsontext"; "encoding/json/v2"; "fmt"; "os")
+
+        var name any
+
+        func handle(message, body map[string]any) {
+          reply := map[string]any{"type": fmt.Sprint(body["type"], "_ok"), "in_reply_to": body["msg_id"]}
+          if body["type"] == "init" {
+            defer func() { name = message["dest"] }()
+          } else {
+            reply["id"] = fmt.Sprint(name, message["src"], "-", body["msg_id"])
+          }
+          line, _ := json.Marshal(map[string]any{"src": message["dest"], "dest": message["src"], "body": reply})
+          fmt.Println(string(line))
+        }
+
+        func main() {
+          for input := jsontext.NewDecoder(os.Stdin); ; {
+            var message map[string]any
+            if json.UnmarshalDecode(input, &message) != nil { return }
+            go handle(message, message["body"].(map[string]any))
+          }
+        }
+        """;
+    if (minor < 25) { // these releases have only the first version of the package
+      source =
+          source
+              .replace("/jsontext\"; \"encoding/json/v2", "")
+              .replace("jsontext.", "json.")
+              .replace("json.UnmarshalDecode(input, ", "input.Decode(");
+    }
+    Files.writeString(folder.resolve("main.go"), source);
+    Map<String, String> environment =
+        minor == 25 || minor == 26 ? Map.of("GOEXPERIMENT", "jsonv2") : Map.of();
+
+    BenchCli bench =
+        BenchCli.inOwnJvm(folder, environment, "2 main.go --no-store --time-limit 1 --rate 20");
+
+    assertThat(bench.out())
+        .as(bench.toString())
+        .contains("  setup race")
+        .doesNotContain("  data race");
   }
 }

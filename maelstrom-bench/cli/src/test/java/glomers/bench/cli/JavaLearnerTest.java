@@ -140,4 +140,28 @@ final class JavaLearnerTest {
         .contains("maelstrom-core", "2 Ids.java --processes")
         .doesNotContain("Cargo", "--simulate");
   }
+
+  @Test
+  void an_idle_thread_is_not_blamed_for_handlers_that_hang_on_virtual_threads() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("Stuck.java"),
+            """
+            void main() throws Exception {
+              var outbox = new LinkedBlockingQueue<String>();
+              Thread.startVirtualThread(() -> {
+                String client = IO.readln().replaceAll(".*\\"(c\\\\d+)\\".*", "$1");
+                outbox.add("{'src':'n0','dest':'" + client + "','body':{'type':'init_ok','in_reply_to':1}}");
+                new CompletableFuture<String>().join();
+              });
+              while (true) IO.println(outbox.take().replace('\\'', '"'));
+            }
+            """);
+    String test =
+        "test -w echo --node-count 1 --concurrency 3 --rate 50 --time-limit 1 --no-store --no-shrink --bin";
+
+    assertThat(BenchCli.run(test, file.toString()).out())
+        .contains("virtual threads may have been waiting")
+        .doesNotContain("on a queue");
+  }
 }

@@ -119,6 +119,13 @@ final class GoHooks {
           new Feature(
               "tell which message a goroutine handles",
               atStartOf("encoding/json/v2", "Unmarshal", "lockstepRecordParse(in)")
+                  // The edit applies only if the file still reaches the decoder's state in this
+                  // way.
+                  .or(
+                      replace(
+                          "encoding/json/v2",
+                          "^func UnmarshalDecode\\(in .*\\{$(?=(?s:.*?)export\\.Decoder\\(in\\))",
+                          "$0 lockstepRecordNext(in, export.Decoder(in));"))
                   .or(atStartOf("encoding/json", "decodeState.init", "lockstepRecordParse(data)")),
               after(
                   "runtime",

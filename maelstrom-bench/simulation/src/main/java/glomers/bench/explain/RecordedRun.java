@@ -38,7 +38,7 @@ final class RecordedRun {
   private Map<String, List<Message>> byReceiver;
   private Map<String, List<Operation>> byClient;
   private Set<String> answeredRequests;
-  private Set<Message> retries;
+  private RepeatedRequests repeatedRequests;
   private Long firstRecoveryNanos;
   private Map<List<String>, String> rejections;
   private Handlers handlers;
@@ -363,17 +363,12 @@ final class RecordedRun {
     return firstRecoveryNanos;
   }
 
-  /** Returns whether a message repeats a client's earlier request, possibly to another node. */
-  boolean isRetry(Message message) {
-    if (retries == null) {
-      Set<String> requests = new HashSet<>();
-      retries =
-          messages()
-              .filter(one -> one.isFromClient() && one.isRequest() && !one.isSetup())
-              .filter(one -> !requests.add(one.src() + " " + one.id()))
-              .collect(Collectors.toSet());
+  /** Returns how a message repeats a client's earlier request; empty if it does not. */
+  Optional<RepeatedRequests.Kind> repetitionOf(Message message) {
+    if (repeatedRequests == null) {
+      repeatedRequests = new RepeatedRequests(this);
     }
-    return retries.contains(message);
+    return repeatedRequests.kindOf(message);
   }
 
   /** Returns the operation during which a client sent a message; empty if the history has none. */

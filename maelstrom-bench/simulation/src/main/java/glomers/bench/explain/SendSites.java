@@ -87,14 +87,31 @@ public final class SendSites {
       }
     }
 
+    List<Frame> shared =
+        callers.stream()
+            .filter(frame -> inHandlers.contains(frame) && !hasHelperName(frame))
+            .toList();
     return Stream.of(
             callers.stream().filter(this::sendsOneType),
             origin.stack().stream().filter(this::sendsOneType),
-            callers.stream()
-                .filter(frame -> inHandlers.contains(frame) && !hasHelperName(frame))
+            shared.stream()
+                .filter(frame -> shared.stream().noneMatch(inner -> isOnlyCaller(frame, inner)))
                 .sorted(byNumberOf(typesByFrame).thenComparing(byNumberOf(callersByFrame))))
         .flatMap(some -> some)
         .findFirst();
+  }
+
+  /**
+   * Returns whether a line is the only caller of another, and so says no more about a message. It
+   * may still seem to send fewer types, because a stack loses its outer frames at an {@code await}.
+   */
+  private boolean isOnlyCaller(Frame outer, Frame inner) {
+    return callersByFrame.getOrDefault(inner.withoutFunction(), Set.of()).stream()
+        .map(Frame::withoutFunction)
+        .filter(not(inner.withoutFunction()::equals))
+        .distinct()
+        .toList()
+        .equals(List.of(outer.withoutFunction()));
   }
 
   /** Returns the calls that led to a message's line, innermost first, up to the dispatcher. */

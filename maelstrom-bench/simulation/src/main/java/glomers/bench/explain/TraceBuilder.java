@@ -214,7 +214,7 @@ final class TraceBuilder {
   /** Returns the operation whose first request a message is. Its line stands for the message. */
   private Optional<Operation> operationStartedBy(Message message) {
     return Optional.of(message)
-        .filter(one -> one.isFromClient() && !run.isRetry(one))
+        .filter(one -> one.isFromClient() && run.repetitionOf(one).isEmpty())
         .flatMap(run::operationOf)
         .filter(one -> one.node().equals(message.dest()))
         .filter(one -> one.began().equals(Seconds.of(message.sentNanos())))
@@ -250,9 +250,10 @@ final class TraceBuilder {
           case PENDING -> "in flight at the end";
         };
     String repeat =
-        run.isRetry(message)
-            ? ", retried"
-            : traced.isCopy() ? ", duplicate" : isResent ? ", resent" : "";
+        run.repetitionOf(message)
+            .map(kind ->
+                kind == RepeatedRequests.Kind.RETRIED ? ", retried" : ", forwarded by a node")
+            .orElse(traced.isCopy() ? ", duplicate" : isResent ? ", resent" : "");
     Set<String> allRemarks = new LinkedHashSet<>(remarksOn(traced));
     reply.ifPresent(
         one -> remarksOn(one.traced()).forEach(remark -> allRemarks.add("reply " + remark)));

@@ -326,7 +326,7 @@ public final class Tracer {
         .filter(one -> !readsOtherKey(one.request().orElse(one)))
         .forEach(one -> builder.add(one.traced(), Relevance.BACKGROUND));
     run.messages()
-        .filter(run::isRetry)
+        .filter(one -> run.repetitionOf(one).isPresent())
         .forEach(one -> builder.add(one.traced(), Relevance.RELATED));
   }
 

@@ -44,7 +44,9 @@ public record BlockedThread(
     CHANNEL_RECEIVE("to receive from a channel"),
     QUEUE("on a queue"),
     SELECT("in a select statement"),
-    AWAIT("in an await");
+    AWAIT("in an await"),
+    /** Stands for all the virtual threads of a JVM, which its thread dump leaves out. */
+    UNSEEN("where the bench cannot see it");
 
     private final String phrase;
 
@@ -87,13 +89,18 @@ public record BlockedThread(
         .values()
         .stream()
         .limit(MAX_REASONS)
-        .forEach(
-            alike -> sentences.add((sentences.isEmpty() ? when + ", " : "") + sentence(alike)));
+        .forEach(alike -> {
+          boolean namesTime = sentences.isEmpty() || alike.getFirst().reason == Reason.UNSEEN;
+          sentences.add((namesTime ? when + ", " : "") + sentence(alike));
+        });
     return sentences;
   }
 
   private static String sentence(List<BlockedThread> threads) {
     BlockedThread any = threads.getFirst();
+    if (any.reason == Reason.UNSEEN) {
+      return "virtual threads may have been waiting, but the bench cannot see them. To see where handlers wait, run them on platform threads.";
+    }
     Map<String, Long> counts =
         threads.stream()
             .filter(thread -> !thread.location.isEmpty())

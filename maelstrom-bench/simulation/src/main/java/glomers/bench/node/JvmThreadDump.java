@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the waiting threads in the dump that a JVM prints when it receives SIGQUIT. The dump leaves
@@ -17,6 +18,9 @@ import java.util.regex.Pattern;
 public final class JvmThreadDump {
   private static final String STATE = "java.lang.Thread.State: ";
   private static final String LAST_LINE = "JNI global ref";
+
+  /** Starts the entry of a helper thread that the JVM creates with its first virtual thread. */
+  private static final String VIRTUAL_THREAD_HELPER = "\"VirtualThread-";
 
   /** Captures a frame's package, its class and method, its file and its line. */
   private static final Pattern FRAME =
@@ -27,6 +31,10 @@ public final class JvmThreadDump {
 
   private final List<BlockedThread> threads = new ArrayList<>();
   private final CountDownLatch completion = new CountDownLatch(1);
+  private boolean hasVirtualThreads;
+
+  /** Whether the node runs on maelstrom-core, whose virtual thread only reads the input. */
+  private boolean usesCore;
 
   // The thread that is being read.
   private final List<Frame> ownFrames = new ArrayList<>();
@@ -58,12 +66,15 @@ public final class JvmThreadDump {
       readFrame(frame);
     } else if (line.isEmpty()) {
       endThread();
+    } else if (line.startsWith(VIRTUAL_THREAD_HELPER)) {
+      hasVirtualThreads = true;
     } else if (line.startsWith(LAST_LINE)) {
       completion.countDown();
     }
   }
 
   private void readFrame(Matcher frame) {
+    usesCore |= frame.group(1).startsWith("glomers.core.");
     if (frame.group(4) != null && !LIBRARY.matcher(frame.group(1)).lookingAt()) {
       String file = frame.group(1).replace('.', '/') + frame.group(3);
       ownFrames.add(new Frame(file, Integer.parseInt(frame.group(4)), frame.group(2)));
@@ -113,8 +124,17 @@ public final class JvmThreadDump {
     }
   }
 
-  /** Returns the threads that wait in the program's own code. */
+  /**
+   * Returns the threads that wait in the program's own code. If the handlers may be virtual
+   * threads, it leaves out the threads that may only be waiting for work.
+   */
   public synchronized List<BlockedThread> blockedThreads() {
-    return List.copyOf(threads);
+    if (!hasVirtualThreads || usesCore) {
+      return List.copyOf(threads);
+    }
+    return Stream.concat(
+            threads.stream().filter(thread -> !thread.reason().isNormalWhenIdle()),
+            Stream.of(BlockedThread.at(Origin.UNKNOWN, Reason.UNSEEN, false)))
+        .toList();
   }
 }

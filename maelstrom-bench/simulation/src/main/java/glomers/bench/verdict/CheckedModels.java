@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
  *
  * @param required the names of the required models
  * @param held the names of the well-known models that were checked and held, weakest first
- * @param isTested whether a transaction read another's write. Without that, every model holds
+ * @param isTested whether a transaction read another's write, or a required model was violated
+ *     anyway
  */
 public record CheckedModels(
     List<String> required, List<String> held, @JsonProperty("tested") boolean isTested) {
@@ -46,7 +47,8 @@ public record CheckedModels(
                   .map(ConsistencyModel::modelName)
                   .filter(name -> "ok".equals(levels.get(name)))
                   .toList(),
-              history.stream().anyMatch(CheckedModels::readsAnotherWrite)));
+              required.stream().anyMatch(name -> "violated".equals(levels.get(name)))
+                  || history.stream().anyMatch(CheckedModels::readsAnotherWrite)));
     }
     return Optional.empty();
   }

@@ -1,0 +1,54 @@
+package glomers.bench.explain;
+
+import static glomers.bench.explain.RepeatedRequests.Kind.FORWARDED;
+import static glomers.bench.explain.RepeatedRequests.Kind.RETRIED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.json.Json;
+import glomers.bench.seed.SeedRun;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a trace distinguishes a client's retry from a node's forwarding. */
+final class RepeatedRequestsTest {
+
+  /** Returns the kinds of repetition in a run whose nodes never reply. */
+  private static List<RepeatedRequests.Kind> kinds(String options, boolean forwards) {
+    Consumer<SmallNode> rules =
+        node ->
+            node.on(
+                "echo",
+                request -> {
+                  if (forwards && !node.name.equals("n2")) {
+                    node.print(
+                        Json.object()
+                            .put("src", request.src)
+                            .put("dest", "n2")
+                            .set("body", request.body)
+                            .toString());
+                  }
+                });
+    var run =
+        new RecordedRun(
+            SeedRun.recorded(BuggyNodes.test("echo", 3, "--concurrency 1" + options, rules))
+                .record());
+    return run.messages().flatMap(message -> run.repetitionOf(message).stream()).toList();
+  }
+
+  @Test
+  void a_request_that_a_node_forwards_under_the_name_of_its_client_is_no_retry() {
+    assertThat(kinds("", true)).containsOnly(FORWARDED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" --retry 1", " --patience 1", " --late-retries 1"})
+  void a_request_that_its_client_sends_again_is_a_retry(String option) {
+    assertThat(kinds(option, false)).containsOnly(RETRIED);
+    assertThat(kinds(option, true)).containsOnlyOnce(RETRIED).contains(FORWARDED);
+  }
+}
