@@ -104,3 +104,49 @@ jobs:
             !store/current
           if-no-files-found: ignore
           retention-days: 7
+
+  verdicts:
+    name: same verdicts as Maelstrom ${{ matrix.release }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        release: [v0.2.3, v0.2.4]
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      # Maelstrom itself runs on the last one.
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+      - name: Put the JDK 25 where a package would
+        run: sudo ln --symbolic --no-target-directory "$JAVA_HOME_25_X64" /usr/lib/jvm/jdk-25-of-this-run
+      - name: Install what Maelstrom draws its plots with
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz gnuplot-nox
+      - name: Download the release that the Makefile names
+        if: matrix.release == 'v0.2.4'
+        run: make maelstrom
+      # No checksum of this release is pinned, so the job saves no Maven cache.
+      - name: Download the release that the course names
+        if: matrix.release == 'v0.2.3'
+        run: |
+          curl --fail --location --remote-name https://github.com/jepsen-io/maelstrom/releases/download/v0.2.3/maelstrom.tar.bz2
+          tar --extract --bzip2 --file maelstrom.tar.bz2
+      - run: make build
+      - run: .ci/compare-with-maelstrom maelstrom/maelstrom target/verdicts
+      - name: Keep the runs of a failure
+        if: failure()
+        uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: verdicts-${{ matrix.release }}
+          path: |
+            target/verdicts
+            !target/verdicts/**/latest
+            !target/verdicts/**/current
+          if-no-files-found: ignore
+          retention-days: 7

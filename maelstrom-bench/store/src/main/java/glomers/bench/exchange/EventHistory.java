@@ -185,6 +185,8 @@ public final class EventHistory {
     boolean isFinal =
         span.begun.path("final?").asBoolean(false) || readingToTheEnd.contains(span.process);
     boolean isOk = outcome == Outcome.OK;
+    // Maelstrom 0.2.3 omits the results of final polls, which must not pass for empty polls.
+    boolean hasResult = isOk && !(isFinal && KafkaEvents.lacksResult(span.ended));
     return new Operation(
         place,
         span.process,
@@ -194,7 +196,7 @@ public final class EventHistory {
         span.begunNanos,
         outcome,
         span.endedNanos < 0 ? lastNanos : span.endedNanos,
-        isOk ? KafkaEvents.output(span.ended) : Json.nothing(),
+        hasResult ? KafkaEvents.output(span.ended) : Json.nothing(),
         isOk ? ErrorKind.NONE : errorKind(span.ended.path("error")),
         isOk ? "" : error(span),
         isFinal ? 1 : 0);

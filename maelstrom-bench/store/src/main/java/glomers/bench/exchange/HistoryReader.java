@@ -117,9 +117,31 @@ public final class HistoryReader {
   /** Reads a history that Maelstrom stored, including its faults. */
   public static EventHistory readEvents(Path file, List<String> nodes, int concurrency)
       throws IOException {
+    List<ObjectNode> events = events(file);
+    Path table = file.resolveSibling("history.txt");
+    if (events.stream().anyMatch(KafkaEvents::lacksResult) && Files.isRegularFile(table)) {
+      restorePolls(events, events(table));
+    }
+    return new EventHistory(events, nodes, concurrency);
+  }
+
+  private static List<ObjectNode> events(Path file) throws IOException {
     try (Reader text = Files.newBufferedReader(file)) {
-      List<ObjectNode> events = new HistoryReader(text, file.toString(), _ -> {}).events;
-      return new EventHistory(events, nodes, concurrency);
+      return new HistoryReader(text, file.toString(), _ -> {}).events;
+    }
+  }
+
+  /**
+   * Copies the results of final polls, which Maelstrom 0.2.3 writes only to {@code history.txt}.
+   * That file has the same events in the same order, unless it is damaged.
+   */
+  private static void restorePolls(List<ObjectNode> events, List<ObjectNode> ofTable) {
+    if (events.size() == ofTable.size()) {
+      for (int i = 0; i < events.size(); i++) {
+        if (KafkaEvents.lacksResult(events.get(i))) {
+          events.get(i).set("value", ofTable.get(i).get("value"));
+        }
+      }
     }
   }
 

@@ -3,13 +3,19 @@ package glomers.bench.exchange;
 import glomers.bench.node.LogLine;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds out from {@code jepsen.log} why a Maelstrom run has no operations. */
-final class JepsenLog {
+/** Reads from {@code jepsen.log} how a Maelstrom run was started, and why it has no operations. */
+public final class JepsenLog {
 
   private static final int MAX_QUOTED_LINES = 8;
   private static final int MAX_LINE_CHARS = 300;
@@ -21,7 +27,34 @@ final class JepsenLog {
 
   private static final Pattern EXCEPTION_CLASS = Pattern.compile("^(?:[a-z]\\w*\\.)+\\w+: ");
 
+  /** Jepsen uses only double quotes, and leaves apostrophes unquoted, unlike a shell. */
+  private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\S+");
+
+  private static final String LAUNCHER = "lein run ";
+
   private JepsenLog() {}
+
+  /** Returns the arguments with which Maelstrom was started; empty if the log lacks them. */
+  public static List<String> arguments(Path log) throws IOException {
+    if (!Files.isRegularFile(log)) {
+      return List.of();
+    }
+    // This reader tolerates malformed characters, which a node's output may have left in the log.
+    try (var reader =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
+      return reader
+          .lines()
+          .dropWhile(line -> !line.endsWith("Command line:"))
+          .skip(1)
+          .limit(1)
+          .filter(line -> line.startsWith(LAUNCHER))
+          .flatMap(line -> WORD.matcher(line.substring(LAUNCHER.length())).results())
+          .map(word ->
+              word.group(1) == null ? word.group() : word.group(1).replaceAll("\\\\(.)", "$1"))
+          .toList();
+    }
+  }
 
   static boolean isLog(String text) {
     return text.lines().anyMatch(line -> ENTRY.matcher(line.strip()).matches());

@@ -55,6 +55,13 @@ final class KafkaEvents {
     };
   }
 
+  /** Returns whether an event completes a poll, but omits what the poll returned. */
+  static boolean lacksResult(JsonNode event) {
+    return EventHistory.word(event, "type").equals("ok")
+        && kind(event).equals("poll")
+        && onlyStep(event).size() == 1;
+  }
+
   private static JsonNode value(JsonNode event) {
     return event.has("value") ? event.get("value") : Json.nothing();
   }

@@ -65,10 +65,19 @@ public record FinishedRun(
    * @throws IOException if it has no readable run; the message says what to do
    */
   public static FinishedRun read(Path folder) throws IOException {
+    return read(folder, List.of());
+  }
+
+  /**
+   * Reads a run's folder.
+   *
+   * @param maelstromOptions the options with which Maelstrom ran; empty to read them from its log
+   */
+  public static FinishedRun read(Path folder, List<String> maelstromOptions) throws IOException {
     RunFolder files = new RunFolder(folder);
     ObjectNode results = results(folder);
     if (!files.hasResults()) {
-      return MaelstromRun.read(files, results);
+      return MaelstromRun.read(files, results, maelstromOptions);
     }
     if (!results.path("verdicts").isObject()) {
       throw new IllegalArgumentException("it contains no verdicts; run the test again");

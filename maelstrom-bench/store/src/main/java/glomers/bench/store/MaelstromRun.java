@@ -6,9 +6,11 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.checker.Subject;
 import glomers.bench.exchange.EventHistory;
 import glomers.bench.exchange.HistoryReader;
+import glomers.bench.exchange.JepsenLog;
 import glomers.bench.exchange.NetJournal;
 import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Tracer;
+import glomers.bench.flag.ShellWords;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
@@ -19,7 +21,6 @@ import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,14 +54,20 @@ final class MaelstromRun {
    * Reads the files other than the results.
    *
    * @param results the parsed {@code results.edn}, to which this method adds the bench's own keys
+   * @param givenOptions the options of the test; empty to read them from the log
    */
-  static FinishedRun read(RunFolder folder, ObjectNode results) throws IOException {
+  static FinishedRun read(RunFolder folder, ObjectNode results, List<String> givenOptions)
+      throws IOException {
     Path file = folder.path().resolve("history.edn");
     if (!Files.exists(file)) {
       throw new IOException(folder.path() + " has no history.edn. The run may have been aborted.");
     }
     List<String> nodes = folder.loggedNodes();
-    String command = command(folder.path().resolve("jepsen.log"));
+    List<String> arguments =
+        givenOptions.isEmpty()
+            ? JepsenLog.arguments(folder.path().resolve("jepsen.log"))
+            : Stream.concat(Stream.of("test"), givenOptions.stream()).toList();
+    String command = arguments.isEmpty() ? "" : "maelstrom " + ShellWords.join(arguments);
     EventHistory history =
         HistoryReader.readEvents(file, nodes, concurrency(command, nodes.size()));
     List<Operation> operations = history.operations();
@@ -88,19 +95,6 @@ final class MaelstromRun {
     return new FinishedRun(folder, results, operations, history.faults(), messages, List.of());
   }
 
-  /** Returns the command line, which follows the heading "Command line:" in the log. */
-  private static String command(Path log) throws IOException {
-    if (!Files.exists(log)) {
-      return "";
-    }
-    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-      List<String> head = lines.limit(2).toList();
-      return head.size() == 2 && head.getFirst().contains("Command line:")
-          ? head.getLast().replaceFirst("^lein run ", "maelstrom ")
-          : "";
-    }
-  }
-
   /**
    * Parses the concurrency option: a number, or a multiple of the node count such as 2n. The
    * default is 1n.
@@ -114,8 +108,10 @@ final class MaelstromRun {
     return Math.max(1, threads);
   }
 
+  /** Formats an option's last value, which overrides the earlier ones. */
   private static String option(String command, String name, String format) {
-    Matcher matcher = Pattern.compile("(?:^| )" + name + "[ =]([^ ]+)").matcher(command);
+    Matcher matcher =
+        Pattern.compile("^.* " + name + "[ =]([^ ]+)").matcher(command.split(" -- ", 2)[0]);
     return matcher.find() ? String.format(Locale.ROOT, format, matcher.group(1)) : "";
   }
 

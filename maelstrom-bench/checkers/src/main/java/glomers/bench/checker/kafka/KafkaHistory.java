@@ -85,6 +85,10 @@ final class KafkaHistory {
 
   private void poll(Operation poll, AnomalyList anomalies) {
     JsonNode positions = poll.input().path("offsets");
+    if (poll.isOk() && poll.output().isNull()) {
+      throw new IllegalArgumentException(
+          "it omits the result of a poll. Maelstrom 0.2.3 writes the results of final polls only to history.txt, so analyze a run's folder that has this file");
+    }
     JsonNode messages = poll.isOk() ? poll.output().required("msgs") : Json.nothing();
     for (Map.Entry<String, JsonNode> asked : positions.properties()) {
       KeyLog log = log(asked.getKey());

@@ -2,30 +2,39 @@ package glomers.bench.cli.stored;
 
 import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.RunFiles;
+import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.LaunchException;
+import glomers.bench.options.Setting;
+import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.UsageException;
+import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code analyze}: runs {@code check} on a stored run, like Maelstrom's command of that name. */
 @Command(name = "analyze")
 public final class AnalyzeCommand extends Subcommand {
+
+  private static final String MAELSTROMS_DEFAULT_WORKLOAD = "lin-kv";
 
   @Option(
       names = {"-t", "--test"},
@@ -34,6 +43,12 @@ public final class AnalyzeCommand extends Subcommand {
 
   @Option(names = "--store", paramLabel = "DIR", defaultValue = "store")
   Path store;
+
+  @Option(names = "--rules", paramLabel = "RULES")
+  RuleSet rules;
+
+  @Parameters(paramLabel = "OPTION", arity = "0..*")
+  List<String> givenOptions = new ArrayList<>();
 
   public AnalyzeCommand(Session session) {
     super(session);
@@ -44,17 +59,22 @@ public final class AnalyzeCommand extends Subcommand {
     Path folder = test.matches("-?\\d{1,9}") ? numbered(Integer.parseInt(test)) : named();
     FinishedRun run;
     try {
-      run = FinishedRun.read(folder);
+      run = FinishedRun.read(folder, givenOptions);
     } catch (IOException | IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
     CheckCommand check = new CheckCommand(session); // checks, prints and saves the run
     check.store = store;
-    Optional<TestOptions> options = run.options().or(() -> optionsOfCommand(run));
+    check.rules = Optional.ofNullable(rules);
+    require(
+        givenOptions.isEmpty() || run.isMaelstroms(),
+        "Only a run of Maelstrom takes its options after --. To select a run, use --test.");
+    Optional<TestOptions> options =
+        run.isMaelstroms() ? Optional.of(optionsOfMaelstrom(run)) : optionsOfBench(run);
     if (options.isEmpty()) {
       return checkHistory(run, check);
     }
-    String command = CommandText.of("analyze", "--test", folder.toString());
+    String command = command(folder, givenOptions);
     boolean isCounted = !run.results().path("title").asString("").endsWith(RunFiles.NOT_COUNTED);
     String source = folder + (isCounted ? "" : RunFiles.NOT_COUNTED);
     int status = check.conclude(run.record(options.get()), source, command, run.isSimulated());
@@ -66,26 +86,60 @@ public final class AnalyzeCommand extends Subcommand {
     return status;
   }
 
-  /**
-   * Parses the options from a run's command line, which is the only place where Maelstrom and older
-   * versions of the bench record them.
-   */
-  private static Optional<TestOptions> optionsOfCommand(FinishedRun run) {
-    List<String> words = List.of(run.results().path("command").asString("").split(" +"));
-    if (!words.contains("test")) {
-      return Optional.empty();
+  private String command(Path folder, List<String> options) {
+    List<String> words = new ArrayList<>(List.of("analyze", "--test", folder.toString()));
+    if (rules != null) {
+      words.addAll(List.of("--rules", PlainText.label(rules)));
     }
+    if (!options.isEmpty()) {
+      words.add("--");
+      words.addAll(options);
+    }
+    return CommandText.of(words);
+  }
+
+  /** Returns the options of Maelstrom's run, or asks for them, because they decide the verdict. */
+  private TestOptions optionsOfMaelstrom(FinishedRun run) {
     try {
-      TestFlags flags =
-          TestFlags.parse(words.subList(words.indexOf("test") + 1, words.size()), true);
-      return Optional.of(
-          TestFlags.resolve(flags.given(), true).withSeed(run.results().path("seed").asLong(0)));
+      Settings settings = settingsOfCommand(run);
+      return TestFlags.resolve(
+          givenOptions.isEmpty()
+              ? settings.withDefault(Setting.WORKLOAD, MAELSTROMS_DEFAULT_WORKLOAD)
+              : settings,
+          true);
+    } catch (ParameterException | UsageException | LaunchException e) {
+      Path folder = run.folder().path();
+      throw new UsageException(
+          "Cannot read the run's options from %s. %s\nThe verdict depends on them. Add all the options that followed 'maelstrom test': %s",
+          givenOptions.isEmpty() ? folder.resolve("jepsen.log") : "the words after --",
+          e.getMessage(),
+          command(folder, List.of("OPTIONS")));
+    }
+  }
+
+  /** Returns the options of the bench's run. Older versions recorded only its command line. */
+  private Optional<TestOptions> optionsOfBench(FinishedRun run) {
+    try {
+      long seed = run.results().path("seed").asLong(0);
+      return run.options()
+          .or(() -> Optional.of(TestFlags.resolve(settingsOfCommand(run), true).withSeed(seed)));
     } catch (ParameterException | UsageException | LaunchException e) {
       return Optional.empty();
     }
   }
 
-  /** Checks only the history of a run whose options are unknown. */
+  private Settings settingsOfCommand(FinishedRun run) {
+    List<String> words =
+        ShellWords.split(run.results().path("command").asString(""), ShellWords.Syntax.SHELL)
+            .stream()
+            .map(ShellWords.Token::value)
+            .dropWhile(word -> !word.equals("test"))
+            .toList();
+    require(!words.isEmpty(), "The test's command line is missing.");
+    return TestFlags.parse(words.subList(1, words.size()), givenOptions.isEmpty()).given();
+  }
+
+  /** Checks the history of an old run, which recorded only its workload and consistency models. */
   private static int checkHistory(FinishedRun run, CheckCommand check) throws IOException {
     JsonNode options = run.results().path("options");
     List<String> models =
@@ -93,7 +147,7 @@ public final class AnalyzeCommand extends Subcommand {
     Path folder = run.folder().path().toAbsolutePath();
     check.workload = options.path("workload").asString(folder.getParent().getFileName().toString());
     check.consistencyModels = models.isEmpty() ? null : String.join(",", models);
-    check.file = folder.resolve(run.isMaelstroms() ? "history.edn" : "history.jsonl").toString();
+    check.file = folder.resolve("history.jsonl").toString();
     return check.call();
   }
 

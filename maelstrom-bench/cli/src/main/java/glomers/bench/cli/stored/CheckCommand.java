@@ -11,6 +11,7 @@ import static glomers.bench.options.Setting.WORKLOAD;
 import static glomers.bench.terminal.UsageException.require;
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
@@ -75,6 +76,9 @@ public final class CheckCommand extends Subcommand {
   @Parameters(paramLabel = "FILE")
   String file;
 
+  /** The rules that replace those of the run. */
+  Optional<RuleSet> rules = Optional.empty();
+
   public CheckCommand(Session session) {
     super(session);
   }
@@ -100,7 +104,9 @@ public final class CheckCommand extends Subcommand {
    */
   int conclude(RunRecord record, Object source, String command, boolean isSimulated)
       throws IOException {
-    SeedRun run = SeedRun.check(record, terminal.analysis(record.history().size(), false));
+    RunRecord ruled =
+        rules.map(record.options().demands()::withRules).map(record::demanding).orElse(record);
+    SeedRun run = SeedRun.check(ruled, terminal.analysis(record.history().size(), false));
     String tested = run.options().workload();
     String title =
         format(
