@@ -78,10 +78,11 @@ final class SavedFailuresTest {
 
   @Test
   void an_incomplete_fix_fails_until_the_saved_run_passes() throws IOException {
-    failAndFixPartly("");
+    Path saved = failAndFixPartly("");
     assertThat(check("Counter.java", " --no-store").status()).isZero();
     assertThat(check("Counter.java", " --no-shrink").out())
         .contains("INVALID  4 fails in the replay of an earlier failure")
+        .containsPattern("to forget it, delete .*" + saved.getFileName() + "\n")
         .containsPattern("reproduce .* --plan ");
 
     write("Counter.java", NEVER);
@@ -97,10 +98,12 @@ final class SavedFailuresTest {
 
   @ParameterizedTest
   @ValueSource(strings = {" --nemesis pause", " --rate 500"})
-  void a_failure_under_other_conditions_is_reported_but_does_not_count(String options)
-      throws IOException {
+  void a_failure_under_other_conditions_gets_only_its_command(String options) throws IOException {
     failAndFixPartly(options);
-    assertThat(check().out()).contains("\nVALID", "still fails, but does not count");
+    assertThat(check().out())
+        .contains("\nVALID", "shrunk/plan.json")
+        .containsOnlyOnce("a saved failure was not replayed")
+        .doesNotContain("last failures", "now passes", "still fails");
   }
 
   @ParameterizedTest

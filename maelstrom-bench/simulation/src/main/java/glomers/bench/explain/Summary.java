@@ -15,6 +15,7 @@ import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
+import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,13 @@ public final class Summary {
   private Summary() {}
 
   public static String verdictLine(String title, RunVerdict verdict, boolean color) {
-    return verdict.validity().paint(verdict.words(), color) + "  " + title;
+    boolean isRisky =
+        verdict.validity() == Validity.VALID
+            && Diagnostic.mayFailOnMaelstrom(verdict.warningsAndRisks().keySet());
+    return verdict.validity().paint(verdict.words(), color)
+        + "  "
+        + title
+        + (isRisky ? Diagnostic.MAELSTROM_MAY_FAIL : "");
   }
 
   /** Returns the verdict with its findings and, unless the run failed, its metrics. */

@@ -6,6 +6,8 @@ import glomers.bench.flag.Flag;
 import glomers.bench.flag.Flags;
 import glomers.bench.verdict.RunMetrics;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +37,17 @@ public record Limits(
    */
   public static Limits parse(Map<String, String> words) {
     return Flags.build(Limits.class, Flags.parse(words, Limits.class));
+  }
+
+  /** Returns the limits as words of a command line. */
+  public List<String> words() {
+    List<String> words = new ArrayList<>();
+    messagesPerOperation.ifPresent(
+        limit -> Collections.addAll(words, "--messages-per-operation", Flags.text(limit)));
+    medianMillis.ifPresent(
+        limit -> Collections.addAll(words, "--median-millis", Flags.text(limit)));
+    maxMillis.ifPresent(limit -> Collections.addAll(words, "--max-millis", Flags.text(limit)));
+    return words;
   }
 
   public Limits ofMessages() {

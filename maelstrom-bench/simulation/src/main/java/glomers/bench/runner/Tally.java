@@ -7,6 +7,7 @@ import glomers.bench.node.LoggedExceptions;
 import glomers.bench.runner.SeedOutcome.Requests;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
+import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.HarshCondition;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class Tally {
   private int failedByOtherRules;
   private int notRepeatable;
   private boolean isInconclusive;
+  private boolean mayFailOnMaelstrom;
   private boolean isSearch = true;
   private Requests requests = Requests.NONE;
   private final Set<List<String>> conditionsOfFailures = new HashSet<>();
@@ -106,6 +108,7 @@ public final class Tally {
   }
 
   private void add(SeedOutcome.Details details) {
+    mayFailOnMaelstrom |= Diagnostic.mayFailOnMaelstrom(details.warnings().keySet());
     requests = requests.plus(details.requests());
     details.models().ifPresent(more -> models = Optional.of(models.map(more::and).orElse(more)));
   }
@@ -116,6 +119,11 @@ public final class Tally {
 
   public int valid() {
     return valid;
+  }
+
+  /** Returns whether a counted run did something that can make Maelstrom stop reading a node. */
+  public boolean mayFailOnMaelstrom() {
+    return mayFailOnMaelstrom;
   }
 
   int aborted() {

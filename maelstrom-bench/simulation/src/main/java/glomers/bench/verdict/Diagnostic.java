@@ -1,6 +1,9 @@
 package glomers.bench.verdict;
 
+import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.text.PlainText;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A finding about a run that is not an anomaly.
@@ -10,6 +13,9 @@ import glomers.bench.text.PlainText;
  *     the nodes could avoid; otherwise empty
  */
 public record Diagnostic(Kind kind, String sentence, String type) {
+
+  /** Qualifies the headline of a pass; see {@link #mayFailOnMaelstrom}. */
+  public static final String MAELSTROM_MAY_FAIL = ", but Maelstrom may fail this program";
 
   /** Makes the text printable, because it may quote a node's output. */
   public Diagnostic {
@@ -22,6 +28,17 @@ public record Diagnostic(Kind kind, String sentence, String type) {
 
   static Diagnostic warning(String type, String description) {
     return new Diagnostic(Kind.WARNING, type + " (warning): " + PlainText.line(description), type);
+  }
+
+  static String typeOfRisk(ProtocolError.Kind kind) {
+    return "maelstrom-" + PlainText.label(kind);
+  }
+
+  /** Returns whether one of the types is a risk that can make Maelstrom stop reading a node. */
+  public static boolean mayFailOnMaelstrom(Set<String> types) {
+    return Stream.of(ProtocolError.Kind.EARLY, ProtocolError.Kind.LATE, ProtocolError.Kind.TWICE)
+        .map(Diagnostic::typeOfRisk)
+        .anyMatch(types::contains);
   }
 
   public enum Kind {

@@ -26,6 +26,7 @@ import glomers.bench.flag.Flags;
 import glomers.bench.history.Deaths;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
+import glomers.bench.json.JsonSummary;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.network.TracedMessage.Fate;
@@ -312,6 +313,9 @@ public final class RunChecker {
               : validity);
     }
     smallMachine.ifPresent(diagnostics::add);
+    if (validities.get(options.demands().rules()) == Validity.VALID && isKnownToBeFaultFree()) {
+      reportTimeout();
+    }
     run.violations().stream()
         .filter(RunChecker::isNondeterminism)
         .forEach(one -> diagnostics.add(Diagnostic.warning(one.type(), one.description())));
@@ -351,6 +355,23 @@ public final class RunChecker {
     diagnostics.add(new Diagnostic(kind, sentence));
   }
 
+  /** Shows the first request that timed out, which the rules allow but no fault explains. */
+  private void reportTimeout() {
+    history.stream()
+        .filter(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER)
+        .findFirst()
+        .map(first ->
+            PlainText.format(
+                "in a run without faults, c%d sent %s%s to %s at %s: %s",
+                first.process(),
+                first.name(),
+                first.input().isNull() ? "" : " " + JsonSummary.brief(first.input()),
+                first.node(),
+                first.began(),
+                first.error()))
+        .ifPresent(description -> diagnostics.add(Diagnostic.warning("no-reply", description)));
+  }
+
   private void reportDataRaces() {
     List<DataRace> races = run.logs().races();
     if (!races.isEmpty()) {
@@ -385,7 +406,7 @@ public final class RunChecker {
     return new Diagnostic(
         Diagnostic.Kind.RISKY_ON_MAELSTROM,
         sentence(kind, error),
-        isUnavoidable ? "" : "maelstrom-" + PlainText.label(kind));
+        isUnavoidable ? "" : Diagnostic.typeOfRisk(kind));
   }
 
   private String sentence(ProtocolError.Kind kind, ProtocolError error) {

@@ -69,7 +69,10 @@ final class MaelstromParityTest {
                       isThird(count) ? TOO_LONG : Duration.ZERO,
                       () -> context.reply(request, new GenerateOk("" + count[0]++)));
             });
-    assertThat(CheckedRun.of(options("unique-ids"), late).assertValid().reasons()).isEmpty();
+    assertThat(CheckedRun.of(options("unique-ids"), late).assertValid().reasons())
+        .singleElement()
+        .asString()
+        .startsWith("no-reply (warning)");
   }
 
   private static void beat(Context context, KeyValueStore<Long> store) {

@@ -28,6 +28,7 @@ import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -240,7 +241,8 @@ final class ChallengeRun implements Runner.Listener {
                 case 2 -> "both runs";
                 default -> format("all %d runs", valid);
               }
-              + (retries == 0 ? "" : ", after " + PlainText.count(retries, "repeated attempt"));
+              + (retries == 0 ? "" : ", after " + PlainText.count(retries, "repeated attempt"))
+              + (result.tally().mayFailOnMaelstrom() ? Diagnostic.MAELSTROM_MAY_FAIL : "");
       case UNKNOWN -> challenge.id() + " has no verdict in " + where;
       case INVALID, CRASHED -> challenge.id() + " fails in " + where;
     };

@@ -8,7 +8,6 @@ import glomers.bench.course.Challenge;
 import glomers.bench.engine.Clock;
 import glomers.bench.engine.Decisions;
 import glomers.bench.network.Latency;
-import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
@@ -16,20 +15,17 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
-import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
-import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.SeedRun;
 import glomers.bench.store.SavedFailure;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
-import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,18 +36,16 @@ import java.util.stream.Stream;
 /**
  * The latest saved failures of one program in one challenge. A check replays them first, because a
  * changed program may pass the same seeds by chance and still have its bug.
+ *
+ * <p>A replay is a complete run that this check could have generated, with the check's nodes, rules
+ * and final phase. No other plan is replayed.
  */
 final class Regressions {
 
   private static final int MAX_FAILURES = 3;
 
-  /**
-   * A saved failure with its plans.
-   *
-   * @param smallest the plan that the failure's report shows
-   * @param counted the plans that may fail this check; none if the failure is outside the check
-   */
-  private record Entry(SavedFailure saved, Plan smallest, List<Plan> counted) {}
+  /** A saved failure with its replays, which are none if the failure is outside this check. */
+  private record Entry(SavedFailure saved, List<Plan> replays) {}
 
   private final Challenge challenge;
   private final Settings given;
@@ -59,7 +53,7 @@ final class Regressions {
   private final Terminal terminal;
   private final List<String> program = new ArrayList<>();
   private final List<Entry> entries = new ArrayList<>();
-  private final List<Plan> passed = new ArrayList<>();
+  private final Set<SavedFailure> replayed = new HashSet<>();
 
   /**
    * Reads the saved failures, and prints a note for each damaged file.
@@ -95,7 +89,7 @@ final class Regressions {
           .limit(MAX_FAILURES)
           .forEach(saved ->
               read(saved.smallestPlan())
-                  .ifPresent(plan -> entries.add(new Entry(saved, plan, counted(saved, plan)))));
+                  .ifPresent(plan -> entries.add(new Entry(saved, replays(saved, plan)))));
     }
   }
 
@@ -145,56 +139,67 @@ final class Regressions {
   }
 
   /**
-   * Selects the plans of a failure that lie within this check. A program may rely on its nodes and
-   * on the latency, so a shrunk plan gets both back. They may hide the bug, so the original plan
-   * follows.
+   * Returns the replays of a failure. The nodes or the latency that a shrunk plan gets back may
+   * hide its bug, so the original plan then follows.
    */
-  private List<Plan> counted(SavedFailure saved, Plan smallest) {
-    TestOptions scenario = scenario();
-    if (!couldFind(saved.check()) || !scenario.nodes().containsAll(smallest.options().nodes())) {
+  private List<Plan> replays(SavedFailure saved, Plan smallest) {
+    if (!couldFind(saved.check())) {
       return List.of();
     }
-    TestOptions restored = smallest.options().withNodes(scenario.nodes());
-    Latency latency = scenario.adversity().latency();
-    if (restored.adversity().latency().meanMillis() == 0 && latency.meanMillis() > 0) {
-      restored = restored.withAdversity(restored.adversity().withLatency(latency));
-    }
-    Optional<Plan> original =
-        restored.equals(smallest.options()) ? Optional.empty() : read(saved.originalPlan());
-    return Stream.concat(Stream.of(smallest.withOptions(restored)), original.stream())
-        .filter(this::hasOnlyOwnFaults)
-        .map(plan -> adapted(plan, saved))
+    boolean isEnough =
+        isWithinCheck(smallest) && inOwnCluster(smallest.options()).equals(smallest.options());
+    Optional<Plan> original = isEnough ? Optional.empty() : read(saved.originalPlan());
+    return Stream.concat(Stream.of(smallest), original.stream())
+        .filter(this::isWithinCheck)
+        .map(plan -> completed(plan, isOfSearch(saved)))
+        .distinct()
         .toList();
   }
 
-  /** Returns false if the user has edited a fault into a plan that this check never injects. */
-  private boolean hasOnlyOwnFaults(Plan plan) {
+  private static boolean isOfSearch(SavedFailure saved) {
+    return saved.check().stage() == SavedFailure.Stage.SEARCH;
+  }
+
+  /**
+   * Restores the nodes and the latency that shrinking has removed, because a program may rely on
+   * them.
+   */
+  private TestOptions inOwnCluster(TestOptions options) {
+    TestOptions scenario = scenario();
+    Latency latency = scenario.adversity().latency();
+    TestOptions restored = options.withNodes(scenario.nodes());
+    return options.adversity().latency().meanMillis() == 0 && latency.meanMillis() > 0
+        ? restored.withAdversity(restored.adversity().withLatency(latency))
+        : restored;
+  }
+
+  /** Returns false if a plan has a node or a fault that this check never has. */
+  private boolean isWithinCheck(Plan plan) {
     Settings own = challenge.searchSettings().overriddenBy(given);
     boolean drops =
         own.number(Setting.LOSS) > 0
             || own.hasFault(kind -> kind.scheduled() == TestOptions.NemesisKind.PARTITION);
     boolean duplicates = own.number(Setting.DUPLICATE) + own.number(Setting.RETRY) > 0;
-    return plan.faults().stream()
+    return scenario().nodes().containsAll(plan.options().nodes())
+        && plan.faults().stream()
             .allMatch(fault -> own.hasFault(kind -> kind.scheduled() == fault.kind()))
         && (drops || plan.named(Set.of(Decisions.Kind.LOSS)).isEmpty())
         && (duplicates || plan.named(Set.of(Decisions.Kind.COPY)).isEmpty());
   }
 
   /**
-   * Applies this check's rules to a plan. Like a quick run, a shrunk plan gives the nodes as much
-   * time to start and to converge as the scenario does.
+   * Gives a plan this check's nodes, rules and final phase. Like a quick run, a truncated plan
+   * gives the nodes as much time to start and to converge as the scenario does.
    */
-  private Plan adapted(Plan plan, SavedFailure saved) {
-    boolean isOfSearch = saved.check().stage() == SavedFailure.Stage.SEARCH;
-    TestOptions options =
-        (isOfSearch ? plan.options() : plan.options().withDemands(scenario().demands()))
-            .withRules(
-                given.get(Setting.RULES).orElse(isOfSearch ? RuleSet.ALL : RuleSet.MAELSTROM));
-    if (!plan.isTruncated() || options.load().recoveryDeadlineSeconds().isPresent()) {
-      return plan.withOptions(options);
+  private Plan completed(Plan plan, boolean isOfSearch) {
+    TestOptions options = plan.options();
+    if (plan.isTruncated() && options.load().recoveryDeadlineSeconds().isEmpty()) {
+      double seconds = challenge.shortened(given, Settings.NONE).number(Setting.RECOVERY_DEADLINE);
+      options = Settings.NONE.with(Setting.RECOVERY_DEADLINE, seconds).applyTo(options);
     }
-    double seconds = challenge.shortened(given, Settings.NONE).number(Setting.RECOVERY_DEADLINE);
-    return plan.withOptions(Settings.NONE.with(Setting.RECOVERY_DEADLINE, seconds).applyTo(options))
+    TestOptions.Demands demands = isOfSearch ? options.demands() : scenario().demands();
+    RuleSet rules = given.get(Setting.RULES).orElse(isOfSearch ? RuleSet.ALL : RuleSet.MAELSTROM);
+    return plan.withOptions(inOwnCluster(options).withDemands(demands).withRules(rules))
         .withFinalPhase();
   }
 
@@ -205,12 +210,15 @@ final class Regressions {
    * @param isSearch whether to replay the failures of the search, which may have its own runtime
    */
   Optional<Result> replay(ProgramSource source, boolean isSearch, Function<Series, Result> runner) {
-    List<Plan> plans =
-        entries.stream()
-            .filter(entry -> isSearch == (entry.saved.check().stage() == SavedFailure.Stage.SEARCH))
-            .flatMap(entry -> entry.counted.stream())
-            .filter(plan -> plan.clock() == source.clock())
-            .toList();
+    List<Plan> plans = new ArrayList<>();
+    for (Entry entry : entries) {
+      for (Plan plan : entry.replays) {
+        if (isSearch == isOfSearch(entry.saved) && plan.clock() == source.clock()) {
+          plans.add(plan);
+          replayed.add(entry.saved);
+        }
+      }
+    }
     if (plans.isEmpty()) {
       return Optional.empty();
     }
@@ -222,21 +230,36 @@ final class Regressions {
                 index -> SeedTest.of(plans.get(index), source),
                 Limits.NONE,
                 true));
-    if (result.tally().valid() == plans.size()) {
-      passed.addAll(plans);
-    }
     return Optional.of(result).filter(_ -> result.validity().isFailure());
   }
 
+  /** Returns a line that names the folders of a failed replay; empty for any other failure. */
+  Optional<String> originOf(Result.Failure failure) {
+    List<String> folders =
+        entries.stream()
+            .filter(
+                entry -> failure.trial().test().plan().filter(entry.replays::contains).isPresent())
+            .map(entry -> entry.saved.folder().toString())
+            .toList();
+    return Optional.of("  saved failure to forget it, delete " + String.join(" and ", folders))
+        .filter(_ -> !folders.isEmpty());
+  }
+
   /**
-   * Follows a pass. It replays the failures that the check has not counted in their saved form, and
-   * forgets those that now pass and are too slow to replay in every check.
+   * Follows a pass. It names the latest failure that was not replayed, and forgets the replayed
+   * failures that are too slow for every check.
    */
-  void afterPass(ProgramSource source, TestedProgram tested) {
+  void afterPass(TestedProgram tested) {
+    entries.stream()
+        .map(Entry::saved)
+        .filter(saved -> !replayed.contains(saved))
+        .findFirst()
+        .ifPresent(saved ->
+            note(
+                "a saved failure was not replayed, because it needs other conditions than those of this check. To replay it, run: "
+                    + tested.replayCommand("test", saved.smallestPlan().toString())));
     for (Entry entry : entries) {
-      if (isResolved(entry, source, tested)
-          && Stream.concat(Stream.of(entry.smallest), entry.counted.stream())
-              .anyMatch(Regressions::isSlow)) {
+      if (replayed.contains(entry.saved) && entry.replays.stream().anyMatch(Regressions::isSlow)) {
         try {
           entry.saved.forget();
         } catch (IOException e) {
@@ -248,39 +271,6 @@ final class Regressions {
 
   private static boolean isSlow(Plan plan) {
     return plan.clock() == Clock.REAL || plan.operations().size() > SeedRun.MAX_SHORT_OPERATIONS;
-  }
-
-  /** Returns whether a plan no longer fails, and prints a note unless the check has shown that. */
-  private boolean isResolved(Entry entry, ProgramSource source, TestedProgram tested) {
-    Plan plan = adapted(entry.smallest, entry.saved);
-    Path file = entry.saved.smallestPlan();
-    if (passed.contains(plan)) {
-      return true;
-    }
-    if (plan.clock() != source.clock() || !plan.markedFor(source).equals(plan)) {
-      note("skipped the saved failure " + file + ", because another runtime recorded it");
-      return false;
-    }
-    Validity validity;
-    try {
-      validity =
-          Runner.run(
-                  List.of(Series.of(SeedTest.of(plan, source))), Policy.CHECK, Runner.Listener.NONE)
-              .validity();
-    } catch (Guest.Unsupported _) {
-      validity = Validity.UNKNOWN;
-    }
-    if (validity.isFailure()) {
-      note(
-          "a saved failure still fails, but does not count, because it needs other conditions than those of this check. To replay it, run: "
-              + tested.replayCommand("test", file.toString()));
-    } else if (Collections.disjoint(entry.counted, passed)) {
-      note(
-          "the saved failure "
-              + file
-              + (validity == Validity.VALID ? " now passes" : " has no verdict"));
-    }
-    return !validity.isFailure();
   }
 
   /**

@@ -106,7 +106,7 @@ final class SolutionCheck {
     }
 
     void afterPass() {
-      regressions.afterPass(runtimes.program(), tested());
+      regressions.afterPass(tested());
     }
   }
 
@@ -169,7 +169,7 @@ final class SolutionCheck {
     result.tally().notes().forEach(terminal::println);
     run.comparison().forEach(terminal::println);
     if (run.isOverLimit()) {
-      explainLimits(solution, run);
+      explainLimits(run, solution.tested().testCommand(run.lastTest(), challenge.limits()));
     }
     result.stricterFailure().ifPresent(failure -> explainStricter(challenge, failure, solution));
     if (result.validity() != Validity.VALID) {
@@ -180,7 +180,7 @@ final class SolutionCheck {
       return search(challenge, solution);
     }
     solution.afterPass();
-    terminal.println("  next          " + nextSteps(challenge, run));
+    terminal.println("  next          " + nextSteps(challenge, run, result));
     return Validity.VALID.exitStatus();
   }
 
@@ -211,7 +211,8 @@ final class SolutionCheck {
     terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
     if (run.isOverLimit()) { // the run has no anomaly to shrink
       terminal.println("  - " + failure.outcome().reason());
-      explainLimits(solution, run);
+      // Only a check ends a simulation that can no longer meet its limit.
+      explainLimits(run, command.commandWith(challenge.id(), "--no-quick"));
     } else {
       output(solution)
           .explain(
@@ -222,9 +223,9 @@ final class SolutionCheck {
     }
   }
 
-  private void explainLimits(Solution solution, ChallengeRun run) {
+  private void explainLimits(ChallengeRun run, String reproduction) {
     run.exceededLimits().forEach(terminal::println);
-    terminal.println("  reproduce     " + solution.tested().testCommand(run.lastTest()));
+    terminal.println("  reproduce     " + reproduction);
   }
 
   private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
@@ -239,6 +240,7 @@ final class SolutionCheck {
   private List<String> remarks(
       Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
     List<String> remarks = new ArrayList<>();
+    solution.regressions.originOf(failure).ifPresent(remarks::add);
     run.intermittence().ifPresent(remarks::add);
     if (run.isOverBudget()) {
       remarks.add(
@@ -276,10 +278,14 @@ final class SolutionCheck {
     return new FailureOutput(terminal, solution.tested(), solution.flags.store());
   }
 
-  private String nextSteps(Challenge challenge, ChallengeRun run) {
+  private String nextSteps(Challenge challenge, ChallengeRun run, Result result) {
     if (run.hasEndedUnavailable()) {
       return "requests still failed at the end of a run, so fix that first. To check by the stricter rules, run: "
           + command.commandWith(challenge.id(), "--rules", "all");
+    }
+    if (result.tally().mayFailOnMaelstrom()) {
+      return "Maelstrom may fail this program, because it can stop reading a node's output, as described above. Fix that first, and then run: "
+          + command.commandWith(challenge.id());
     }
     String next =
         challenge
@@ -307,7 +313,10 @@ final class SolutionCheck {
     ChallengeRun run = newRun(challenge, solution, true);
     if (solution.replayFailures(run, true).orElse(null) instanceof Result result) {
       terminal.println(result.validity().word(terminal.hasColor()) + "  " + run.headline());
-      output(solution).explain(result.failures().getFirst(), 1, List::of, _ -> {});
+      Result.Failure failure = result.failures().getFirst();
+      output(solution)
+          .explain(
+              failure, 1, () -> solution.regressions.originOf(failure).stream().toList(), _ -> {});
       return Subcommand.exitStatusOfMany(result.validity());
     }
     solution.afterPass();
@@ -406,6 +415,7 @@ final class SolutionCheck {
               .orElse(failure.outcome().reason());
       terminal.println("  - " + reason.lines().findFirst().orElse(""));
       failure.exceptionsLine(false).ifPresent(terminal::println);
+      solution.regressions.originOf(failure).ifPresent(terminal::println);
       run.intermittence().ifPresent(terminal::println);
       output(solution)
           .save(failure)
@@ -426,6 +436,8 @@ final class SolutionCheck {
       terminal.println(
           "  stricter      " + stricter.outcome().reason().lines().findFirst().orElse(""));
       verdict += run.isOverLimit() ? "" : ", but not by our rules";
+    } else if (result.validity() == Validity.VALID && result.tally().mayFailOnMaelstrom()) {
+      verdict += ", but may fail on Maelstrom";
     }
     if (result.validity() == Validity.VALID) {
       checkRaces(challenge, choice, solution, run, false);

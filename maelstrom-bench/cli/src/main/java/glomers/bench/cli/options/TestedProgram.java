@@ -7,6 +7,7 @@ import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.options.Settings;
 import glomers.bench.run.SeedTest;
+import glomers.bench.runner.Limits;
 import glomers.bench.terminal.CommandText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,12 @@ public record TestedProgram(Path bin, NodeOptions node) {
     Stream<String> seed = Stream.of(SEED.name(), "" + test.options().seed());
     List<String> rest = Stream.of(mode, seed, Stream.of(more)).flatMap(words -> words).toList();
     return command("test", Settings.of(test.options()).without(SEED), rest, test.arguments());
+  }
+
+  /** Returns the {@code test} command of a run that must also meet limits. */
+  public String testCommand(SeedTest test, Limits limits, String... more) {
+    return testCommand(
+        test, Stream.concat(limits.words().stream(), Stream.of(more)).toArray(String[]::new));
   }
 
   /** Returns a command that takes the options of {@code test}. */

@@ -156,7 +156,7 @@ public final class SweepOutput implements Runner.Listener {
   public void finished(Finished run) {
     Subject subject = subjects.get(run.trial().series().name());
     SeedTest test = run.trial().test();
-    String command = subject.program.apply(test).testCommand(test);
+    String command = subject.program.apply(test).testCommand(test, run.trial().series().limits());
     var line =
         new SeedLine(
             subject.line,

@@ -5,6 +5,7 @@ import static glomers.bench.options.Setting.WORKLOAD;
 import static glomers.bench.terminal.UsageException.require;
 
 import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.options.LimitFlags;
 import glomers.bench.cli.options.Programs;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.ShardFlags;
@@ -32,6 +33,7 @@ import glomers.bench.run.SeedTest;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
 import glomers.bench.runner.Result;
+import glomers.bench.runner.Ruling;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.seed.SeedRun;
@@ -62,6 +64,8 @@ public final class TestCommand extends Subcommand {
 
   @Mixin TestFlags flags = new TestFlags();
   @Mixin ShardFlags sweeping = new ShardFlags();
+
+  @Mixin LimitFlags limiting = new LimitFlags();
 
   @Mixin Replay.Options replaying = new Replay.Options();
 
@@ -131,11 +135,13 @@ public final class TestCommand extends Subcommand {
             .shrinkingFor(flags::shrinkSeconds)
             .fallingBackTo(runtimes)
             .limitedTo(sweeping.shard(flags.seed != null));
-    var output = new SweepOutput(terminal, program.testCommand(test, "--runs", "" + flags.runs));
-    output.expect(options.workload(), flags.runs, Limits.NONE, flags.program(runtimes));
+    var output =
+        new SweepOutput(
+            terminal, program.testCommand(test, limiting.limits(), "--runs", "" + flags.runs));
+    output.expect(options.workload(), flags.runs, limiting.limits(), flags.program(runtimes));
     test.program().diagnostic().ifPresent(this::print);
     output.announce(options.workload(), options.seed(), flags.runs, policy.shard());
-    Series series = Series.ofSeeds(options.workload(), test, flags.runs, Limits.NONE);
+    Series series = Series.ofSeeds(options.workload(), test, flags.runs, limiting.limits());
     Result result =
         output.record(sweeping.results(), () -> Runner.run(List.of(series), policy, output));
     output.printFailures(result.validity());
@@ -231,14 +237,7 @@ public final class TestCommand extends Subcommand {
       return result.validity();
     }
 
-    print(
-        Summary.lines(
-            title,
-            verdict.withoutWarning(LoggedExceptions.WARNING),
-            run.record(),
-            terminal.hasColor()));
-    run.record().logs().exceptions().ifPresent(exceptions -> print(exceptions.line("this run")));
-    print(Course.compareWithLimits(options, RunMetrics.of(failure.isEmpty(), verdict.results())));
+    Validity validity = summarize(title, run, result.validity());
     path.ifPresent(where -> print("  files         " + where));
     path.map(where -> where.resolve(PageWriter.NAME))
         .filter(Files::exists)
@@ -252,11 +251,43 @@ public final class TestCommand extends Subcommand {
     if (failure.isEmpty()) {
       recommendSearch(options, program);
     }
-    return result.validity();
+    return validity;
+  }
+
+  /**
+   * Prints the verdict and the metrics of a run without a trace, and returns its verdict under the
+   * limits.
+   */
+  private Validity summarize(String title, SeedRun run, Validity ofCheckers) {
+    RunVerdict verdict = run.verdict().withoutWarning(LoggedExceptions.WARNING);
+    RunMetrics metrics = RunMetrics.of(ofCheckers == Validity.VALID, verdict.results());
+    Limits limits = limiting.limits();
+    Validity validity = Ruling.verdict(ofCheckers, metrics, limits);
+    List<String> lines =
+        new ArrayList<>(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
+    if (validity != ofCheckers) {
+      lines.set(
+          0,
+          validity.word(terminal.hasColor())
+              + "  "
+              + title
+              + " is correct, but exceeds its limits");
+    }
+    print(lines);
+    run.record().logs().exceptions().ifPresent(exceptions -> print(exceptions.line("this run")));
+    print(
+        limits.equals(Limits.NONE)
+            ? Course.compareWithLimits(run.options(), metrics)
+            : limits.compare(metrics).stream()
+                .map(row -> "  limit         " + row.words())
+                .toList());
+    return validity;
   }
 
   private String command(SeedTest test, TestedProgram program) {
-    return flags.plan == null ? program.testCommand(test) : CommandText.of(session.arguments());
+    return flags.plan == null
+        ? program.testCommand(test, limiting.limits())
+        : CommandText.of(session.arguments());
   }
 
   private RunFolder createFolder(TestOptions options) {
@@ -274,6 +305,9 @@ public final class TestCommand extends Subcommand {
     if (folder.isPresent()) {
       terminal.progress("  writing the run's files");
       try {
+        if (!limiting.limits().equals(Limits.NONE)) {
+          folder.get().writeLimits(limiting.limits());
+        }
         return RunFiles.write(report, folder.get()).results().path("history-sha256").asString();
       } catch (IOException e) {
         print(RunFiles.NOT_WRITTEN + e);

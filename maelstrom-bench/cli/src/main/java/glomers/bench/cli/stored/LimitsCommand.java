@@ -2,6 +2,7 @@ package glomers.bench.cli.stored;
 
 import static glomers.bench.terminal.UsageException.require;
 
+import glomers.bench.cli.options.LimitFlags;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.page.PageWriter;
@@ -18,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code limits}: checks a finished run of this bench or Maelstrom against performance limits. */
@@ -28,14 +29,7 @@ public final class LimitsCommand extends Subcommand {
   @Parameters(paramLabel = "FOLDER")
   Path folder;
 
-  @Option(names = "--messages-per-operation", paramLabel = "N")
-  Double messagesPerOperation;
-
-  @Option(names = "--median-millis", paramLabel = "MS")
-  Double medianMillis;
-
-  @Option(names = "--max-millis", paramLabel = "MS")
-  Double maxMillis;
+  @Mixin LimitFlags flags = new LimitFlags();
 
   public LimitsCommand(Session session) {
     super(session);
@@ -43,7 +37,7 @@ public final class LimitsCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    Limits limits = limits();
+    Limits limits = flags.limits();
     require(
         !limits.equals(Limits.NONE),
         "Specify at least one limit: --messages-per-operation, --median-millis or --max-millis.");
@@ -81,13 +75,5 @@ public final class LimitsCommand extends Subcommand {
       String cause = " is corrupt or was written by another version (" + e.getMessage() + ").";
       return Optional.of(sentence + folder + cause);
     }
-  }
-
-  private Limits limits() {
-    return new Limits(optional(messagesPerOperation), optional(medianMillis), optional(maxMillis));
-  }
-
-  private static OptionalDouble optional(Double value) {
-    return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
   }
 }
