@@ -79,6 +79,21 @@ final class AnalyzeMaelstromTest {
         .doesNotContain("no model was tested");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, hello", "1, goodbye"})
+  void an_echo_is_taken_from_the_whole_reply_that_maelstrom_records(int status, String echo)
+      throws IOException {
+    write(
+        """
+        {:type :invoke, :process 0, :f :echo, :value "hello"}
+        {:type :ok, :process 0, :f :echo, :value {:type "echo_ok", :in_reply_to 1, :echo "%s"}}
+        """
+            .formatted(echo),
+        "-w echo --node-count 1");
+
+    assertThat(analyze("").status()).isEqualTo(status);
+  }
+
   @Test
   void options_that_cannot_be_read_are_asked_for() throws IOException {
     write(WRITE_SKEW, TRANSACTIONS + "--rate fast");

@@ -82,7 +82,7 @@ final class SavedFailuresTest {
     assertThat(check("Counter.java", " --no-store").status()).isZero();
     assertThat(check("Counter.java", " --no-shrink").out())
         .contains("INVALID  4 fails in the replay of an earlier failure")
-        .containsPattern("to forget it, delete .*" + saved.getFileName() + "\n")
+        .containsPattern("to forget the earlier failure, delete .*" + saved.getFileName() + "\n")
         .containsPattern("reproduce .* --plan ");
 
     write("Counter.java", NEVER);

@@ -58,6 +58,7 @@ public final class HistoryReader {
       String content = reader.readAllAsString();
       text = new Edn(content);
       readText(content);
+      events.forEach(Vocabulary::makePlain);
     } catch (CharacterCodingException e) {
       throw new IOException(name + ": " + UserText.NO_TEXT, e);
     } catch (AbortedRun e) {
@@ -81,7 +82,6 @@ public final class HistoryReader {
       Reader text, String name, List<String> nodes, int concurrency, Consumer<String> notes)
       throws IOException {
     HistoryReader reader = new HistoryReader(text, name, notes);
-    reader.events.forEach(Vocabulary::makePlain);
     boolean areOurs = !reader.operations.isEmpty();
     List<Operation> history =
         areOurs

@@ -56,7 +56,7 @@ final class ReplayTest {
       textBlock =
           """
           # bug | the event that is the cause | the code that sent its message
-          3c loss a message is retried only once | forward 1 | await rpc(peer, body)
+          3c loss a message is retried only once | forward 101 | await rpc(peer, body)
           4 stale-read a stale read | read sum | await rpc('seq-kv', body)
           5b race a failed cas is ignored | send \\d+ to key | type: 'send_ok'
           6b loss+divergence the last write to arrive wins | replicate | type: 'replicate', writes
@@ -94,16 +94,16 @@ final class ReplayTest {
   @Test
   void a_dropped_message_has_a_cross_and_the_same_name_in_the_cluster_the_diagram_and_the_cause()
       throws Exception {
-    assertThat(check("3c loss a message is sent only once")).contains("sent “forward 1”");
-    assertThat(site.text("#own li.cause")).contains("forward 1", "dropped by partition");
+    assertThat(check("3c loss a message is sent only once")).contains("sent “forward 101”");
+    assertThat(site.text("#own li.cause")).contains("forward 101", "dropped by partition");
     assertThat(tutorial.page().locator("#own g.cause .cross").count()).isEqualTo(1);
 
     site.click("Play it by hand");
     site.await("#own .board", "n0");
     tutorial.awaitCluster();
     tutorial.next();
-    assertThat(site.text("#own .arrive")).isEqualTo("forward 1");
-    assertThat(site.text("#so-far li.current")).contains("forward 1", "in flight");
+    assertThat(site.text("#own .arrive")).isEqualTo("forward 101");
+    assertThat(site.text("#so-far li.current")).contains("forward 101", "in flight");
     assertThat(tutorial.page().locator("#beside :is(.cross, .missed)").count()).isZero();
   }
 

@@ -241,7 +241,9 @@ final class Regressions {
                 entry -> failure.trial().test().plan().filter(entry.replays::contains).isPresent())
             .map(entry -> entry.saved.folder().toString())
             .toList();
-    return Optional.of("  saved failure to forget it, delete " + String.join(" and ", folders))
+    return Optional.of(
+            "  saved         to forget the earlier failure, delete "
+                + String.join(" and ", folders))
         .filter(_ -> !folders.isEmpty());
   }
 
