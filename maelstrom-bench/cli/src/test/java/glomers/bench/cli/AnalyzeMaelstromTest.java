@@ -99,9 +99,16 @@ final class AnalyzeMaelstromTest {
     write(WRITE_SKEW, TRANSACTIONS + "--rate fast");
     BenchCli unreadable = analyze("");
     Files.delete(run.resolve("jepsen.log"));
+    Path logs = Files.createDirectories(run.resolve("node-logs"));
+    Files.createFile(logs.resolve("n0.log"));
+    Files.createFile(logs.resolve("n1.log"));
 
     for (BenchCli bench :
-        List.of(unreadable, analyze(""), analyze(" -- " + TRANSACTIONS + "--models x"))) {
+        List.of(
+            unreadable,
+            analyze(""),
+            analyze(" -- -w txn-rw-register"),
+            analyze(" -- " + TRANSACTIONS + "--models x"))) {
       assertThat(bench.out()).doesNotContain("VALID");
       assertThat(bench.err()).contains("Cannot read the run's options", "-- OPTIONS");
     }

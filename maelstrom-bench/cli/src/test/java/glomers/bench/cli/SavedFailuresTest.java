@@ -2,6 +2,7 @@ package glomers.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.plan.PlanFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,26 @@ final class SavedFailuresTest {
     return check("Counter.java", "");
   }
 
+  @Test
+  void a_fraction_of_availability_is_not_required_of_a_shrunk_run() throws IOException {
+    failAndFixPartly(" --availability 0.8");
+    writeCounter(
+        "Counter.java",
+        "context.reply(request, additions == 1 ? new glomers.core.message.ErrorReply(11, \"cold\") : new ReadOk(sum));");
+
+    assertThat(check("Counter.java", " --availability 0.8").out())
+        .contains("last failures 1 of 1 valid", "\nVALID");
+  }
+
+  @Test
+  void the_shrunk_plan_of_a_crash_keeps_the_final_phase_for_the_fixed_program() throws IOException {
+    writeCounter("Counter.java", "System.exit(3);");
+
+    assertThat(check().status()).isEqualTo(255);
+    String plan = Files.readString(repository.resolve("store/latest/shrunk/plan.json"));
+    assertThat(PlanFile.read(plan).hasFinalPhase()).isTrue();
+  }
+
   /** Saves a failure, fixes a part of its bug, and returns the failure's folder. */
   private Path failAndFixPartly(String options) throws IOException {
     write("Counter.java", ALWAYS);
@@ -101,7 +122,7 @@ final class SavedFailuresTest {
   void a_failure_under_other_conditions_gets_only_its_command(String options) throws IOException {
     failAndFixPartly(options);
     assertThat(check().out())
-        .contains("\nVALID", "shrunk/plan.json")
+        .contains("\nVALID", "/plan.json")
         .containsOnlyOnce("a saved failure was not replayed")
         .doesNotContain("last failures", "now passes", "still fails");
   }

@@ -46,9 +46,12 @@ final class RepeatedRequests {
               && nodesOfClient.size() == 1
               && message.sentNanos() >= first.sentNanos() + patienceNanos
               && nodesOfClient.add(message.dest());
-      // Nodes that disagree about their leader can forward a request back to the client's node.
-      boolean hasReturned = wasForwarded && !message.traced().isCopy() && !mayBeLateRetry(message);
-      boolean isRetry = isSecondNode || nodesOfClient.contains(message.dest()) && !hasReturned;
+      // A node can forward a request to itself, or back to the client's node.
+      boolean mayBeResent =
+          message.traced().isCopy()
+              || mayBeLateRetry(message)
+              || run.hasImpatientClients() && !wasForwarded;
+      boolean isRetry = isSecondNode || nodesOfClient.contains(message.dest()) && mayBeResent;
       kinds.put(message, isRetry ? Kind.RETRIED : Kind.FORWARDED);
       wasForwarded |= !isRetry;
     }

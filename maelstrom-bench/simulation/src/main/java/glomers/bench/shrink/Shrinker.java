@@ -206,8 +206,12 @@ public final class Shrinker {
                     verdict, record, plan -> attempts.verdictOf(plan, endNanos), isMinimal)
                 : Explainer.explained(verdict, record));
     Extent ifFinished = isReliable ? Extent.MINIMAL : Extent.INTERMITTENT;
+    Plan smallestPlan = smallest.record().plan().orElseThrow();
+    // A crash ends the run anyway, and a fixed program needs the final phase to converge.
     return new Shrunk(
-        smallest.record().plan().orElseThrow(),
+        record.failure().isPresent() && !smallestPlan.hasFinalPhase()
+            ? smallestPlan.withFinalPhase()
+            : smallestPlan,
         explained,
         symptom.in(explained).orElseThrow(),
         attempts.count(),

@@ -7,6 +7,7 @@ import glomers.bench.runner.Metric;
 import glomers.bench.runner.SeedOutcome;
 import glomers.bench.runner.Tally;
 import glomers.bench.swarm.FaultCoverage;
+import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -121,7 +122,11 @@ public final class SweepResults {
             .harshConditions()
             .map(conditions -> ", each with " + conditions + " (harsher than Maelstrom)")
             .orElse("");
-    lines.add(validity.word(color) + "  " + tally.counts(otherRules) + harsh + suffix);
+    String risk =
+        validity == Validity.VALID && tally.mayFailOnMaelstrom()
+            ? Diagnostic.MAELSTROM_MAY_FAIL
+            : "";
+    lines.add(validity.word(color) + "  " + tally.counts(otherRules) + harsh + suffix + risk);
     lines.addAll(tests.size() > 1 ? notesByTest() : tally.notes());
     if (faultCoverage != FaultCoverage.NONE) {
       lines.addAll(faultCoverage.describe());

@@ -173,12 +173,15 @@ final class ChallengeRun implements Runner.Listener {
 
   private void printStage(Series stage, int done) {
     if (printsStages) {
+      boolean hasUndecidedReplays = last.trial().test().plan().isPresent() && validInStage < done;
+      String undecided =
+          hasUndecidedReplays ? format(", %d without a verdict", done - validInStage) : "";
       terminal.println(
           format(
               "  %-13s %s, %s in %.1f s",
               stage.name(),
               !last.preventsPass() || last.outcome().isValid() && validInStage == done
-                  ? format("%d of %d valid", validInStage, stage.size())
+                  ? format("%d of %d valid", validInStage, stage.size()) + undecided
                   : format("stopped at run %d of %d", done, stage.size()),
               isSimulated() ? "simulated" : "as processes",
               // A stage begins as soon as a core is free, which may be before the previous one

@@ -146,10 +146,12 @@ final class Regressions {
     if (!couldFind(saved.check())) {
       return List.of();
     }
-    boolean isEnough =
-        isWithinCheck(smallest) && inOwnCluster(smallest.options()).equals(smallest.options());
+    // A few operations say nothing about a fraction of availability.
+    double availability = scenario().demands().okFraction().orElse(1);
+    boolean isUsable = (availability == 0 || availability == 1) && isWithinCheck(smallest);
+    boolean isEnough = isUsable && inOwnCluster(smallest.options()).equals(smallest.options());
     Optional<Plan> original = isEnough ? Optional.empty() : read(saved.originalPlan());
-    return Stream.concat(Stream.of(smallest), original.stream())
+    return Stream.concat(Stream.of(smallest).filter(_ -> isUsable), original.stream())
         .filter(this::isWithinCheck)
         .map(plan -> completed(plan, isOfSearch(saved)))
         .distinct()
@@ -259,7 +261,7 @@ final class Regressions {
         .ifPresent(saved ->
             note(
                 "a saved failure was not replayed, because it needs other conditions than those of this check. To replay it, run: "
-                    + tested.replayCommand("test", saved.smallestPlan().toString())));
+                    + tested.replayCommand("test", saved.originalPlan().toString())));
     for (Entry entry : entries) {
       if (replayed.contains(entry.saved) && entry.replays.stream().anyMatch(Regressions::isSlow)) {
         try {

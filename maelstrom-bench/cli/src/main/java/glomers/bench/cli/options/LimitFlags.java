@@ -1,5 +1,7 @@
 package glomers.bench.cli.options;
 
+import static glomers.bench.terminal.UsageException.require;
+
 import glomers.bench.runner.Limits;
 import java.util.OptionalDouble;
 import picocli.CommandLine.Option;
@@ -21,6 +23,7 @@ public final class LimitFlags {
   }
 
   private static OptionalDouble optional(Double value) {
+    require(value == null || Double.isFinite(value), "A limit must be a finite number.");
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
   }
 }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -67,7 +68,7 @@ public final class AnalyzeCommand extends Subcommand {
     check.store = store;
     check.rules = Optional.ofNullable(rules);
     require(
-        givenOptions.isEmpty() || run.isMaelstroms(),
+        givenOptions.isEmpty() || run.isMaelstroms() && session.arguments().contains("--"),
         "Only a run of Maelstrom takes its options after --. To select a run, use --test.");
     Optional<TestOptions> options =
         run.isMaelstroms() ? Optional.of(optionsOfMaelstrom(run)) : optionsOfBench(run);
@@ -99,14 +100,20 @@ public final class AnalyzeCommand extends Subcommand {
   }
 
   /** Returns the options of Maelstrom's run, or asks for them, because they decide the verdict. */
-  private TestOptions optionsOfMaelstrom(FinishedRun run) {
+  private TestOptions optionsOfMaelstrom(FinishedRun run) throws IOException {
     try {
       Settings settings = settingsOfCommand(run);
-      return TestFlags.resolve(
-          givenOptions.isEmpty()
-              ? settings.withDefault(Setting.WORKLOAD, MAELSTROMS_DEFAULT_WORKLOAD)
-              : settings,
-          true);
+      if (givenOptions.isEmpty()) {
+        return TestFlags.resolve(
+            settings.withDefault(Setting.WORKLOAD, MAELSTROMS_DEFAULT_WORKLOAD), true);
+      }
+      TestOptions given = TestFlags.resolve(settings, true);
+      List<String> nodes = run.folder().loggedNodes();
+      require(
+          nodes.isEmpty() || Set.copyOf(nodes).equals(Set.copyOf(given.nodes())),
+          "They do not match the run's nodes, %s.",
+          String.join(", ", nodes));
+      return given;
     } catch (ParameterException | UsageException | LaunchException e) {
       Path folder = run.folder().path();
       throw new UsageException(
