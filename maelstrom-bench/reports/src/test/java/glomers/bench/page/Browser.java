@@ -164,13 +164,34 @@ public final class Browser implements AutoCloseable {
         () -> !complaints.isEmpty() || page.locator("html[data-drawn-millis]").count() > 0);
   }
 
+  /**
+   * Opens a file, and returns the processor time that drawing it took. It does not poll as {@link
+   * #open} does, because polling runs on the page's thread for as long as the machine takes.
+   */
+  double renderingMillis(Path file) {
+    page.navigate("about:blank");
+    complaints.clear();
+    page.navigate(file.toUri().toString());
+    page.evaluate(
+        """
+        new Promise(done => {
+          const check = () => document.documentElement.dataset.drawnMillis && done();
+          new MutationObserver(check).observe(document.documentElement, { attributes: true });
+          addEventListener("unhandledrejection", () => done());
+          check();
+        })
+        """);
+    awaitFrame();
+    return processorMillis();
+  }
+
   /** Playwright delivers events only during a call. */
   private void receiveEvents() {
     page.waitForTimeout(0);
   }
 
   /** Returns the processor time that the page has used so far, which load barely affects. */
-  double processorMillis() {
+  private double processorMillis() {
     for (JsonElement metric : send("Performance.getMetrics", Map.of()).getAsJsonArray("metrics")) {
       if (metric.getAsJsonObject().get("name").getAsString().equals("TaskDuration")) {
         return metric.getAsJsonObject().get("value").getAsDouble() * 1_000;

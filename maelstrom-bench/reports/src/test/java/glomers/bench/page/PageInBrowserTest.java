@@ -545,13 +545,11 @@ final class PageInBrowserTest {
    * Returns the least processor time of three loads, because a cold cache or other programs only
    * add to it.
    */
-  private static double renderingMillis(FinishedRun run) throws IOException, InterruptedException {
+  private static double renderingMillis(FinishedRun run) throws IOException {
     Path page = PageWriter.write(run, OptionalDouble.empty());
     double millis = Double.MAX_VALUE;
     for (int load = 0; load < 3; load++) {
-      browser.open(page);
-      unfold();
-      millis = Math.min(millis, browser.processorMillis());
+      millis = Math.min(millis, browser.renderingMillis(page));
       assertThat(browser.complaints()).isEmpty();
     }
     System.out.printf(
