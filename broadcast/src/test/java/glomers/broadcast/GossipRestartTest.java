@@ -6,9 +6,9 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions.NemesisTiming;
 import glomers.bench.run.RunObserver;
-import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.RunSummary;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
@@ -41,10 +41,10 @@ class GossipRestartTest {
   }
 
   private static boolean fails(Configuration sampled, ProgramSource program) {
-    SeedRun run =
-        SeedRun.of(
-            sampled.toTest(program), Repetition.NEVER, SeedRun.Detail.BRIEF, RunObserver.NONE);
-    return !SeedOutcome.of(run).findings().isEmpty();
+    CheckedRun run =
+        CheckedRun.of(
+            sampled.toTest(program), Repetition.NEVER, CheckedRun.Detail.BRIEF, RunObserver.NONE);
+    return !RunSummary.of(run).findings().isEmpty();
   }
 
   @Test

@@ -12,9 +12,9 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrinker;
 import java.util.List;
 import java.util.OptionalInt;
@@ -46,24 +46,24 @@ final class DiskTest {
   @Test
   void a_node_that_forgets_its_vote_allows_two_leaders_in_one_term() {
     Latency latency = new Latency(100, Latency.Distribution.EXPONENTIAL);
-    SeedTest test =
-        new SeedTest(
+    RunSpec test =
+        new RunSpec(
             TestOptions.defaults("kafka", 3)
                 .withLoad(new Load(6, 6, 5, 1))
                 .withAdversity(
                     new Adversity(latency, LinkFaults.NONE, Set.of(KILL), 0.5, OptionalInt.of(3))),
             ProgramSource.of(BrokenRule.FORGETS_ITS_VOTE.program()),
             List.of("--data", "simulated"));
-    SeedTest failed =
+    RunSpec failed =
         LongStream.rangeClosed(1, 1_000)
             .mapToObj(test::withSeed)
-            .filter(one -> SeedRun.of(one, Repetition.NEVER).record().failure().isPresent())
+            .filter(one -> CheckedRun.of(one, Repetition.NEVER).record().failure().isPresent())
             .findFirst()
             .orElseThrow();
     assertThat(
             Shrinker.shrink(
                     failed.program(),
-                    SeedRun.recorded(failed),
+                    CheckedRun.recorded(failed),
                     System.nanoTime(),
                     Integer.MAX_VALUE,
                     Shrinker.Progress.NONE)

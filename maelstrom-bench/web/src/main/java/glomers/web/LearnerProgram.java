@@ -11,17 +11,17 @@ import glomers.bench.play.FailureKinds;
 import glomers.bench.play.PlayApp;
 import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.play.Recording;
-import glomers.bench.run.SeedTest;
-import glomers.bench.runner.Finished;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
+import glomers.bench.runner.RunAttempt;
+import glomers.bench.runner.RunSummary;
 import glomers.bench.runner.Runner;
-import glomers.bench.runner.SeedOutcome;
 import glomers.bench.runner.Series;
 import glomers.bench.runner.SimulationBudget;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import java.nio.charset.StandardCharsets;
@@ -58,12 +58,12 @@ final class LearnerProgram {
   private final PlayApp app;
 
   /** The run of the latest transcript; null before the first. */
-  private SeedRun transcribed;
+  private CheckedRun transcribed;
 
   private Map<String, String> transcript = Map.of();
 
   /** The result of the latest check, by its seed, so that shrinking need not repeat the run. */
-  private Map<Long, Result> lastResult = Map.of();
+  private Map<Long, CombinedResult> lastResult = Map.of();
 
   /**
    * Selects a test.
@@ -93,7 +93,7 @@ final class LearnerProgram {
   }
 
   /** Returns a run's {@link Transcript}. All steps of a replay have the same run, and share one. */
-  private Map<String, String> transcript(Plan plan, SeedRun run) {
+  private Map<String, String> transcript(Plan plan, CheckedRun run) {
     if (run != transcribed) {
       transcript = Transcript.of(plan, run);
       transcribed = run;
@@ -106,45 +106,45 @@ final class LearnerProgram {
     return new String(app.answer(request.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
   }
 
-  private Result run(long seed, Runner.Listener listener) {
-    var played = new SeedTest(options.withSeed(seed), PLAYED, List.of());
+  private CombinedResult run(long seed, Runner.Listener listener) {
+    var played = new RunSpec(options.withSeed(seed), PLAYED, List.of());
     var limit = new WorkLimit(SimulationBudget.defaultWork(played), MAX_CHAINED_MESSAGES);
-    SeedTest test = played.withProgram(new ScriptGuest.Program(ScriptGuest.Tap.NONE, limit));
+    RunSpec test = played.withProgram(new ScriptGuest.Program(ScriptGuest.Tap.NONE, limit));
     return Runner.run(
         List.of(new Series("", 1, _ -> test, limits, isExploratory)), Policy.BRIEF_CHECK, listener);
   }
 
   /** Simulates a seed, and returns its verdict, its message count and the reason for a failure. */
   String check(long seed) {
-    List<Finished> runs = new ArrayList<>();
+    List<RunAttempt> runs = new ArrayList<>();
     lastResult = Map.of(seed, run(seed, runs::add));
-    SeedOutcome outcome = runs.getFirst().outcome();
+    RunSummary summary = runs.getFirst().summary();
 
     List<Metric.Row> exceeded =
-        limits.compare(outcome.metrics()).stream().filter(row -> !row.isKept()).toList();
+        limits.compare(summary.metrics()).stream().filter(row -> !row.isKept()).toList();
     String exceededLimits =
         exceeded.stream().map(Metric.Row::toString).collect(Collectors.joining("\n"));
     return Json.line(
         Map.of(
             "verdict",
-            outcome.validity().word(),
+            summary.validity().word(),
             "isFailure",
             runs.getFirst().preventsPass(),
             "isValidByOtherRules",
-            outcome.isValidByOtherRules(),
+            summary.isValidByOtherRules(),
             "reason",
-            outcome.isValid() ? exceededLimits : outcome.reason(),
+            summary.isValid() ? exceededLimits : summary.reason(),
             "cause",
-            runs.getFirst().run().map(LearnerProgram::cause).orElse(outcome.reason()),
+            runs.getFirst().run().map(LearnerProgram::cause).orElse(summary.reason()),
             "kinds",
-            outcome.isValid()
+            summary.isValid()
                 ? exceeded.stream().map(LearnerProgram::kindOfExcess).toList()
                 : runs.getFirst()
                     .run()
                     .map(run -> FailureKinds.of(run.verdict()))
                     .orElse(List.of()),
             "messagesPerOperation",
-            outcome.metrics().messagesPerOperation().orElse(0)));
+            summary.metrics().messagesPerOperation().orElse(0)));
   }
 
   private static String kindOfExcess(Metric.Row row) {
@@ -152,7 +152,7 @@ final class LearnerProgram {
   }
 
   /** Returns the sentences that best explain why a run failed, or an empty string. */
-  private static String cause(SeedRun run) {
+  private static String cause(CheckedRun run) {
     Optional<Anomaly> malformed = FailureKinds.malformedReply(run.verdict());
     if (malformed.isPresent()) {
       return malformed.get().reason();
@@ -174,15 +174,15 @@ final class LearnerProgram {
    * loop} is the call stack that keeps sending.
    */
   String shrink(long seed) {
-    Result result =
+    CombinedResult result =
         lastResult.containsKey(seed) ? lastResult.get(seed) : run(seed, Runner.Listener.NONE);
-    Result.Failure failure = result.failures().getFirst();
+    CombinedResult.Failure failure = result.failures().getFirst();
     boolean isRunaway = failure.run().orElseThrow().record().isRunaway();
     Optional<Shrunk> shrunk = isRunaway ? Optional.empty() : failure.shrink(Shrinker.Progress.NONE);
-    SeedRun run =
+    CheckedRun run =
         shrunk
             .map(Shrunk::run)
-            .orElseGet(() -> failure.run().orElseThrow().withOrigins(failure.trial().test()));
+            .orElseGet(() -> failure.run().orElseThrow().withOrigins(failure.scheduled().spec()));
     String report =
         String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
     ObjectNode json =

@@ -9,8 +9,8 @@ import glomers.bench.plan.Plan;
 import glomers.bench.play.Cutoff;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation.Topic;
 import java.util.ArrayDeque;
@@ -52,7 +52,7 @@ final class Transcript implements ScriptGuest.Tap {
    * they kept sending. A {@link RefusedRetry} also has a {@code loop}, and {@code retry} describes
    * it.
    */
-  static Map<String, String> of(Plan plan, SeedRun run) {
+  static Map<String, String> of(Plan plan, CheckedRun run) {
     RunRecord record = run.record();
     Optional<RefusedRetry> retry =
         record.isRunaway() ? Optional.empty() : RefusedRetry.find(record);
@@ -64,7 +64,7 @@ final class Transcript implements ScriptGuest.Tap {
     var transcript =
         new Transcript(
             record.failure().isPresent() ? Long.MAX_VALUE : record.beganNanos() + plan.endNanos());
-    SeedTest.of(plan, new ScriptGuest.Program(transcript, WorkLimit.NONE)).run(cutoff);
+    RunSpec.of(plan, new ScriptGuest.Program(transcript, WorkLimit.NONE)).run(cutoff);
 
     List<String> all = transcript.lines;
     ObjectNode senders = transcript.senders(record);
@@ -82,7 +82,7 @@ final class Transcript implements ScriptGuest.Tap {
   }
 
   /** Returns the last message from a node that the explanation of a runaway refers to. */
-  private static Optional<TracedMessage> repeatedMessage(SeedRun run) {
+  private static Optional<TracedMessage> repeatedMessage(CheckedRun run) {
     return run.verdict().evidence().explanations().stream()
         .filter(one -> List.of(Topic.LOOP, Topic.REPETITION, Topic.GROWTH).contains(one.topic()))
         .flatMap(explanation -> explanation.events().stream())

@@ -9,13 +9,13 @@ import glomers.bench.lockstep.LockstepProgram;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.program.Launch;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Policy;
+import glomers.bench.runner.RunSummary;
 import glomers.bench.runner.Runner;
-import glomers.bench.runner.SeedOutcome;
 import glomers.bench.runner.Series;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrinker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -159,15 +159,15 @@ final class LearnerProgramTest {
     Path program = program(text);
     List<String> found = checkWithSiteScripts(program, SEEDS);
     Path own = Files.createDirectory(folder.resolve("own"));
-    SeedTest test =
-        new SeedTest(
+    RunSpec test =
+        new RunSpec(
             TestOptions.read(BROADCAST),
             LockstepProgram.start(
                 Launch.of(program, "/usr/bin/env", "node"), List.of(), own, false),
             List.of());
     assertThat(found).hasSize(SEEDS);
     for (int seed = 1; seed <= SEEDS; seed++) {
-      SeedOutcome expected = SeedOutcome.of(SeedRun.of(test.withSeed(seed), Repetition.NEVER));
+      RunSummary expected = RunSummary.of(CheckedRun.of(test.withSeed(seed), Repetition.NEVER));
       String line = found.get(seed - 1);
       JsonNode answer = Json.parse(line.substring(line.indexOf(' ')));
       assertThat(answer.path("verdict").asString()).isEqualTo(expected.validity().word());
@@ -193,7 +193,7 @@ final class LearnerProgramTest {
     ProgramSource source =
         LockstepProgram.start(Launch.of(program, "/usr/bin/env", "node"), List.of(), own, false);
     Series seed =
-        Series.of(new SeedTest(TestOptions.read(BROADCAST).withSeed(1), source, List.of()));
+        Series.of(new RunSpec(TestOptions.read(BROADCAST).withSeed(1), source, List.of()));
     List<String> expected =
         Runner.run(List.of(seed), Policy.CHECK, Runner.Listener.NONE)
             .failures()

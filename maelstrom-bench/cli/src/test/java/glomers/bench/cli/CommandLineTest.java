@@ -7,7 +7,7 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.flag.Flags;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -241,7 +241,7 @@ final class CommandLineTest {
                 "x"),
             false);
     var test =
-        new SeedTest(
+        new RunSpec(
             flags.given().toOptions().withSeed(17), SmallNode.program(_ -> {}), flags.arguments);
 
     assertThat(new TestedProgram(flags.bin, flags.nodeOptions()).testCommand(test))

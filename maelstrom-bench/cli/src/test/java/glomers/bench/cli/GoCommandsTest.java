@@ -9,8 +9,8 @@ import glomers.bench.lockstep.GoOverlay;
 import glomers.bench.program.EnabledIfTracingWorks;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -197,10 +197,10 @@ final class GoCommandsTest {
           go func() { <-interrupts; os.Exit(1) }()
         }
         """);
-    SeedTest replay =
+    RunSpec replay =
         Programs.replay(Programs.plan(RELEASED_PLAN, _ -> {}), project, NodeOptions.DEFAULTS);
     assertThat(replay.program()).isInstanceOf(WasmProgram.class);
-    assertThat(SeedRun.recorded(replay).verdict().reasons())
+    assertThat(CheckedRun.recorded(replay).verdict().reasons())
         .anyMatch(reason -> reason.contains("n0 still lacks 1 acknowledged value"));
   }
 

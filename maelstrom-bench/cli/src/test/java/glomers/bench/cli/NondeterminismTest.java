@@ -3,7 +3,7 @@ package glomers.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.junit.Seeds;
-import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.RunSummary;
 import glomers.bench.suite.SeedLine;
 import glomers.bench.verdict.Validity;
 import glomers.uniqueids.UniqueIdsProgram;
@@ -87,9 +87,9 @@ final class NondeterminismTest {
         .doesNotContain("not-repeatable", "not repeatable");
     List<Long> failed = new ArrayList<>();
     for (String line : Files.readAllLines(directory.resolve("seeds.jsonl"))) {
-      SeedOutcome outcome = SeedLine.read(line).outcome();
-      if (outcome.validity() == Validity.INVALID) {
-        failed.add(outcome.seed());
+      RunSummary summary = SeedLine.read(line).outcome();
+      if (summary.validity() == Validity.INVALID) {
+        failed.add(summary.seed());
       }
     }
     assertThat(failed).as(sweep.out()).isNotEmpty().hasSizeLessThan(12);

@@ -8,12 +8,12 @@ import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.SeedTest;
-import glomers.bench.runner.Finished;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Ruling;
+import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.store.RunFolder;
@@ -43,18 +43,18 @@ final class OverruledAttemptTest {
             Optional.of(store));
     var silent =
         new ImitatedProcesses(SmallNode.program(node -> node.on("echo", _ -> {})), 0.99, true);
-    var test = new SeedTest(TestOptions.defaults("echo", 1).withSeed(1), silent, List.of());
+    var test = new RunSpec(TestOptions.defaults("echo", 1).withSeed(1), silent, List.of());
 
-    Result result =
+    CombinedResult result =
         Runner.run(
             List.of(Series.ofSeeds("scenario", test, 2, Limits.NONE)),
             Policy.CHECK,
             new Runner.Listener() {
               @Override
-              public void finished(Finished run) {}
+              public void finished(RunAttempt run) {}
 
               @Override
-              public void overruled(Finished attempt, Ruling ruling) {
+              public void overruled(RunAttempt attempt, Ruling ruling) {
                 output.showOverruled(attempt, ruling);
               }
             });

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
 import glomers.bench.page.Overview;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.broken.NeverGossips;
 import java.io.IOException;
@@ -78,7 +78,7 @@ final class ReportTest {
 
   @Test
   void the_report_of_a_shrunk_run_gives_only_one_operation_count() throws IOException {
-    FinishedRun shrunk = FinishedRun.read(stored("invalid").resolve("shrunk"));
+    StoredRun shrunk = StoredRun.read(stored("invalid").resolve("shrunk"));
     String size = shrunk.results().at("/takenAway/0").asString();
     assertThat(size).startsWith("2 nodes, 2 operations");
     assertThat(invalid.out()).contains("Smallest failing run: " + size);
@@ -86,7 +86,7 @@ final class ReportTest {
     assertThat(shrunk.history()).hasSizeGreaterThan(2);
     assertThat(Overview.of(shrunk).sentence()).contains(" × lost").doesNotContain("operations");
 
-    FinishedRun whole = FinishedRun.read(stored("invalid"));
+    StoredRun whole = StoredRun.read(stored("invalid"));
     assertThat(Overview.of(whole).sentence())
         .endsWith(" among " + whole.history().size() + " operations.");
   }
@@ -113,7 +113,7 @@ final class ReportTest {
   @Test
   void a_loaded_run_contains_all_the_data_in_its_files() throws IOException {
     Path folder = stored("invalid");
-    FinishedRun run = FinishedRun.read(folder);
+    StoredRun run = StoredRun.read(folder);
     assertThat(run.history()).hasSize(Files.readAllLines(folder.resolve("history.jsonl")).size());
     assertThat(run.messages()).hasSize(Files.readAllLines(folder.resolve("messages.jsonl")).size());
     assertThat(run.results().path("anomalies")).isNotEmpty();
@@ -125,7 +125,7 @@ final class ReportTest {
   void the_report_shows_each_limit_and_whether_it_was_met() throws IOException {
     Path run = Folders.copy(stored("valid"), directory);
     BenchCli.run("limits " + run + " --messages-per-operation 1000 --max-millis 0.001");
-    assertThat(Overview.of(FinishedRun.read(run)).metrics())
+    assertThat(Overview.of(StoredRun.read(run)).metrics())
         .filteredOn(figure -> !figure.limit().isEmpty())
         .extracting(figure -> figure.name() + " " + figure.limit() + " " + figure.isKept())
         .contains(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.seed.CheckedRun;
+import glomers.bench.store.StoredRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +46,8 @@ final class SourceLinesTest {
             "[" + place + "]",
             "--> " + place + ": n0 sent generate_ok to c0, after a timer",
             REPLY);
-    FinishedRun stored = FinishedRun.read(folder.resolve("store/latest"));
-    SeedRun run = SeedRun.check(stored.record(stored.options().orElseThrow()), _ -> {});
+    StoredRun stored = StoredRun.read(folder.resolve("store/latest"));
+    CheckedRun run = CheckedRun.check(stored.record(stored.options().orElseThrow()), _ -> {});
     assertThat(run.trace().snippets().getFirst().lines(2).getLast()).contains(REPLY);
     TracedMessage reply = stored.messages().getLast();
     assertThat(stored.origins().of(reply.id()).input()).hasValue(reply.id() - 1);

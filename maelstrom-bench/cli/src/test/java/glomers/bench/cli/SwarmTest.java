@@ -7,7 +7,7 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
@@ -77,7 +77,7 @@ final class SwarmTest {
     for (long seed = 0; seed < 20; seed++) {
       for (Configuration configuration :
           List.of(space.sampleBroad(seed), space.sampleDeep(seed, Probe.NONE))) {
-        SeedTest test = configuration.toTest(space.program());
+        RunSpec test = configuration.toTest(space.program());
         TestFlags flags =
             TestFlags.parse(
                 List.of(program.testCommand(test).replaceFirst(".*? test ", "").split(" ")), false);

@@ -14,7 +14,7 @@ import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ final class ChallengeTest {
         });
     TestOptions options = challenge("5a").quickRuns(Settings.NONE).getLast().toOptions();
 
-    List<Operation> history = new SeedTest(options, log, List.of()).run(RunObserver.NONE).history();
+    List<Operation> history = new RunSpec(options, log, List.of()).run(RunObserver.NONE).history();
 
     assertThat(
             history.stream()

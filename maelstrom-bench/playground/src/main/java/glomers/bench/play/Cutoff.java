@@ -3,8 +3,8 @@ package glomers.bench.play;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.TestRun;
 import java.util.List;
 
 /** Stops a run that is simulated only to observe its beginning. Such a run has no verdict. */
@@ -33,7 +33,7 @@ public final class Cutoff implements RunObserver {
   }
 
   @Override
-  public void starts(TestRun run) {
+  public void starts(ActiveRun run) {
     loop = run.loop();
     if (senders.isEmpty()) {
       loop.at(loopNanos + 1, loop::stop);

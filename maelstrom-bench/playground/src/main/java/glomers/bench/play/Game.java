@@ -21,8 +21,8 @@ import glomers.bench.play.GameState.Sent;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Topologies;
@@ -161,20 +161,20 @@ final class Game {
         GameState.sent(result).stream()
             .filter(one -> one.message().sentNanos() <= plan.endNanos())
             .toList();
-    return new GameState(plan, down, cut, new SeedRun(result, verdict), sent);
+    return new GameState(plan, down, cut, new CheckedRun(result, verdict), sent);
   }
 
   /** Explains a run, and tests the cause of a failure by experiment. */
-  SeedRun explained(SeedRun run, boolean isMinimal) {
+  CheckedRun explained(CheckedRun run, boolean isMinimal) {
     if (run.record().isRunaway()) { // each experiment would use up the budget of work again
-      SeedTest test = SeedTest.of(run.record().plan().orElseThrow(), program);
+      RunSpec test = RunSpec.of(run.record().plan().orElseThrow(), program);
       RunRecord located = OriginReplay.addOrigins(run.record(), test);
-      return new SeedRun(located, Explainer.explained(run.verdict(), located));
+      return new CheckedRun(located, Explainer.explained(run.verdict(), located));
     }
     Function<Plan, Validity> experiment =
         plan -> RunChecker.check(run(plan, program), true, _ -> {}).validity();
     return run.verdict().validity().isFailure()
-        ? new SeedRun(
+        ? new CheckedRun(
             run.record(), Explainer.tested(run.verdict(), run.record(), experiment, isMinimal))
         : run;
   }
@@ -185,7 +185,7 @@ final class Game {
   }
 
   static RunRecord run(Plan plan, ProgramSource program, RunObserver observer) {
-    return SeedTest.of(plan, program).run(observer, new MessageJournal());
+    return RunSpec.of(plan, program).run(observer, new MessageJournal());
   }
 
   /** Returns the messages that are sent when a plan runs. */

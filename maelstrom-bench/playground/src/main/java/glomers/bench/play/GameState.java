@@ -9,7 +9,7 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
  * @param run the complete run, assuming no further faults
  * @param sent the messages so far
  */
-record GameState(Plan plan, Set<String> down, Set<String> cut, SeedRun run, List<Sent> sent) {
+record GameState(Plan plan, Set<String> down, Set<String> cut, CheckedRun run, List<Sent> sent) {
 
   /**
    * A message between nodes, or to or from a service.

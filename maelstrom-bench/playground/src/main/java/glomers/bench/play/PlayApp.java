@@ -15,7 +15,7 @@ import glomers.bench.plan.Plan;
 import glomers.bench.play.Choice.Act;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunReport;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
@@ -62,7 +62,7 @@ public final class PlayApp {
       TestOptions options,
       List<String> arguments,
       Function<List<String>, ProgramSource> load,
-      BiFunction<Plan, SeedRun, Map<String, String>> keep) {}
+      BiFunction<Plan, CheckedRun, Map<String, String>> keep) {}
 
   /**
    * A request from the page.
@@ -226,7 +226,7 @@ public final class PlayApp {
             .mapToObj(count -> game.after(choices.subList(0, count)))
             .toList();
     GameState now = moments.getLast();
-    SeedRun run = game.explained(now.run(), false);
+    CheckedRun run = game.explained(now.run(), false);
     List<Operation> asked =
         run.record().history().stream()
             .filter(one -> !one.isFinal() && one.invokedNanos() <= now.nanos())
@@ -322,7 +322,7 @@ public final class PlayApp {
     return services;
   }
 
-  private Map<String, String> kept(Request request, Plan plan, SeedRun run) {
+  private Map<String, String> kept(Request request, Plan plan, CheckedRun run) {
     return request.wish().equals("save")
         ? programs.get(request.program()).keep.apply(plan, run)
         : Map.of();
@@ -378,7 +378,7 @@ public final class PlayApp {
         : choices.stream().allMatch(game::isPromised) ? "limited" : "unpromised";
   }
 
-  private static Verdict verdict(String kind, SeedRun run, long nowNanos) {
+  private static Verdict verdict(String kind, CheckedRun run, long nowNanos) {
     RunVerdict verdict = run.verdict();
     boolean hasFailed = verdict.validity().isFailure() || run.record().isRunaway();
     if (!hasFailed || kind.equals("replaying")) {

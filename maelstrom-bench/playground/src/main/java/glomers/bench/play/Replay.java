@@ -11,7 +11,7 @@ import glomers.bench.plan.Plan;
 import glomers.bench.play.Choice.Act;
 import glomers.bench.play.GameState.Sent;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
@@ -49,7 +49,7 @@ final class Replay {
 
   private final Game game;
   private final Plan plan;
-  private final SeedRun run;
+  private final CheckedRun run;
   private final Trace trace;
   private final List<Sent> sent;
 
@@ -69,7 +69,7 @@ final class Replay {
         verdict.anomalies().stream().filter(one -> one.type().equals(source.anomaly())).findFirst();
     this.run =
         game.explained(
-            new SeedRun(record, reported.map(verdict::startingWith).orElse(verdict)),
+            new CheckedRun(record, reported.map(verdict::startingWith).orElse(verdict)),
             plan.decisions().size() <= MAX_STEPS);
     this.sent = GameState.sent(record);
 

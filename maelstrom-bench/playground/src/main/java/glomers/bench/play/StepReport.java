@@ -7,11 +7,11 @@ import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.play.Choice.Act;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
@@ -84,7 +84,7 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Metric.
             .withDurability(promised.adversity().durability());
     Load load = new Load(clients, SECONDS, RATE, 10);
     TestOptions options = promised.withLoad(load).withAdversity(adversity).withSeed(seed);
-    return SeedRun.of(new SeedTest(options, game.program, game.arguments()), Repetition.NEVER)
+    return CheckedRun.of(new RunSpec(options, game.program, game.arguments()), Repetition.NEVER)
         .verdict();
   }
 }

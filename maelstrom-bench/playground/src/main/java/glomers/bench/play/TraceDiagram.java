@@ -4,7 +4,7 @@ import glomers.bench.explain.Trace;
 import glomers.bench.history.Operation;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.HistoryWriter;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunReport;
 import glomers.bench.verdict.Event;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ record TraceDiagram(
   /** A line may stand for thousands of similar messages, and its arrows need only the first. */
   private static final int MAX_MESSAGES_PER_LINE = 10;
 
-  static TraceDiagram of(SeedRun run, List<Trace.Line> lines) {
+  static TraceDiagram of(CheckedRun run, List<Trace.Line> lines) {
     Set<Long> messageIds = new HashSet<>();
     Set<Integer> operationIndexes = new HashSet<>();
     for (Trace.Line line : lines) {

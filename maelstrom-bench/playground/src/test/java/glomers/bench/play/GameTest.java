@@ -8,10 +8,10 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.play.Choice.Act;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Metric;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import glomers.broadcast.BroadcastProgram;
 import glomers.broadcast.broken.NeverResends;
@@ -195,7 +195,7 @@ final class GameTest {
     assertThat(end.isBroken()).isTrue();
 
     Plan plan = PlanFile.read(PlanFile.write(end.plan()));
-    SeedRun run = SeedRun.of(SeedTest.of(plan, flood.program), Repetition.OF_FAILURES);
+    CheckedRun run = CheckedRun.of(RunSpec.of(plan, flood.program), Repetition.OF_FAILURES);
     assertThat(run.verdict().validity()).isEqualTo(Validity.INVALID);
     assertThat(run.record().history()).isEqualTo(end.run().record().history());
   }

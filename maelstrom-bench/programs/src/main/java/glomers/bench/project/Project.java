@@ -27,7 +27,7 @@ public final class Project {
   private final Builder builder;
   private final Function<List<String>, String> commands;
   private final Map<Path, List<Candidate>> candidatesByDirectory = new HashMap<>();
-  private final Map<List<Candidate>, Evidence> evidence = new HashMap<>();
+  private final Map<List<Candidate>, CandidateRanking> evidence = new HashMap<>();
   private final List<ProjectException> problems = new ArrayList<>();
 
   /** The test commands in the repository; null until they are needed. */
@@ -293,7 +293,7 @@ public final class Project {
 
   private List<Choice> best(String challenge, List<Candidate> candidates) {
     return evidence
-        .computeIfAbsent(candidates, _ -> Evidence.in(root, candidates, testLines()))
+        .computeIfAbsent(candidates, _ -> CandidateRanking.in(root, candidates, testLines()))
         .best(challenge)
         .stream()
         .map(choice -> withAdvice(choice, challenge))

@@ -16,8 +16,8 @@ import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,17 +43,17 @@ final class OriginsTest {
 
   @TempDir Path folder;
 
-  private static SeedTest test(Path source) throws IOException {
+  private static RunSpec test(Path source) throws IOException {
     if (source.toString().endsWith(".go")) {
       HostTools.assumeLockstepGo();
     } else {
       HostTools.assumeInstalled(source.toString().endsWith(".py") ? "python3" : "node");
     }
-    return new SeedTest(
+    return new RunSpec(
         Settings.parse(OPTIONS).toOptions(), NamedPrograms.simulated(source), List.of());
   }
 
-  private static RunRecord replay(SeedTest test) {
+  private static RunRecord replay(RunSpec test) {
     RunRecord plain = test.run(RunObserver.NONE, new MessageJournal());
     assertThat(plain.origins()).isEqualTo(Origins.NONE);
     return OriginReplay.addOrigins(plain, test);
@@ -96,7 +96,7 @@ final class OriginsTest {
             assertThat(origin.isAfterTimer()).isEqualTo(type.equals("late"));
           });
     }
-    SeedRun checked = SeedRun.check(run, _ -> {});
+    CheckedRun checked = CheckedRun.check(run, _ -> {});
     assertThat(
             String.join("\n", Summary.findings(checked.verdict(), run, Summary.MAX_FINDING_LINES)))
         .contains("--> " + lineWith("wait", source), "had last received “error 20")
@@ -119,7 +119,7 @@ final class OriginsTest {
 
     RunRecord run = replay(test(source));
 
-    assertThat(String.join("\n", SeedRun.check(run, _ -> {}).verdict().reasons()))
+    assertThat(String.join("\n", CheckedRun.check(run, _ -> {}).verdict().reasons()))
         .contains("other threads to finish at " + lineWith("join", source));
   }
 
@@ -152,9 +152,9 @@ final class OriginsTest {
         Files.writeString(
             folder.resolve("my nöde.py"),
             "\uFEFFimport sys\r\nfor line in sys.stdin:\r\n\tprint('débug', flush=True)\r\n");
-    SeedTest test = test(source);
+    RunSpec test = test(source);
 
-    assertThat(SeedRun.check(replay(test), _ -> {}).trace().snippets().getFirst().lines(2))
+    assertThat(CheckedRun.check(replay(test), _ -> {}).trace().snippets().getFirst().lines(2))
         .containsExactly(
             "  --> my nöde.py:3: wrote the rejected line", "       3 | print('débug', flush=True)");
 
@@ -178,7 +178,8 @@ final class OriginsTest {
         asyncio.run(main([]))
         """;
     Path source = Files.writeString(folder.resolve("node.py"), script);
-    assertThat(String.join("\n", SeedRun.check(replay(test(source)), _ -> {}).verdict().reasons()))
+    assertThat(
+            String.join("\n", CheckedRun.check(replay(test(source)), _ -> {}).verdict().reasons()))
         .contains(lineWith("stuck", source))
         .doesNotContain(lineWith("idle", source));
   }

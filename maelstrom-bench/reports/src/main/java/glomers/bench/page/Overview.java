@@ -5,8 +5,8 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.history.Operation;
 import glomers.bench.runner.Metric;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.StoredRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
@@ -35,14 +35,13 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("', 'uuuu-MM-dd' at 'HH:mm", Locale.ROOT);
 
-  public static Overview of(FinishedRun run) throws IOException {
-    List<Metric.Row> metrics =
-        Metric.rows(FinishedRun.metrics(run.results()), run.folder().limits());
+  public static Overview of(StoredRun run) throws IOException {
+    List<Metric.Row> metrics = Metric.rows(StoredRun.metrics(run.results()), run.folder().limits());
     return new Overview(
         harness(run), UserText.cut(sentence(run, metrics), MAX_SENTENCE_CHARS), metrics);
   }
 
-  private static String harness(FinishedRun run) throws IOException {
+  private static String harness(StoredRun run) throws IOException {
     String time =
         RunFolder.started(run.folder().path().toRealPath().getFileName().toString())
             .map(started -> TIME.format(started.atZone(ZoneId.systemDefault())))
@@ -55,7 +54,7 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
         + time;
   }
 
-  private static String sentence(FinishedRun run, List<Metric.Row> metrics) {
+  private static String sentence(StoredRun run, List<Metric.Row> metrics) {
     JsonNode verdicts = run.results().path("verdicts");
     Validity ours = constant(Validity.class, verdicts.path("all").asString());
     Validity maelstroms = constant(Validity.class, verdicts.path("maelstrom").asString());
@@ -91,7 +90,7 @@ public record Overview(String harness, String sentence, List<Metric.Row> metrics
    * Returns the cause if it is known, or else the first anomaly. Anomalies imported from Maelstrom
    * have no description.
    */
-  private static Optional<String> whatHappened(FinishedRun run) {
+  private static Optional<String> whatHappened(StoredRun run) {
     return run
         .diagnostics(Diagnostic.Kind.CAUSE, Diagnostic.Kind.ONSET, Diagnostic.Kind.HINT)
         .stream()

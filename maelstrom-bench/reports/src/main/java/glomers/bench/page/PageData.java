@@ -13,7 +13,7 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.LogLine;
 import glomers.bench.runner.Metric;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import glomers.bench.text.UserText;
 import java.io.BufferedReader;
 import java.io.FileReader;
@@ -82,8 +82,8 @@ final class PageData {
    * @param aroundNanos the moment to show first. The default is the first of these that exists: the
    *     onset of the failure, the first anomaly, the first fault, the start of the run
    */
-  static Map<String, Object> of(
-      FinishedRun run, List<Metric.Row> metrics, OptionalDouble aroundNanos) throws IOException {
+  static Map<String, Object> of(StoredRun run, List<Metric.Row> metrics, OptionalDouble aroundNanos)
+      throws IOException {
     double focusNanos = aroundNanos.orElseGet(() -> firstTrouble(run));
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("results", run.results());
@@ -146,7 +146,7 @@ final class PageData {
   }
 
   /** Returns the moment at which the timeline opens. */
-  private static long firstTrouble(FinishedRun run) {
+  private static long firstTrouble(StoredRun run) {
     if (run.results().has("onset-nanos")) {
       return run.results().path("onset-nanos").asLong();
     }

@@ -1,8 +1,8 @@
 package glomers.bench.page;
 
 import glomers.bench.json.Json;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.StoredRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,7 +46,7 @@ public final class PageWriter {
    * @param focusNanos the moment around which to keep details if the run is too large; chosen
    *     automatically if empty
    */
-  public static Path write(FinishedRun run, OptionalDouble focusNanos) throws IOException {
+  public static Path write(StoredRun run, OptionalDouble focusNanos) throws IOException {
     return write(html(run, focusNanos), run.folder());
   }
 
@@ -66,7 +66,7 @@ public final class PageWriter {
     return folder.path().resolve(NAME);
   }
 
-  static String html(FinishedRun run, OptionalDouble focusNanos) throws IOException {
+  static String html(StoredRun run, OptionalDouble focusNanos) throws IOException {
     List<String> scripts =
         new ArrayList<>(List.of(Template.resource(CHARTS + "dist/chart.umd.min.js")));
     scripts.addAll(

@@ -11,7 +11,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.Origin;
 import glomers.bench.node.Origin.Frame;
 import glomers.bench.recording.Origins;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ record SourceData(
     }
   }
 
-  static SourceData of(FinishedRun run) {
+  static SourceData of(StoredRun run) {
     Origins origins = run.origins();
     if (origins.equals(Origins.NONE)) {
       return new SourceData(List.of(), Map.of(), Map.of());
@@ -87,7 +87,7 @@ record SourceData(
   }
 
   private static Map<Integer, List<Integer>> ofOperations(
-      FinishedRun run, Map<Long, List<Integer>> byMessage) {
+      StoredRun run, Map<Long, List<Integer>> byMessage) {
     Map<String, NavigableMap<Long, Long>> requests = new HashMap<>();
     Map<String, NavigableMap<Long, Long>> replies = new HashMap<>();
     for (TracedMessage message : run.messages()) {

@@ -5,8 +5,8 @@ import static java.util.Comparator.comparing;
 
 import glomers.bench.page.Html;
 import glomers.bench.runner.Metric;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.StoredRun;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
@@ -60,11 +60,11 @@ final class RunList {
       Instant started = RunFolder.started(folder.getFileName().toString()).orElse(changed);
       int logs = new RunFolder(folder).loggedNodes().size();
       try {
-        ObjectNode results = FinishedRun.results(folder);
+        ObjectNode results = StoredRun.results(folder);
         JsonNode nodes = results.at("/options/nodes"); // Maelstrom's results have no options
         int nodeCount = nodes.isArray() ? nodes.size() : logs;
-        var validity = Optional.of(FinishedRun.validity(results));
-        return new Run(folder, started, validity, nodeCount, FinishedRun.metrics(results));
+        var validity = Optional.of(StoredRun.validity(results));
+        return new Run(folder, started, validity, nodeCount, StoredRun.metrics(results));
       } catch (IOException e) {
         return new Run(folder, started, Optional.empty(), logs, RunMetrics.NONE);
       }
@@ -137,7 +137,7 @@ final class RunList {
 
   private Run run(Path folder) {
     Stream<Long> changes =
-        Stream.of("", RunFolder.RESULTS, FinishedRun.MAELSTROMS)
+        Stream.of("", RunFolder.RESULTS, StoredRun.MAELSTROMS)
             .map(name -> folder.resolve(name).toFile().lastModified());
     return known.computeIfAbsent(List.of(folder, changes.toList()), _ -> Run.of(folder));
   }

@@ -11,7 +11,7 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.runner.Metric;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -119,7 +119,7 @@ final class MaelstromRunTest {
 
   @Test
   void the_verdict_metrics_and_command_are_read_from_a_maelstrom_run() throws IOException {
-    FinishedRun run = FinishedRun.read(folder);
+    StoredRun run = StoredRun.read(folder);
     Overview page = Overview.of(run);
     assertThat(run.results().path("title").asString())
         .isEqualTo("broadcast, 2 nodes, 20 s at 10 ops/s");
@@ -137,7 +137,7 @@ final class MaelstromRunTest {
 
   @Test
   void invocations_and_completions_become_operations_and_faults() throws IOException {
-    FinishedRun run = FinishedRun.read(folder);
+    StoredRun run = StoredRun.read(folder);
     assertThat(run.history())
         .extracting(
             Operation::node, Operation::function, Operation::outcome, Operation::completedNanos)
@@ -180,7 +180,7 @@ final class MaelstromRunTest {
     }
     Files.writeString(folder.resolve("history.edn"), history);
 
-    assertThat(FinishedRun.read(folder).history())
+    assertThat(StoredRun.read(folder).history())
         .extracting(Operation::node)
         .containsExactly(nodes.split(" "));
   }
@@ -188,7 +188,7 @@ final class MaelstromRunTest {
   @Test
   void journal_times_are_converted_to_the_clock_of_the_history() throws IOException {
     writeJournal();
-    FinishedRun run = FinishedRun.read(folder);
+    StoredRun run = StoredRun.read(folder);
     assertThat(run.messages())
         .extracting(
             TracedMessage::src,
@@ -213,12 +213,12 @@ final class MaelstromRunTest {
 
   @Test
   void without_a_journal_there_are_no_messages() throws IOException {
-    assertThat(FinishedRun.read(folder).messages()).isEmpty();
+    assertThat(StoredRun.read(folder).messages()).isEmpty();
   }
 
   @Test
   void a_folder_without_a_run_is_rejected() {
-    assertThatThrownBy(() -> FinishedRun.read(directory))
+    assertThatThrownBy(() -> StoredRun.read(directory))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is not the folder of a finished run");
   }

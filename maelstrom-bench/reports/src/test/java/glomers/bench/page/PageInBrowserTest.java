@@ -9,7 +9,7 @@ import glomers.bench.node.LogLine;
 import glomers.bench.node.Origin;
 import glomers.bench.recording.Origins;
 import glomers.bench.serve.StoreServer;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ final class PageInBrowserTest {
     }
   }
 
-  private static void open(FinishedRun run) throws IOException, InterruptedException {
+  private static void open(StoredRun run) throws IOException, InterruptedException {
     browser.open(PageWriter.write(run, OptionalDouble.empty()));
     unfold();
   }
@@ -126,12 +126,12 @@ final class PageInBrowserTest {
   @Test
   void selecting_a_message_shows_its_code_as_text() throws IOException, InterruptedException {
     onDesktop();
-    FinishedRun run = Pages.withTextEverywhere(directory, "hello");
+    StoredRun run = Pages.withTextEverywhere(directory, "hello");
     Origin origin = Origin.UNKNOWN.at(List.of(new Origin.Frame("/src/node.js", 2, "handle")));
     Origins origins =
         Origins.quoting(Map.of(0L, origin), Stream.of(), _ -> List.of("before", HOSTILE));
     open(
-        new FinishedRun(
+        new StoredRun(
             run.folder(),
             run.results(),
             run.history(),
@@ -155,7 +155,7 @@ final class PageInBrowserTest {
   void a_small_failure_has_its_code_and_diagram_on_the_first_screen_and_folds_the_rest(int width)
       throws IOException, InterruptedException {
     browser.emulate(width, 700, false, false);
-    FinishedRun run = Pages.withTextEverywhere(directory, "hello");
+    StoredRun run = Pages.withTextEverywhere(directory, "hello");
     run.results()
         .putArray("source")
         .add("  --> node.js:2: n0 sent it\n       1 | before\n  >    2 | " + HOSTILE);
@@ -164,7 +164,7 @@ final class PageInBrowserTest {
     List<LogLine> logs = List.of(new LogLine(named.sentNanos(), named.src(), "sending"));
     browser.open(
         PageWriter.write(
-            new FinishedRun(
+            new StoredRun(
                 run.folder(), run.results(), run.history(), run.faults(), run.messages(), logs),
             OptionalDouble.empty()));
 
@@ -421,8 +421,8 @@ final class PageInBrowserTest {
     assertThat(searched("")).isEqualTo(before);
   }
 
-  private static FinishedRun withLogs(FinishedRun run, LogLine... lines) {
-    return new FinishedRun(
+  private static StoredRun withLogs(StoredRun run, LogLine... lines) {
+    return new StoredRun(
         run.folder(), run.results(), run.history(), run.faults(), run.messages(), List.of(lines));
   }
 
@@ -504,7 +504,7 @@ final class PageInBrowserTest {
       throws IOException, InterruptedException {
     String sections =
         "[...document.querySelectorAll('main > section')].map(one => one.id).join(' ')";
-    FinishedRun passed = Pages.large(directory, 300, 5);
+    StoredRun passed = Pages.large(directory, 300, 5);
     passed.results().put("verdict", "valid");
     open(passed);
     assertThat(evaluate(sections).asString()).isEqualTo("figures operations messages repeat nodes");
@@ -545,7 +545,7 @@ final class PageInBrowserTest {
    * Returns the least processor time of three loads, because a cold cache or other programs only
    * add to it.
    */
-  private static double renderingMillis(FinishedRun run) throws IOException {
+  private static double renderingMillis(StoredRun run) throws IOException {
     Path page = PageWriter.write(run, OptionalDouble.empty());
     double millis = Double.MAX_VALUE;
     for (int load = 0; load < 3; load++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.Histories;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,8 +25,8 @@ final class PageWriterTest {
   private static final String HOSTILE = "</script><img src=x onerror=alert(1)>{{data}}";
 
   /** A generated report and its embedded data. */
-  private record Written(FinishedRun run, String html, JsonNode data) {
-    static Written of(FinishedRun run, OptionalDouble aroundNanos) throws IOException {
+  private record Written(StoredRun run, String html, JsonNode data) {
+    static Written of(StoredRun run, OptionalDouble aroundNanos) throws IOException {
       String html = PageWriter.html(run, aroundNanos);
       return new Written(run, html, dataOf(html));
     }

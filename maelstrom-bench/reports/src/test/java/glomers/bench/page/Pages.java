@@ -18,10 +18,10 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.runner.Limits;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
+import glomers.bench.store.StoredRun;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
@@ -60,7 +60,7 @@ final class Pages {
         false);
   }
 
-  private static FinishedRun run(
+  private static StoredRun run(
       Path folder,
       String text,
       int nodeCount,
@@ -89,14 +89,14 @@ final class Pages {
             anomalies,
             counts,
             Map.of("net", Map.of("servers", Map.of("msgs-per-op", 1.5)), text, Map.of(text, text)));
-    SeedRun run = new SeedRun(result, verdict);
+    CheckedRun run = new CheckedRun(result, verdict);
     String command = "maelstrom-bench test " + text;
     RunReport report = new RunReport(text, command, false, run, Optional.empty(), List.of(text));
-    return new FinishedRun(files, report.toJson("", stories), history, faults, messages, List.of());
+    return new StoredRun(files, report.toJson("", stories), history, faults, messages, List.of());
   }
 
   /** Returns a run that consists only of the given operations. */
-  static FinishedRun of(Path folder, int nodeCount, List<Operation> history) throws IOException {
+  static StoredRun of(Path folder, int nodeCount, List<Operation> history) throws IOException {
     return run(folder, "x", nodeCount, history, List.of(), List.of(), List.of(), List.of());
   }
 
@@ -175,7 +175,7 @@ final class Pages {
    * Returns a run with a transaction cycle, a lost message and a partition. Every string in it is
    * the given text.
    */
-  static FinishedRun withTextEverywhere(Path folder, String text) throws IOException {
+  static StoredRun withTextEverywhere(Path folder, String text) throws IOException {
     Operation first = operation(0, 0, "txn", 0, "[[\"w\",1,2]]", "[[\"w\",1,2]]");
     Operation second = operation(1, 1, "txn", 9 * MILLI, "[[\"w\",1,3]]", "[[\"w\",1,3]]");
     Operation third =
@@ -225,7 +225,7 @@ final class Pages {
    * Returns a run with 1,000 operations per second, each with a few messages. The last operation is
    * a read, and all others are broadcasts.
    */
-  static FinishedRun large(Path folder, int operationCount, int nodeCount) throws IOException {
+  static StoredRun large(Path folder, int operationCount, int nodeCount) throws IOException {
     List<Operation> operations = new ArrayList<>();
     List<TracedMessage> messages = new ArrayList<>();
     List<Integer> values = new ArrayList<>();
@@ -271,7 +271,7 @@ final class Pages {
    * Returns a run in which three clients write a register, and the last operation reads a value
    * that was never written.
    */
-  static FinishedRun refused(Path folder, int operationCount) throws IOException {
+  static StoredRun refused(Path folder, int operationCount) throws IOException {
     List<Operation> operations = new ArrayList<>();
     for (int i = 0; i < operationCount - 1; i++) {
       String value = "[0," + i + "]";

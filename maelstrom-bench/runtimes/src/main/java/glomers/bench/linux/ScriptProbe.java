@@ -4,8 +4,8 @@ import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.TestRun;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
@@ -38,7 +38,7 @@ public final class ScriptProbe implements RunObserver {
   }
 
   @Override
-  public void starts(TestRun run) {
+  public void starts(ActiveRun run) {
     loop = run.loop();
   }
 

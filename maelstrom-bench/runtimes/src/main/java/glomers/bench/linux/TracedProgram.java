@@ -7,7 +7,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.options.TestOptions;
 import glomers.bench.program.Launch;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -127,7 +127,7 @@ public final class TracedProgram implements ProgramSource {
   public ScriptProbe probe(List<String> arguments, Predicate<Path> isInterpreter) {
     ScriptProbe probe = new ScriptProbe(isInterpreter);
     TestOptions options = Flags.with(TestOptions.defaults("echo", 1), Map.of("--time-limit", 1));
-    new SeedTest(options, cluster(arguments, probe::beforeTurn), arguments).run(probe);
+    new RunSpec(options, cluster(arguments, probe::beforeTurn), arguments).run(probe);
     return probe;
   }
 

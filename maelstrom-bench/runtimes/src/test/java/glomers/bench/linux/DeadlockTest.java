@@ -9,8 +9,8 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.program.EnabledIfTracingWorks;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class DeadlockTest {
         TestOptions.defaults("echo", 1)
             .withSeed(1)
             .with("--concurrency 5 --rate 50 --time-limit 1");
-    SeedRun run = SeedRun.recorded(new SeedTest(options, program, List.of()));
+    CheckedRun run = CheckedRun.recorded(new RunSpec(options, program, List.of()));
     return String.join("\n", Summary.lines("", run.verdict(), run.record(), false));
   }
 

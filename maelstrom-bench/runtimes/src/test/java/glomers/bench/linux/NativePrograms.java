@@ -10,7 +10,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class NativePrograms {
           @Override
           public void saw(Packet packet, Fate fate, long nowNanos) {}
         };
-    new SeedTest(TestOptions.defaults("echo", 1), load(program), List.of(arguments)).run(observer);
+    new RunSpec(TestOptions.defaults("echo", 1), load(program), List.of(arguments)).run(observer);
     return log;
   }
 

@@ -12,7 +12,7 @@ import glomers.bench.plan.PlanFile;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;
 import glomers.bench.program.TestPrograms;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -442,9 +442,9 @@ final class LockstepProgramTest {
         Files.writeString(
             folder.resolve("other.py"),
             String.format(Locale.ROOT, HANDLES_REFUSAL, "pass", errors));
-    var test = new SeedTest(TestOptions.defaults("echo", 1), start(failing, false), List.of());
+    var test = new RunSpec(TestOptions.defaults("echo", 1), start(failing, false), List.of());
     assertThatThrownBy(() -> TestResult.of(test)).isInstanceOf(Guest.Unsupported.class);
-    assertThat(TestResult.of(SeedTest.of(test.toPlan(), test.program())).text())
+    assertThat(TestResult.of(RunSpec.of(test.toPlan(), test.program())).text())
         .as("a plan is replayed as it was recorded")
         .contains("INVALID");
   }
@@ -458,7 +458,7 @@ final class LockstepProgramTest {
             "import json, random, sys, time\nrandom.seed(time.time_ns())\n"
                 + String.format(Locale.ROOT, REPLIES, "body['id'] = str(random.getrandbits(128))"));
     var test =
-        new SeedTest(
+        new RunSpec(
             Settings.parse(
                     "-w unique-ids --node-count 3 --time-limit 1 --rate 20 --clock-tick 1000")
                 .toOptions(),
@@ -468,9 +468,8 @@ final class LockstepProgramTest {
     Plan released = PlanFile.read(PlanFile.write(calm).replace("\"version\": 3", "\"version\": 2"));
 
     TestResult.of(test).assertValid();
-    TestResult.of(SeedTest.of(calm, test.program())).assertValid();
-    assertThat(TestResult.of(SeedTest.of(released, test.program())).text())
-        .contains("duplicate-id");
+    TestResult.of(RunSpec.of(calm, test.program())).assertValid();
+    assertThat(TestResult.of(RunSpec.of(released, test.program())).text()).contains("duplicate-id");
     assertThat(PlanFile.read(PlanFile.write(released))).isEqualTo(released);
   }
 }

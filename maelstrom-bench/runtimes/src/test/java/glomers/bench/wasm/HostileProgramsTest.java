@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ final class HostileProgramsTest {
 
   private void assertEnd(String module, String... sentences) {
     WasmProgram program = Assembled.text(folder, module);
-    SeedTest test = new SeedTest(TestOptions.defaults("echo", 1), program, List.of());
+    RunSpec test = new RunSpec(TestOptions.defaults("echo", 1), program, List.of());
     RunRecord result = test.run(RunObserver.NONE);
     assertThat(result.failure()).isPresent();
     assertThat(result.failure().get().sentence()).contains(sentences);

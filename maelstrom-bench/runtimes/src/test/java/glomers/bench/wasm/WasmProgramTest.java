@@ -7,9 +7,9 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,10 +29,9 @@ final class WasmProgramTest {
     return TestOptions.defaults("echo", 3).withLoad(new TestOptions.Load(6, 20, 50, 10));
   }
 
-  private SeedRun run(TestOptions options) {
-    return SeedRun.of(
-        new SeedTest(options, Assembled.resource(folder, "echo.wat"), List.of()),
-        Repetition.ALWAYS);
+  private CheckedRun run(TestOptions options) {
+    return CheckedRun.of(
+        new RunSpec(options, Assembled.resource(folder, "echo.wat"), List.of()), Repetition.ALWAYS);
   }
 
   @Test
@@ -44,7 +43,7 @@ final class WasmProgramTest {
 
   @Test
   void the_echo_node_is_valid_and_reproducible() {
-    SeedRun run = run(echo());
+    CheckedRun run = run(echo());
     assertThat(run.verdict().validity()).isEqualTo(Validity.VALID);
     assertThat(run.record().history()).hasSizeGreaterThan(500);
     assertThat(run.record().isRepeatable()).isTrue();
@@ -53,7 +52,7 @@ final class WasmProgramTest {
   @Tag("integration")
   @Test
   void killed_and_paused_nodes_recover_and_the_run_is_reproducible() {
-    SeedRun run =
+    CheckedRun run =
         run(
             echo()
                 .withAdversity(

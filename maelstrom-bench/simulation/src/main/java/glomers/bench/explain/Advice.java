@@ -65,7 +65,7 @@ public record Advice(String sentence, Section section) {
    * Returns the most specific advice: on a node's crash, on an explanation, or else on duplicate
    * IDs.
    */
-  static Optional<Advice> of(FailedRun failed, List<Explanation> explanations) {
+  static Optional<Advice> of(FailureQueries failed, List<Explanation> explanations) {
     RunRecord record = failed.recorded().record();
     WorkloadKind workload = WorkloadKind.of(record.options());
     return ofGoCrash(failed.recorded())
@@ -80,7 +80,7 @@ public record Advice(String sentence, Section section) {
             failed
                 .anomaly()
                 .filter(one -> one.type().equals("duplicate-id"))
-                .flatMap(one -> ofDuplicateIds(Tracer.required(one))));
+                .flatMap(one -> ofDuplicateIds(TraceSelector.required(one))));
   }
 
   /**
@@ -92,7 +92,7 @@ public record Advice(String sentence, Section section) {
   }
 
   /** Returns whether an explanation's messages are those that the advice on its topic speaks of. */
-  private static boolean fitsItsAdvice(Explanation explanation, RecordedRun run) {
+  private static boolean fitsItsAdvice(Explanation explanation, RecordQueries run) {
     List<Message> messages = run.messagesOf(explanation);
     return switch (explanation.topic()) {
       case LOOP -> messages.stream().noneMatch(Message::isToService);
@@ -111,7 +111,7 @@ public record Advice(String sentence, Section section) {
   }
 
   /** Recognizes two common crashes of Go nodes by what the runtime or the library has logged. */
-  private static Optional<Advice> ofGoCrash(RecordedRun run) {
+  private static Optional<Advice> ofGoCrash(RecordQueries run) {
     List<String> log =
         run.record().logs().lines().stream()
             .filter(line -> run.hasExited(line.node()))

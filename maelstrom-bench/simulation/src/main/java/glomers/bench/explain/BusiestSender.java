@@ -21,7 +21,7 @@ public final class BusiestSender {
 
   /** Describes and quotes the line that sent the most messages. Returns nothing without origins. */
   public static List<String> lines(RunRecord record) {
-    RecordedRun run = new RecordedRun(record);
+    RecordQueries run = new RecordQueries(record);
     List<Message> busiest =
         largestGroup(
             run.serverMessages()

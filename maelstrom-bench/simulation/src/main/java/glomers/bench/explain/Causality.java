@@ -41,7 +41,7 @@ final class Causality {
     this.messages = messages;
   }
 
-  static Optional<String> valueWithoutPath(RecordedRun run) {
+  static Optional<String> valueWithoutPath(RecordQueries run) {
     Map<JsonNode, Operation> writes = new HashMap<>();
     run.succeeded("broadcast").forEach(write -> writes.put(write.input(), write));
     // Skip runs without faults. In those, a chain of messages connects any two nodes almost at
@@ -80,7 +80,7 @@ final class Causality {
    * Returns whether a client sent requests to more than one node. If so, a value may have entered
    * the cluster at several nodes.
    */
-  private static boolean hasRoamingClient(RecordedRun run) {
+  private static boolean hasRoamingClient(RecordQueries run) {
     Map<String, String> nodeByClient = new HashMap<>();
     return run.record().messages().stream()
         .filter(one -> Packet.isClient(one.src()))

@@ -64,13 +64,14 @@ final class Causes {
           Kind.THREAD_ORDER,
           Kind.PREEMPTION);
 
-  private final FailedRun failed;
-  private final RecordedRun run;
+  private final FailureQueries failed;
+  private final RecordQueries run;
   private final Plan plan;
   private final List<Disturbance> disturbances;
   private final Function<Plan, Validity> experiment;
 
-  Causes(FailedRun failed, List<Disturbance> disturbances, Function<Plan, Validity> experiment) {
+  Causes(
+      FailureQueries failed, List<Disturbance> disturbances, Function<Plan, Validity> experiment) {
     this.failed = failed;
     this.run = failed.recorded();
     this.plan = run.record().plan().orElseThrow();

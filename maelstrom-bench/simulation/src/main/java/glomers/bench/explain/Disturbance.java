@@ -36,7 +36,7 @@ record Disturbance(Optional<DecisionName> decision, String text, List<Event> eve
           Kind.STAGGER);
 
   /** Returns the disturbances of a run, whose record must include its plan. */
-  static List<Disturbance> in(RecordedRun run) {
+  static List<Disturbance> in(RecordQueries run) {
     List<Disturbance> all = new ArrayList<>();
     Map<String, List<Message>> bySubject = new HashMap<>();
     Map<Long, Message> copies = new HashMap<>();

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class Explainer {
 
   /** Problems that are worth reporting although the run is valid, most serious first. */
-  private static final List<Function<RecordedRun, Optional<String>>> WARNINGS =
+  private static final List<Function<RecordQueries, Optional<String>>> WARNINGS =
       List.of(
           run -> Storm.find(run).map(Explanation::sentence),
           Storm::resentAfterReply,
@@ -34,7 +34,7 @@ public final class Explainer {
 
   /** Adds what the run recorded to a verdict. A valid verdict gets at most a warning. */
   public static RunVerdict explained(RunVerdict verdict, RunRecord record) {
-    RecordedRun run = new RecordedRun(record);
+    RecordQueries run = new RecordQueries(record);
     if (verdict.validity() == Validity.VALID) {
       return WARNINGS.stream()
           .map(warning -> warning.apply(run))
@@ -43,7 +43,7 @@ public final class Explainer {
           .map(text -> verdict.with(new Diagnostic(Diagnostic.Kind.HINT, text.orElseThrow())))
           .orElse(verdict);
     }
-    FailedRun failed = new FailedRun(run, verdict.anomalies());
+    FailureQueries failed = new FailureQueries(run, verdict.anomalies());
     return explained(verdict, failed, Optional.empty(), Facts.untested(failed), List.of());
   }
 
@@ -60,7 +60,7 @@ public final class Explainer {
       RunRecord record,
       Function<Plan, Validity> experiment,
       boolean isMinimal) {
-    FailedRun failed = new FailedRun(new RecordedRun(record), verdict.anomalies());
+    FailureQueries failed = new FailureQueries(new RecordQueries(record), verdict.anomalies());
     List<Disturbance> all = Disturbance.in(failed.recorded());
     Optional<Explanation> cause = new Causes(failed, all, experiment).find();
     // With processes there is time for only some experiments, so they rule out no suspect.
@@ -71,7 +71,7 @@ public final class Explainer {
 
   /** Describes the loop or the growth of messages that aborted a run, if there is one. */
   public static Optional<String> runaway(RunRecord record) {
-    RecordedRun run = new RecordedRun(record);
+    RecordQueries run = new RecordQueries(record);
     Optional<Explanation> found =
         record.isRunaway()
             ? Storm.find(run)
@@ -84,12 +84,12 @@ public final class Explainer {
 
   /** Returns the first anomaly that replies had proved before a run was aborted. */
   public static Optional<Anomaly> anomalyBeforeAbort(RunVerdict verdict, RunRecord record) {
-    return new FailedRun(new RecordedRun(record), verdict.anomalies()).anomalyBeforeAbort();
+    return new FailureQueries(new RecordQueries(record), verdict.anomalies()).anomalyBeforeAbort();
   }
 
   private static RunVerdict explained(
       RunVerdict verdict,
-      FailedRun failed,
+      FailureQueries failed,
       Optional<Explanation> cause,
       Optional<Explanation> found,
       List<Disturbance> needed) {

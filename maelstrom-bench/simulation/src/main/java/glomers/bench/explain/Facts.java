@@ -31,18 +31,18 @@ final class Facts {
 
   private static final int KEY_DOES_NOT_EXIST = 20;
 
-  private final FailedRun failed;
-  private final RecordedRun run;
+  private final FailureQueries failed;
+  private final RecordQueries run;
 
-  private Facts(FailedRun failed) {
+  private Facts(FailureQueries failed) {
     this.failed = failed;
     this.run = failed.recorded();
   }
 
   /** Returns an event that is wrong in itself or, failing that, a notable one. */
-  static Optional<Explanation> find(FailedRun failed) {
+  static Optional<Explanation> find(FailureQueries failed) {
     Facts facts = new Facts(failed);
-    RecordedRun run = failed.recorded();
+    RecordQueries run = failed.recorded();
     return ofAbort(run)
         .or(() -> Optional.of(run).filter(_ -> failed.isAboutAvailability()).flatMap(Storm::find))
         .or(() ->
@@ -64,17 +64,17 @@ final class Facts {
    * Returns a fact about a run on which no experiments were made. It may be a stale read or a
    * dropped message, which are otherwise named only as confirmed causes.
    */
-  static Optional<Explanation> untested(FailedRun failed) {
+  static Optional<Explanation> untested(FailureQueries failed) {
     Facts facts = new Facts(failed);
     return find(failed).or(facts::staleRead).or(facts::lastMessageDropped);
   }
 
   /** Returns the event that aborted a run, if the reason for the abort does not show it. */
-  static Optional<Explanation> ofAbort(RecordedRun run) {
+  static Optional<Explanation> ofAbort(RecordQueries run) {
     return run.record().isRunaway() ? Storm.find(run) : ProtocolErrors.ofAbortedRun(run);
   }
 
-  static Optional<Explanation> wrongReplyBeforeAbort(FailedRun failed) {
+  static Optional<Explanation> wrongReplyBeforeAbort(FailureQueries failed) {
     return failed
         .anomalyBeforeAbort()
         .map(anomaly ->
@@ -82,7 +82,7 @@ final class Facts {
                 Topic.OTHER,
                 anomaly.reason(),
                 WrongReplies.evidence(anomaly).reversed().stream()
-                    .limit(Tracer.MAX_REQUIRED_OPERATIONS)
+                    .limit(TraceSelector.MAX_REQUIRED_OPERATIONS)
                     .<Event>map(Event.Invoked::new)
                     .toList()));
   }
@@ -118,8 +118,8 @@ final class Facts {
   }
 
   private static boolean isWhileClientWaits(Message message, Stream<Operation> operations) {
-    return operations.anyMatch(
-        one -> one.node().equals(message.src()) && RecordedRun.isDuring(one, message.sentNanos()));
+    return operations.anyMatch(one ->
+        one.node().equals(message.src()) && RecordQueries.isDuring(one, message.sentNanos()));
   }
 
   /** Reports that no commit succeeded, which the history shows only as polls that failed. */
@@ -331,7 +331,7 @@ final class Facts {
    * Describes a link that carried nothing from a given message until the anomaly had occurred. In a
    * run that the bench aborted for its traffic, the sender may not have stopped.
    */
-  static Optional<String> silenceAfter(Message last, FailedRun failed) {
+  static Optional<String> silenceAfter(Message last, FailureQueries failed) {
     if (last.isReply()
         || last.traced().isCopy()
         || !last.isBetweenNodes()

@@ -31,7 +31,7 @@ final class Growth {
   private Growth() {}
 
   /** Describes the growth of the largest message's type, if such messages are most of the data. */
-  static Optional<Explanation> find(RecordedRun run) {
+  static Optional<Explanation> find(RecordQueries run) {
     long total = run.serverMessages().mapToLong(Growth::size).sum();
     long large =
         run.serverMessages().mapToLong(Growth::size).filter(size -> size >= MIN_CHARS).sum();
@@ -42,7 +42,7 @@ final class Growth {
   }
 
   /** Describes how the messages of a type grew to a given message, if they grew step by step. */
-  static Optional<Explanation> upTo(Message largest, RecordedRun run) {
+  static Optional<Explanation> upTo(Message largest, RecordQueries run) {
     List<Message> steps = new ArrayList<>();
     for (Message message : run.serverMessages().takeWhile(one -> one != largest).toList()) {
       if (message.type().equals(largest.type())
@@ -89,7 +89,7 @@ final class Growth {
   /**
    * Distinguishes growth from sizes that merely vary, by comparing the later half with the earlier.
    */
-  private static boolean hasRisingTrend(String type, RecordedRun run) {
+  private static boolean hasRisingTrend(String type, RecordQueries run) {
     int[] sizes =
         run.serverMessages()
             .filter(one -> one.type().equals(type))
@@ -103,7 +103,7 @@ final class Growth {
   /**
    * Returns the latest message of the same type that a sender had received, if it was large too.
    */
-  private static Optional<Message> input(Message sent, RecordedRun run) {
+  private static Optional<Message> input(Message sent, RecordQueries run) {
     return run.receivedUntil(sent.src(), sent.sentNanos()).stream()
         .filter(one -> one.type().equals(sent.type()) && size(one) < size(sent))
         .findFirst()

@@ -35,7 +35,7 @@ final class Handlers {
   private final Map<Message, Start> starts = new HashMap<>();
   private final Map<Message, List<Message>> sentByStart = new HashMap<>();
 
-  Handlers(RecordedRun run) {
+  Handlers(RecordQueries run) {
     origins = run.record().origins();
     run.messages()
         .filter(one -> one.traced().isCopy() && one.hasArrived())

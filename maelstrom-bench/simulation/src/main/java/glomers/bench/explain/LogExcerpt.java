@@ -68,7 +68,7 @@ final class LogExcerpt {
   private LogExcerpt() {}
 
   /** Quotes the first exception that a node logged, unless the report quotes it already. */
-  static List<String> exception(FailedRun failed, List<Explanation> explanations) {
+  static List<String> exception(FailureQueries failed, List<Explanation> explanations) {
     RunRecord run = failed.recorded().record();
     String quoted =
         run.failure().map(RunRecord.Failure::sentence).orElse("")
@@ -85,7 +85,7 @@ final class LogExcerpt {
   }
 
   /** Returns the excerpt for the first message of a recorded fact, or else for the anomaly. */
-  static List<String> of(FailedRun failed, Optional<Explanation> fact) {
+  static List<String> of(FailureQueries failed, Optional<Explanation> fact) {
     RunRecord run = failed.recorded().record();
     if (fact.flatMap(one -> one.events().stream().findFirst()).orElse(null)
         instanceof Event.Sent(TracedMessage first, String _)) {

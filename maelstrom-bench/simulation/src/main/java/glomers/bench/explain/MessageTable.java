@@ -35,12 +35,12 @@ final class MessageTable {
    */
   private static final long REPLY_GRACE_NANOS = 500_000_000;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Set<String> nodes = new TreeSet<>();
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final long endNanos;
 
-  private MessageTable(RecordedRun run) {
+  private MessageTable(RecordQueries run) {
     this.run = run;
     List<TracedMessage> all = run.record().messages();
     long lastSentNanos = all.getLast().sentNanos();
@@ -48,7 +48,7 @@ final class MessageTable {
   }
 
   /** Returns the table with its heading; nothing if no messages were recorded. */
-  static List<String> lines(RecordedRun run) {
+  static List<String> lines(RecordQueries run) {
     if (run.record().messages().isEmpty()) {
       return List.of();
     }

@@ -23,11 +23,11 @@ final class Obstacles {
   /** A lock that is merely held during a round trip is free again within this time. */
   private static final long MIN_STUCK_NANOS = 2_000_000_000;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final String node;
   private final List<BlockedThread> threads;
 
-  private Obstacles(RecordedRun run, String node, List<BlockedThread> threads) {
+  private Obstacles(RecordQueries run, String node, List<BlockedThread> threads) {
     this.run = run;
     this.node = node;
     this.threads = threads;
@@ -39,7 +39,7 @@ final class Obstacles {
    *
    * @param isSilent whether the node has stopped sending entirely, which makes every wait a suspect
    */
-  static Obstacles at(RecordedRun run, String node, boolean isSilent) {
+  static Obstacles at(RecordQueries run, String node, boolean isSilent) {
     List<BlockedThread> all = run.record().blockedThreads().getOrDefault(node, List.of());
     Predicate<BlockedThread> owesReply =
         thread ->
@@ -64,7 +64,7 @@ final class Obstacles {
   }
 
   /** Finds a node with a thread that waits for a lock, and has received nothing for a long time. */
-  static Optional<Explanation> stuckLock(RecordedRun run) {
+  static Optional<Explanation> stuckLock(RecordQueries run) {
     for (String node : run.record().options().nodes()) {
       List<BlockedThread> stuck =
           run.record().blockedThreads().getOrDefault(node, List.of()).stream()

@@ -30,8 +30,8 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
    */
   private static final long MIN_LEAD_NANOS = 1_000_000_000;
 
-  static Optional<Explanation> of(FailedRun failed) {
-    RecordedRun run = failed.recorded();
+  static Optional<Explanation> of(FailureQueries failed) {
+    RecordQueries run = failed.recorded();
     // If the run was aborted because of invalid output or a message storm, the abort message
     // already describes the first wrong event.
     if (run.record().failure().filter(failure -> !failure.isCrash()).isPresent()) {
@@ -64,7 +64,7 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
    * Returns whether this event should be ignored because a different node crashed. Faults can stall
    * requests even at correct nodes, so such an event does not explain the crash.
    */
-  private boolean distractsFromCrash(RecordedRun run) {
+  private boolean distractsFromCrash(RecordQueries run) {
     return run.record().isDisturbed()
         && !isConclusive
         && run.record()
@@ -77,7 +77,7 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
    * Finds a type of request between servers that always fails, because the receiver either does not
    * understand it or crashes.
    */
-  private static Optional<Onset> rejectedType(RecordedRun run) {
+  private static Optional<Onset> rejectedType(RecordQueries run) {
     Map<String, List<Message>> replies = new LinkedHashMap<>();
     for (Message request : run.serverMessages().filter(one -> !one.isReply()).toList()) {
       String key = request.type() + " " + (request.isToService() ? request.dest() : "");
@@ -106,7 +106,7 @@ record Onset(long timeNanos, String node, Explanation explanation, boolean isCon
   }
 
   /** Returns whether a node's reply may answer another type of request that has the same ID. */
-  private static boolean isAmbiguous(Message request, RecordedRun run) {
+  private static boolean isAmbiguous(Message request, RecordQueries run) {
     return !request.isToService()
         && run.sentBy(request.src()).stream()
             .filter(one -> one.isRequest() && one.dest().equals(request.dest()))

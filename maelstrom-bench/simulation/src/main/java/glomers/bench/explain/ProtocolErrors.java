@@ -26,7 +26,7 @@ final class ProtocolErrors {
 
   private ProtocolErrors() {}
 
-  static Optional<Explanation> ofAbortedRun(RecordedRun run) {
+  static Optional<Explanation> ofAbortedRun(RecordQueries run) {
     return run.record()
         .failure()
         .flatMap(failure ->
@@ -41,7 +41,7 @@ final class ProtocolErrors {
   }
 
   /** Finds an {@code init_ok} that is not addressed to a client, in a run whose setup failed. */
-  private static Optional<Explanation> misdirectedInit(RecordedRun run) {
+  private static Optional<Explanation> misdirectedInit(RecordQueries run) {
     return run.messages()
         .filter(one -> one.type().equals("init_ok") && !Packet.isClient(one.dest()))
         .findFirst()
@@ -55,7 +55,7 @@ final class ProtocolErrors {
   }
 
   /** Reports a setup that timed out before any node had sent a message. */
-  private static Optional<Explanation> noOutput(RecordedRun run, Failure failure) {
+  private static Optional<Explanation> noOutput(RecordQueries run, Failure failure) {
     boolean isSilent =
         run.isComplete()
             && failure.isCrash()
@@ -68,7 +68,7 @@ final class ProtocolErrors {
   }
 
   /** Finds a very long message that a node received after its last reply, before it exited. */
-  static Optional<Message> longMessage(RecordedRun run, Failure failure) {
+  static Optional<Message> longMessage(RecordQueries run, Failure failure) {
     return run.unansweredTail(failure.ended()).stream()
         .filter(one -> one.traced().json().length() > SCANNER_LIMIT)
         .findFirst();
@@ -88,7 +88,7 @@ final class ProtocolErrors {
   }
 
   /** Finds the first message that its receiver could not read. */
-  static Optional<Explanation> rejection(RecordedRun run) {
+  static Optional<Explanation> rejection(RecordQueries run) {
     return run.serverMessages()
         .filter(one -> run.rejectionOf(one).isPresent())
         .findFirst()
@@ -101,7 +101,7 @@ final class ProtocolErrors {
   }
 
   /** Finds messages without a type, unless their receivers handle such messages successfully. */
-  static Optional<Explanation> missingType(RecordedRun run) {
+  static Optional<Explanation> missingType(RecordQueries run) {
     List<Message> untyped =
         run.serverMessages().filter(one -> one.type().isEmpty() && !one.isReply()).toList();
     // A reply of type _ok comes from a default handler that appends _ok to any type.
@@ -116,7 +116,7 @@ final class ProtocolErrors {
   }
 
   /** Finds two different requests that had the same {@code msg_id} and were pending together. */
-  static Optional<Explanation> reusedId(RecordedRun run) {
+  static Optional<Explanation> reusedId(RecordQueries run) {
     Map<String, Message> previous = new HashMap<>();
     for (Message request : run.serverMessages().filter(Message::isRequest).toList()) {
       Message other = previous.put(request.link() + " " + request.id(), request);
@@ -136,7 +136,7 @@ final class ProtocolErrors {
   }
 
   /** Finds a type of request that always timed out, which the checkers may tolerate. */
-  static Optional<String> typeNeverAnswered(RecordedRun run) {
+  static Optional<String> typeNeverAnswered(RecordQueries run) {
     if (!run.isComplete()
         || run.record().isDisturbed()
         || run.operations().noneMatch(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER)) {
@@ -156,7 +156,7 @@ final class ProtocolErrors {
   }
 
   /** Finds polls that return messages of keys which the client did not request. */
-  static Optional<String> unrequestedKeys(RecordedRun run) {
+  static Optional<String> unrequestedKeys(RecordQueries run) {
     List<Operation> polls =
         run.succeeded("poll").filter(poll -> unrequestedKey(poll).isPresent()).toList();
     return polls.stream()

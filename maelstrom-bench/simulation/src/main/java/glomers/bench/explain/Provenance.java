@@ -49,7 +49,7 @@ final class Provenance {
   /** A long path keeps this many messages at each end, where it began and where it went wrong. */
   private static final int MAX_AT_EACH_END = 12;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Subjects subjects;
   private final long endNanos;
   private final boolean isComputed;
@@ -81,7 +81,7 @@ final class Provenance {
   private final List<KvAccess> replacements = new ArrayList<>();
   private final Set<Message> carriers = new LinkedHashSet<>();
 
-  private Provenance(RecordedRun run, Anomaly anomaly, long endNanos) {
+  private Provenance(RecordQueries run, Anomaly anomaly, long endNanos) {
     this.run = run;
     this.subjects = Subjects.of(anomaly);
     this.isDuplicate = anomaly.type().startsWith("duplicate");
@@ -90,7 +90,7 @@ final class Provenance {
   }
 
   /** Follows the data of an anomaly. */
-  static Provenance of(RecordedRun run, Anomaly anomaly, long endNanos) {
+  static Provenance of(RecordQueries run, Anomaly anomaly, long endNanos) {
     Subjects subjects = Subjects.of(anomaly);
     List<Operation> operations = starts(run, anomaly, subjects, endNanos);
     var provenance = new Provenance(run, anomaly, endNanos);
@@ -112,7 +112,7 @@ final class Provenance {
    * the first operation that did not succeed.
    */
   private static List<Operation> starts(
-      RecordedRun run, Anomaly anomaly, Subjects subjects, long endNanos) {
+      RecordQueries run, Anomaly anomaly, Subjects subjects, long endNanos) {
     List<Operation> own = WrongReplies.evidence(anomaly);
     if (own.stream().noneMatch(Operation::isOk)) {
       // The requests that a runaway run has left open are only bystanders.
@@ -133,7 +133,7 @@ final class Provenance {
     return Stream.concat(
             writes,
             Stream.concat(
-                replies.limit(Tracer.MAX_REQUIRED_OPERATIONS - 1), Stream.of(own.getLast())))
+                replies.limit(TraceSelector.MAX_REQUIRED_OPERATIONS - 1), Stream.of(own.getLast())))
         .distinct()
         .toList();
   }

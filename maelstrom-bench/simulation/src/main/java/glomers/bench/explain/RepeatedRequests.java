@@ -18,10 +18,10 @@ final class RepeatedRequests {
     FORWARDED
   }
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Map<Message, Kind> kinds = new HashMap<>();
 
-  RepeatedRequests(RecordedRun run) {
+  RepeatedRequests(RecordQueries run) {
     this.run = run;
     run.messages()
         .filter(one -> one.isFromClient() && one.isRequest() && !one.isSetup())

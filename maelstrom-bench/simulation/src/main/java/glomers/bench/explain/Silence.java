@@ -20,14 +20,14 @@ final class Silence {
   private static final int MAX_SHOWN_TYPES = 2;
   private static final int MAX_NAMED_NODES = 4;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final String node;
   private final Optional<Message> lastSent;
 
   /** The messages that were delivered to the node after it sent its last one. */
   private final List<Message> ignored;
 
-  private Silence(RecordedRun run, String node) {
+  private Silence(RecordQueries run, String node) {
     this.run = run;
     this.node = node;
     this.lastSent = run.sentBy(node).stream().reduce((_, later) -> later);
@@ -37,7 +37,7 @@ final class Silence {
   }
 
   /** Returns the silence that began first. */
-  static Optional<Onset> find(RecordedRun run) {
+  static Optional<Onset> find(RecordQueries run) {
     if (!run.isComplete() || run.hasForgedSenders()) {
       return Optional.empty();
     }

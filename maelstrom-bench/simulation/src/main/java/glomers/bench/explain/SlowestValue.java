@@ -11,7 +11,7 @@ import glomers.bench.json.JsonSummary;
 import glomers.bench.node.BlockedThread;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.OriginReplay;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.text.Seconds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,16 +33,16 @@ public final class SlowestValue {
   private SlowestValue() {}
 
   /** Returns the value's path to the last node that lacked it, and the line at which it waited. */
-  public static List<String> lines(RunRecord record, SeedTest test) {
+  public static List<String> lines(RunRecord record, RunSpec spec) {
     return SetChecker.stableValues(record.checkedHistory()).stream()
         .filter(one -> one.latencyNanos() > 0)
         .max(Comparator.comparingLong(SetChecker.StableValue::latencyNanos))
-        .map(slowest -> lines(slowest, record, test))
+        .map(slowest -> lines(slowest, record, spec))
         .orElse(List.of());
   }
 
   private static List<String> lines(
-      SetChecker.StableValue slowest, RunRecord record, SeedTest test) {
+      SetChecker.StableValue slowest, RunRecord record, RunSpec spec) {
     Anomaly slow =
         new Anomaly(AnomalyType.ours("slow"), "", List.of())
             .about(Subject.ofValue(slowest.value()));
@@ -53,7 +53,7 @@ public final class SlowestValue {
         record.checkedHistory().stream().filter(value::isMissingFrom).toList();
     Operation read = lacking.getLast();
     long endNanos = read.completedNanos() + slowest.latencyNanos();
-    var run = new RecordedRun(OriginReplay.until(test, endNanos).orElse(record));
+    var run = new RecordQueries(OriginReplay.until(spec, endNanos).orElse(record));
     // If a node lacks the value after handling a message, that message only had the same number.
     Map<String, Long> lackedNanos = new HashMap<>();
     lacking.forEach(one -> lackedNanos.put(one.node(), one.invokedNanos() - MIN_NOTED_WAIT_NANOS));
@@ -84,7 +84,7 @@ public final class SlowestValue {
             "  - The slowest value was %s: %s still lacked it %,d ms after it was first acknowledged or read.",
             JsonSummary.brief(slowest.value()), read.node(), slowest.latencyNanos() / 1_000_000));
     new Trace("", builder.lines(), List.of()).text(0).forEach(line -> lines.add("    " + line));
-    lines.addAll(blockedHandler(hops, test));
+    lines.addAll(blockedHandler(hops, spec));
     waits.keySet().stream()
         .max(Comparator.comparing(waits::get))
         .filter(hop -> run.senderOf(hop).isPresent())
@@ -95,7 +95,7 @@ public final class SlowestValue {
   /**
    * Stops a replay during the slowest handler of the value, and describes what its node waits for.
    */
-  private static List<String> blockedHandler(List<Message> hops, SeedTest test) {
+  private static List<String> blockedHandler(List<Message> hops, RunSpec spec) {
     List<String> lines = new ArrayList<>();
     hops.stream()
         .max(Comparator.comparingLong(SlowestValue::handlingNanos))
@@ -106,7 +106,7 @@ public final class SlowestValue {
               format(
                   "%s took %,d ms to reply to %s. At %s",
                   hop.dest(), handlingNanos(hop) / 1_000_000, hop.src(), Seconds.of(nanos));
-          OriginReplay.until(test, nanos)
+          OriginReplay.until(spec, nanos)
               .ifPresent(stopped -> lines.addAll(describeThreads(stopped, hop, when)));
         });
     return lines;

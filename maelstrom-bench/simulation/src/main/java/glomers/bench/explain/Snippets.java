@@ -27,11 +27,11 @@ final class Snippets {
   /** The name of a preemption's decision, such as {@code n0/1 at main.go:12}. */
   private static final Pattern PREEMPTION = Pattern.compile("([^/ ]+)\\S* at (.+):(\\d{1,9})");
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Origins origins;
   private final Map<String, Snippet> byPlace = new LinkedHashMap<>();
 
-  private Snippets(RecordedRun run) {
+  private Snippets(RecordQueries run) {
     this.run = run;
     this.origins = run.record().origins();
   }
@@ -43,7 +43,7 @@ final class Snippets {
    * @param decisive the messages that show the anomaly, most telling first
    */
   static List<Snippet> select(
-      RecordedRun run, List<Explanation> explanations, List<Message> decisive) {
+      RecordQueries run, List<Explanation> explanations, List<Message> decisive) {
     Snippets snippets = new Snippets(run);
     snippets.add(snippets.origins.of(OriginLog.REJECTED_LINE), "wrote the rejected line");
     snippets.addCrash();
@@ -138,7 +138,7 @@ final class Snippets {
   }
 
   /** Quotes the line that sent a message, which must be known. */
-  static Snippet ofSender(RecordedRun run, Message sent) {
+  static Snippet ofSender(RecordQueries run, Message sent) {
     Origins origins = run.record().origins();
     Origin.Frame site = run.senderOf(sent).orElseThrow();
     Origin origin = run.handlers().originOf(sent);

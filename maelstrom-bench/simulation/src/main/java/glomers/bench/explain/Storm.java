@@ -53,12 +53,12 @@ final class Storm {
 
   private Storm() {}
 
-  private static boolean isChatty(RecordedRun run) {
+  private static boolean isChatty(RecordQueries run) {
     return run.record().isRunaway()
         || run.serverMessageCount() >= MIN_PER_OPERATION * Math.max(1, run.operations().count());
   }
 
-  static Optional<Explanation> find(RecordedRun run) {
+  static Optional<Explanation> find(RecordQueries run) {
     if (!isChatty(run)) {
       return Optional.empty();
     }
@@ -72,7 +72,7 @@ final class Storm {
   /**
    * Finds a long chain of messages, each of which its sender sent on receiving the previous one.
    */
-  private static Optional<Explanation> loop(RecordedRun run) {
+  private static Optional<Explanation> loop(RecordQueries run) {
     // The samples of all messages may all be dead ends, or follow the last recorded origin.
     List<Message> triggers =
         run.serverMessages()
@@ -82,7 +82,7 @@ final class Storm {
     return loop(run.serverMessages().toList(), run).or(() -> loop(triggers, run));
   }
 
-  private static Optional<Explanation> loop(List<Message> messages, RecordedRun run) {
+  private static Optional<Explanation> loop(List<Message> messages, RecordQueries run) {
     return IntStream.range(0, messages.isEmpty() ? 0 : SAMPLES)
         .mapToObj(
             sample -> messages.get((int) ((messages.size() - 1L) * (SAMPLES - sample) / SAMPLES)))
@@ -93,7 +93,7 @@ final class Storm {
   }
 
   /** Returns the messages that led to a message, in order, and that message. */
-  private static List<Message> chainTo(Message last, RecordedRun run) {
+  private static List<Message> chainTo(Message last, RecordQueries run) {
     return Stream.iterate(Optional.of(last), Optional::isPresent, one -> cause(one.get(), run))
         .map(Optional::orElseThrow)
         .toList()
@@ -103,7 +103,7 @@ final class Storm {
   /**
    * Returns the request that a message promptly answers, or else the message's recorded trigger.
    */
-  private static Optional<Message> cause(Message effect, RecordedRun run) {
+  private static Optional<Message> cause(Message effect, RecordQueries run) {
     return effect.request().isPresent()
         ? effect.request().filter(one -> effect.sentNanos() - one.arrivedNanos() < MIN_PAUSE_NANOS)
         : run.handlers().trigger(effect);
@@ -114,7 +114,7 @@ final class Storm {
    * has one. Unless the run was aborted, the payload must keep recurring too, because a long
    * conversation can also make progress.
    */
-  private static Optional<List<Message>> lap(List<Message> chain, RecordedRun run) {
+  private static Optional<List<Message>> lap(List<Message> chain, RecordQueries run) {
     Map<String, Long> counts =
         chain.stream().collect(groupingBy(Storm::linkAndPayload, counting()));
     boolean recurs =
@@ -146,7 +146,7 @@ final class Storm {
     return Optional.of(chain.subList(first, first + length + 1));
   }
 
-  private static Explanation describe(List<Message> lap, List<Message> chain, RecordedRun run) {
+  private static Explanation describe(List<Message> lap, List<Message> chain, RecordQueries run) {
     Message first = lap.getFirst();
     StringBuilder sentence =
         new StringBuilder(
@@ -180,11 +180,11 @@ final class Storm {
   }
 
   /** Describes the size of a storm, of which a full journal has recorded only the beginning. */
-  private static String size(long recorded, Message example, RecordedRun run) {
+  private static String size(long recorded, Message example, RecordQueries run) {
     return (run.isComplete() ? "" : "at least ") + count(recorded, example.typeName() + " message");
   }
 
-  private static long countOfType(String type, RecordedRun run) {
+  private static long countOfType(String type, RecordQueries run) {
     return run.serverMessages()
         .filter(one -> one.type().equals(type) && !one.traced().isCopy())
         .count();
@@ -193,7 +193,7 @@ final class Storm {
   /**
    * Finds the most frequent type of message, and its payload that was repeated most on one link.
    */
-  private static Optional<Explanation> repeats(RecordedRun run) {
+  private static Optional<Explanation> repeats(RecordQueries run) {
     List<Message> messages =
         run.serverMessages()
             .filter(one -> one.request().isEmpty() && !one.traced().isCopy())
@@ -277,7 +277,7 @@ final class Storm {
    * Finds a request that is resent with the same {@code msg_id} long after its reply arrived. A
    * node that restarts may use its IDs again.
    */
-  static Optional<String> resentAfterReply(RecordedRun run) {
+  static Optional<String> resentAfterReply(RecordQueries run) {
     if (!isChatty(run)) {
       return Optional.empty();
     }

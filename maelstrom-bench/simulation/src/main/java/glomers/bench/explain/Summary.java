@@ -67,7 +67,8 @@ public final class Summary {
    */
   public static List<String> findings(RunVerdict verdict, RunRecord record, int maxLines) {
     boolean isFailure = verdict.hasSymptom();
-    Trace trace = isFailure ? Tracer.of(verdict, record) : new Trace("", List.of(), List.of());
+    Trace trace =
+        isFailure ? TraceSelector.of(verdict, record) : new Trace("", List.of(), List.of());
     List<String> advice =
         verdict.sentences(Diagnostic.Kind.ADVICE).stream().map("  hint          "::concat).toList();
 
@@ -116,7 +117,7 @@ public final class Summary {
     // If the required events alone fill the screen, the reader also needs the messages between
     // them.
     int length =
-        Tracer.isOutlined(record) || trace.minLength() >= MAX_FINDING_LINES
+        TraceSelector.isOutlined(record) || trace.minLength() >= MAX_FINDING_LINES
             ? MAX_LONG_TRACE_LINES
             : traceLength(trace, verdict, room);
     traceIndex = Math.min(traceIndex, lines.size());

@@ -43,7 +43,7 @@ final class TraceBuilder {
   /** A line, and when its event took effect. */
   private record Timed(Line line, long endNanos) {}
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Anomaly anomaly;
   private final Subjects subjects;
   private final OperationText operationText;
@@ -62,7 +62,7 @@ final class TraceBuilder {
   /** The messages that share the line of a message, because a node sent them to several peers. */
   private final Map<TracedMessage, List<TracedMessage>> bursts = new HashMap<>();
 
-  TraceBuilder(RecordedRun run, Anomaly anomaly) {
+  TraceBuilder(RecordQueries run, Anomaly anomaly) {
     this.run = run;
     this.anomaly = anomaly;
     this.subjects = Subjects.of(anomaly);

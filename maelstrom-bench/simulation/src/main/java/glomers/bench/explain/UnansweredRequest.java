@@ -30,11 +30,11 @@ final class UnansweredRequest {
 
   private static final int MIN_STREAK = 3;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Message request;
   private final String node;
 
-  private UnansweredRequest(RecordedRun run, Message request) {
+  private UnansweredRequest(RecordQueries run, Message request) {
     this.run = run;
     this.request = request;
     this.node = request.dest();
@@ -46,8 +46,8 @@ final class UnansweredRequest {
    * @param countsDuringFaults whether to report a request that a fault may have delayed, although
    *     that also happens to correct nodes
    */
-  static Optional<Onset> find(FailedRun failed, boolean countsDuringFaults) {
-    RecordedRun run = failed.recorded();
+  static Optional<Onset> find(FailureQueries failed, boolean countsDuringFaults) {
+    RecordQueries run = failed.recorded();
     // Skip a run that failed with an exception, because that anomaly already names the request and
     // the source line.
     if (!run.isComplete()
@@ -71,7 +71,7 @@ final class UnansweredRequest {
         .map(request -> new UnansweredRequest(run, request).describe());
   }
 
-  private static boolean isOverdue(RecordedRun run, Message message) {
+  private static boolean isOverdue(RecordQueries run, Message message) {
     boolean isLate =
         message.isFromClient()
             && !run.hasImpatientClients()
@@ -86,7 +86,7 @@ final class UnansweredRequest {
             message.dest(), message.arrivedNanos(), message.arrivedNanos() + TIMEOUT_NANOS);
   }
 
-  private static boolean precedesAllFaults(RecordedRun run, Message request) {
+  private static boolean precedesAllFaults(RecordQueries run, Message request) {
     return run.record().network().missedCount(TracedMessage.Fate.LOST) == 0
         && run.record().faults().stream()
             .limit(1)
@@ -101,7 +101,7 @@ final class UnansweredRequest {
    * Finds the point at which a node permanently stopped replying to one type of request, even after
    * the last fault had ended. Returns the first request that got no reply.
    */
-  private static Optional<Message> startOfStreak(RecordedRun run) {
+  private static Optional<Message> startOfStreak(RecordQueries run) {
     List<FaultEvent> faults = run.record().faults();
     if (!faults.isEmpty() && faults.getLast().isStart()) {
       return Optional.empty();

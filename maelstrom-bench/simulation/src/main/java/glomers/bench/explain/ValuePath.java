@@ -21,7 +21,7 @@ final class ValuePath {
 
   private static final int MAX_DEAD_ENDS = 3;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Operation write;
   private final Subjects version;
 
@@ -40,7 +40,7 @@ final class ValuePath {
    * @param version the value, with its key if it has one
    * @param mayCarry selects the messages to consider
    */
-  ValuePath(RecordedRun run, Subjects version, Operation write, Predicate<Message> mayCarry) {
+  ValuePath(RecordQueries run, Subjects version, Operation write, Predicate<Message> mayCarry) {
     this.run = run;
     this.write = write;
     this.version = version;

@@ -1,7 +1,7 @@
 package glomers.bench.junit;
 
 import glomers.bench.plan.Plan;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +24,6 @@ public interface RunArchive {
    * @return the path of the report
    * @throws IOException if the files cannot be written
    */
-  Path keep(Path folder, String command, SeedRun run, Plan plan, List<String> takenAway)
+  Path keep(Path folder, String command, CheckedRun run, Plan plan, List<String> takenAway)
       throws IOException;
 }

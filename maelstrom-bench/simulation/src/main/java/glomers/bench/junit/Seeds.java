@@ -41,13 +41,13 @@ import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
@@ -414,9 +414,9 @@ public final class Seeds {
   }
 
   private List<Series> series(ProgramSource program) {
-    var first = new SeedTest(options.withSeed(firstSeed), program, arguments);
+    var first = new RunSpec(options.withSeed(firstSeed), program, arguments);
     return List.of(
-        plan.map(one -> Series.of(SeedTest.of(one, program)))
+        plan.map(one -> Series.of(RunSpec.of(one, program)))
             .orElse(
                 Series.ofSeeds(
                     options.workload(),
@@ -426,12 +426,12 @@ public final class Seeds {
   }
 
   /** Passes the runs to a predicate in seed order, until it returns true. */
-  private void runUntil(ProgramSource program, Predicate<SeedRun> isLast) {
+  private void runUntil(ProgramSource program, Predicate<CheckedRun> isLast) {
     Policy policy = Policy.CHECK.stopping((last, _) -> isLast.test(last.run().orElseThrow()));
     Runner.run(series(program), policy, Runner.Listener.NONE);
   }
 
-  private void runEach(ProgramSource program, Consumer<SeedRun> action) {
+  private void runEach(ProgramSource program, Consumer<CheckedRun> action) {
     Runner.run(
         series(program),
         Policy.CHECK.stopping(Policy.Stop.NEVER),
@@ -439,7 +439,7 @@ public final class Seeds {
   }
 
   /** Returns the types of a run's anomalies and warnings. */
-  private static Set<String> types(SeedRun run) {
+  private static Set<String> types(CheckedRun run) {
     if (run.verdict().validity() == Validity.CRASHED) {
       return Set.of(ENDED_ITSELF);
     }
@@ -463,8 +463,8 @@ public final class Seeds {
     return gradle + " test --tests " + name.replace('#', '.');
   }
 
-  private void fail(Result.Failure failure) {
-    SeedRun run = failure.run().orElseThrow();
+  private void fail(CombinedResult.Failure failure) {
+    CheckedRun run = failure.run().orElseThrow();
     String seed = "" + run.options().seed();
     String command =
         test.map(name -> command(name) + " -D" + SEED_PROPERTY + "=" + seed)
@@ -512,7 +512,7 @@ public final class Seeds {
       RunArchive archive,
       Path folder,
       String command,
-      SeedRun run,
+      CheckedRun run,
       Plan plan,
       List<String> takenAway) {
     try {

@@ -21,7 +21,7 @@ record BothObservers(RunObserver first, RunObserver second) implements RunObserv
   }
 
   @Override
-  public void starts(TestRun run) {
+  public void starts(ActiveRun run) {
     first.starts(run);
     second.starts(run);
   }

@@ -21,7 +21,7 @@ final class Clients {
    */
   private static final long MAX_CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  private final TestRun run;
+  private final ActiveRun run;
   private final List<Worker> workers = new ArrayList<>();
 
   /** The operations that were invoked or are waiting for their clients, recorded for the plan. */
@@ -38,9 +38,9 @@ final class Clients {
 
   private boolean isDone;
 
-  Clients(TestRun run) {
+  Clients(ActiveRun run) {
     this.run = run;
-    run.test.nodesByClient().forEach(this::open);
+    run.spec.nodesByClient().forEach(this::open);
   }
 
   private Worker open(int id, String node) {
@@ -50,7 +50,7 @@ final class Clients {
   }
 
   void start() {
-    Optional<Plan> plan = run.test.plan();
+    Optional<Plan> plan = run.spec.plan();
     run.loop.after(run.endNanos, this::end);
     if (plan.isPresent()) {
       planned = plan.get().operations();

@@ -46,7 +46,7 @@ final class Cluster {
   /** The times at which nodes were killed, or exited because of a disk fault. */
   final List<MemoryLoss> memoryLosses = new ArrayList<>();
 
-  private final TestRun run;
+  private final ActiveRun run;
   private final SetupTimeouts timeouts;
   private final List<ObjectNode> setupCalls;
   private final Map<String, ServerNode> nodes = new LinkedHashMap<>();
@@ -56,12 +56,12 @@ final class Cluster {
   private final Invariants invariants = new Invariants();
   private int nextClient = FIRST_CLIENT;
 
-  Cluster(TestRun run) {
+  Cluster(ActiveRun run) {
     this.run = run;
     this.timeouts = new SetupTimeouts(run);
     this.setupCalls = run.workload.setupCalls();
     List<String> names = run.options.nodes();
-    ServerNode.Factory factory = run.test.program().nodes(names.size(), run.test.arguments());
+    ServerNode.Factory factory = run.spec.program().nodes(names.size(), run.spec.arguments());
     for (String name : names) {
       FailureListener listener =
           (isCrash, sentence) -> run.failed(new Failure(isCrash, sentence, isCrash ? name : ""));
@@ -103,7 +103,7 @@ final class Cluster {
               nodes.keySet().forEach(name -> sendAll(name, setupCalls, onSetUp));
             });
     long staggerNanos =
-        run.test.isSimulated()
+        run.spec.isSimulated()
             ? run.decisions
                 .about(Decisions.ALL_NODES)
                 .decide(Kind.STAGGER, 0, 0, STAGGER_NANOS, _ -> STAGGER_NANOS)

@@ -25,7 +25,7 @@ final class FinalPhaseDriver {
 
   private static final int REQUESTS_AFTER_RESTART = 10;
 
-  private final TestRun run;
+  private final ActiveRun run;
   private final FinalPhase phase;
   private final List<Worker> workers;
   private final long pauseNanos;
@@ -43,7 +43,7 @@ final class FinalPhaseDriver {
    * @param pauseNanos the idle time between two rounds
    */
   FinalPhaseDriver(
-      TestRun run, FinalPhase phase, List<Worker> workers, long pauseNanos, Runnable onDone) {
+      ActiveRun run, FinalPhase phase, List<Worker> workers, long pauseNanos, Runnable onDone) {
     this.run = run;
     this.onDone = onDone;
     this.phase = phase;
@@ -58,7 +58,7 @@ final class FinalPhaseDriver {
    *
    * @return empty if there is no such node
    */
-  static Optional<FinalPhase> afterRestarts(TestRun run, List<MemoryLoss> losses) {
+  static Optional<FinalPhase> afterRestarts(ActiveRun run, List<MemoryLoss> losses) {
     Map<Integer, Long> crashes = new HashMap<>(); // the latest crashes, by node index
     losses.forEach(loss -> crashes.put(run.options.nodes().indexOf(loss.node()), loss.nanos()));
     for (Operation operation : run.history()) {

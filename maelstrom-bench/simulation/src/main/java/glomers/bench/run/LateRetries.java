@@ -20,11 +20,11 @@ final class LateRetries {
 
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final TestRun run;
+  private final ActiveRun run;
   private final Runnable onDone;
   private int unfinished;
 
-  LateRetries(TestRun run, Runnable onDone) {
+  LateRetries(ActiveRun run, Runnable onDone) {
     this.run = run;
     this.onDone = onDone;
   }

@@ -64,8 +64,8 @@ public final class OriginReplay implements RunObserver {
    *
    * @param test the test that produced the record
    */
-  public static RunRecord addOrigins(RunRecord record, SeedTest test) {
-    if (!test.program().recordsOrigins()
+  public static RunRecord addOrigins(RunRecord record, RunSpec spec) {
+    if (!spec.program().recordsOrigins()
         || record.messages().isEmpty()
         || !record.origins().equals(Origins.NONE)) {
       return record;
@@ -74,13 +74,13 @@ public final class OriginReplay implements RunObserver {
         new OriginReplay(
             record.isRunaway() ? MAX_RUNAWAY_MESSAGES : MAX_MESSAGES, stormType(record));
     try {
-      RunRecord replay = test.run(observer, new MessageJournal());
+      RunRecord replay = spec.run(observer, new MessageJournal());
       return observer.matches(record, replay)
           ? record.withOrigins(
               replay.origins(),
               observer.stoppedAfter.isPresent()
                   ? record.blockedThreads()
-                  : withoutIdleLoops(replay, test))
+                  : withoutIdleLoops(replay, spec))
           : record;
     } catch (Guest.Unsupported | CancellationException e) {
       return record; // the failure can be explained without origins
@@ -91,14 +91,13 @@ public final class OriginReplay implements RunObserver {
    * Returns the blocked threads of a replay, except those that are back where they waited before
    * the first request. Such a thread is an input loop or a worker that has nothing to do.
    */
-  private static Map<String, List<BlockedThread>> withoutIdleLoops(
-      RunRecord replay, SeedTest test) {
+  private static Map<String, List<BlockedThread>> withoutIdleLoops(RunRecord replay, RunSpec spec) {
     Map<String, List<BlockedThread>> blocked = new LinkedHashMap<>(replay.blockedThreads());
     if (replay.haveClientsBegun()
         && blocked.values().stream()
             .flatMap(List::stream)
             .anyMatch(one -> one.reason().isNormalWhenIdle())) {
-      until(test, 0)
+      until(spec, 0)
           .map(RunRecord::blockedThreads)
           .orElse(Map.of())
           .forEach((node, idle) ->
@@ -116,22 +115,22 @@ public final class OriginReplay implements RunObserver {
    * Simulates a test up to a time after the start of its clients. The record has the origins that
    * the runtime knows, and the threads that were blocked at that time.
    */
-  public static Optional<RunRecord> until(SeedTest test, long nanos) {
+  public static Optional<RunRecord> until(RunSpec spec, long nanos) {
     var observer = new OriginReplay(Integer.MAX_VALUE, Optional.empty());
     observer.endNanos = OptionalLong.of(nanos);
-    return test.isSimulated() ? observer.run(test) : Optional.empty();
+    return spec.isSimulated() ? observer.run(spec) : Optional.empty();
   }
 
   /** Runs only the beginning of a test, with origins; empty if its runtime records none. */
-  public static Optional<RunRecord> ofBeginning(SeedTest test) {
-    return test.program().recordsOrigins()
-        ? new OriginReplay(MAX_RUNAWAY_MESSAGES, Optional.empty()).run(test)
+  public static Optional<RunRecord> ofBeginning(RunSpec spec) {
+    return spec.program().recordsOrigins()
+        ? new OriginReplay(MAX_RUNAWAY_MESSAGES, Optional.empty()).run(spec)
         : Optional.empty();
   }
 
-  private Optional<RunRecord> run(SeedTest test) {
+  private Optional<RunRecord> run(RunSpec spec) {
     try {
-      return Optional.of(test.run(this, new MessageJournal()));
+      return Optional.of(spec.run(this, new MessageJournal()));
     } catch (Guest.Unsupported | CancellationException e) {
       return Optional.empty();
     }
@@ -178,7 +177,7 @@ public final class OriginReplay implements RunObserver {
   }
 
   @Override
-  public void starts(TestRun run) {
+  public void starts(ActiveRun run) {
     loop = run.loop();
     origins = run.recordOrigins();
   }

@@ -54,7 +54,7 @@ final class RecoveryPhase {
   private static final long FIRST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final TestRun run;
+  private final ActiveRun run;
   private final WorkloadKind kind;
   private final List<Worker> workers;
 
@@ -72,14 +72,14 @@ final class RecoveryPhase {
    *
    * @param workers the workers, starting with one per node
    */
-  RecoveryPhase(TestRun run, List<Worker> workers) {
+  RecoveryPhase(ActiveRun run, List<Worker> workers) {
     this.run = run;
     this.kind = WorkloadKind.of(run.options);
     this.workers = workers;
     this.readers = new ArrayList<>(workers);
     this.spanNanos = (long) (1e9 * run.options.load().recoveryDeadlineSeconds().orElseThrow());
     this.startNanos = run.elapsedNanos() + READ_OFFSET_NANOS;
-    this.traffic = new BackgroundTraffic(run.nodes(), run.test.isSimulated());
+    this.traffic = new BackgroundTraffic(run.nodes(), run.spec.isSimulated());
     run.network.observe(traffic);
   }
 

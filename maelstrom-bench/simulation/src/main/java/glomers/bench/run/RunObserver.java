@@ -17,7 +17,7 @@ public interface RunObserver extends Network.Observer {
   }
 
   /** Signals that the run is about to start, so the observer can schedule callbacks on its loop. */
-  default void starts(TestRun run) {}
+  default void starts(ActiveRun run) {}
 
   /**
    * Signals that setup is complete and the clients start.

@@ -34,7 +34,7 @@ final class SetupTimeouts implements Network.Observer {
   private long peerMessages;
   private boolean isActive;
 
-  SetupTimeouts(TestRun run) {
+  SetupTimeouts(ActiveRun run) {
     loop = run.loop;
     isActive =
         run.options.load().recoveryDeadlineSeconds().isPresent()

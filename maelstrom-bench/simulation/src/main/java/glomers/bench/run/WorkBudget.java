@@ -113,7 +113,7 @@ final class WorkBudget implements Network.Observer {
     }
   }
 
-  private final TestRun run;
+  private final ActiveRun run;
   private final Map<String, ServerNode> nodes;
   private final WorkLimit limit;
   private final Account all;
@@ -142,7 +142,7 @@ final class WorkBudget implements Network.Observer {
   private long requestBytes;
   private int doubledBytes;
 
-  WorkBudget(TestRun run) {
+  WorkBudget(ActiveRun run) {
     this.run = run;
     this.nodes = run.nodes();
 
@@ -152,7 +152,7 @@ final class WorkBudget implements Network.Observer {
             PER_REQUEST,
             FREE_PER_NODE_SECOND * Math.min(nodes.size(), MAX_NODES_WITH_SHARE));
     this.chained = new Account(CHAINED_INITIAL, CHAINED_PER_REQUEST, CHAINED_FREE_PER_SECOND);
-    this.limit = run.test.program().workLimit();
+    this.limit = run.spec.program().workLimit();
     if (!limit.equals(WorkLimit.NONE)) {
       run.loop.after(LIMIT_INTERVAL_NANOS, this::checkTotalWork);
     }
@@ -274,7 +274,7 @@ final class WorkBudget implements Network.Observer {
 
   /** Processes go on, because contention for the processors limits their rate of messages. */
   private void abortStorm() {
-    if (run.test.isSimulated()) {
+    if (run.spec.isSimulated()) {
       abort(RunRecord.Runaway.STORM, "the nodes exceeded the simulation's budget of work");
     }
   }

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 @SuppressWarnings("deprecation") // Client adapts workloads that implement newClient()
 final class Worker {
 
-  private final TestRun run;
+  private final ActiveRun run;
   final int id;
   final String node;
 
@@ -49,7 +49,7 @@ final class Worker {
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   boolean isBusy;
 
-  Worker(TestRun run, int id, String node) {
+  Worker(ActiveRun run, int id, String node) {
     this.run = run;
     this.id = id;
     this.node = node;

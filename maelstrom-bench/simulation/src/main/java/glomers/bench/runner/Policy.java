@@ -3,9 +3,9 @@ package glomers.bench.runner;
 import glomers.bench.engine.Clock;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun.Detail;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -58,7 +58,7 @@ public record Policy(
     /** Stops if the first five runs were all aborted. */
     Stop IF_HOPELESS = (_, tally) -> tally.seeds() == 5 && tally.aborted() == 5;
 
-    boolean isDue(Finished last, Tally tally);
+    boolean isDue(RunAttempt last, Tally tally);
   }
 
   /** The runtimes that can replace a simulation. */
@@ -78,8 +78,8 @@ public record Policy(
     ProgramSource processes(String reason);
 
     /** Returns the {@link SimulationBudget} of a test. */
-    default long maxWork(SeedTest test) {
-      return SimulationBudget.defaultWork(test);
+    default long maxWork(RunSpec spec) {
+      return SimulationBudget.defaultWork(spec);
     }
 
     /**

@@ -14,13 +14,15 @@ import java.util.Optional;
  */
 public sealed interface Ruling {
   /** The run has this outcome. */
-  record Accept(SeedOutcome outcome) implements Ruling {}
+  record Accept(RunSummary summary) implements Ruling {}
 
-  /** The run is repeated in full. From now on, only one cluster runs at a time. */
-  record RepeatAlone() implements Ruling {}
-
-  /** The run is repeated with the program's next runtime, which the later runs also use. */
-  record NextRuntime() implements Ruling {}
+  /** The attempt does not count. */
+  enum Repeat implements Ruling {
+    /** The run is repeated in full. From now on, only one cluster runs at a time. */
+    ALONE,
+    /** The run is repeated with the program's next runtime, which the later runs also use. */
+    ON_NEXT_RUNTIME
+  }
 
   /** The runtimes on which a run may be repeated. */
   enum AllowedRuntimes {
@@ -38,21 +40,21 @@ public sealed interface Ruling {
   static Ruling after(List<RunAttempt> earlier, RunAttempt latest, AllowedRuntimes allowed) {
     boolean mayUseProcesses = allowed == AllowedRuntimes.ALL;
     boolean isRefused = latest.mayBeDueToRefusal() && allowed != AllowedRuntimes.SAME;
-    SeedOutcome outcome = latest.outcome();
+    RunSummary summary = latest.summary();
     return switch (isRefused ? Ending.REFUSED : latest.ending()) {
-      case REFUSED -> new NextRuntime();
-      case POLLING, OVER_BUDGET -> mayUseProcesses ? new NextRuntime() : new Accept(outcome);
-      case OVER_LIMIT -> new Accept(outcome);
+      case REFUSED -> Repeat.ON_NEXT_RUNTIME;
+      case POLLING, OVER_BUDGET -> mayUseProcesses ? Repeat.ON_NEXT_RUNTIME : new Accept(summary);
+      case OVER_LIMIT -> new Accept(summary);
       case UNFINISHED ->
           mayUseProcesses
               ? withhold(
                   latest,
-                  SeedOutcome.NOT_SIMULATED,
-                  outcome.reason() + ". To run the nodes in real time, add --processes")
-              : new Accept(outcome);
+                  RunSummary.NOT_SIMULATED,
+                  summary.reason() + ". To run the nodes in real time, add --processes")
+              : new Accept(summary);
       // A truncated run can prove a bug, but not the absence of bugs.
       case WRONG_REPLY ->
-          outcome.validity().isFailure() ? afterVerdict(earlier, latest) : new RepeatAlone();
+          summary.validity().isFailure() ? afterVerdict(earlier, latest) : Repeat.ALONE;
       case COMPLETE -> afterVerdict(earlier, latest);
     };
   }
@@ -63,31 +65,31 @@ public sealed interface Ruling {
   }
 
   private static Ruling afterVerdict(List<RunAttempt> earlier, RunAttempt latest) {
-    SeedOutcome outcome = latest.outcome();
-    if (outcome.validity().isFailure() && !latest.mayBeDueToLoad()) {
-      return new Accept(outcome);
+    RunSummary summary = latest.summary();
+    if (summary.validity().isFailure() && !latest.mayBeDueToLoad()) {
+      return new Accept(summary);
     }
-    Optional<SeedOutcome> overBudget =
+    Optional<RunSummary> overBudget =
         earlier.stream()
             .filter(one -> one.ending() == Ending.OVER_BUDGET && !one.mayBeDueToRefusal())
-            .map(RunAttempt::outcome)
+            .map(RunAttempt::summary)
             .findFirst();
     if (overBudget.filter(one -> one.validity().isFailure()).isPresent()) {
       return new Accept(overBudget.get()); // processes cannot refute a simulation's wrong reply
     }
     return latest.mayBeDueToLoad()
         ? underLoad(latest, overBudget.isPresent())
-        : new Accept(outcome);
+        : new Accept(summary);
   }
 
   private static Ruling underLoad(RunAttempt attempt, boolean isTooHeavyToSimulate) {
     RunAttempt.Load load = attempt.load().orElseThrow();
     if (load.competition() == Competition.OTHER_CLUSTERS) {
-      return new RepeatAlone();
+      return Repeat.ALONE;
     }
-    boolean isFailure = attempt.outcome().validity().isFailure();
+    boolean isFailure = attempt.summary().validity().isFailure();
     String reason;
-    if (!attempt.exceededLimits().isEmpty()) {
+    if (attempt.isOverLimit()) {
       reason =
           format(
               "the run is valid and exceeds a limit (%s), but the processors were %.0f %% busy. Try again on an idle or faster machine",
@@ -101,12 +103,12 @@ public sealed interface Ruling {
           "the nodes need more processor time than this machine has, and requests were slow or failed. Add --simulate for a verdict, which takes longer. The run showed: "
               + attempt.finding();
     } else {
-      return new Accept(attempt.outcome()); // the nodes caused the load, or have no verdict anyway
+      return new Accept(attempt.summary()); // the nodes caused the load, or have no verdict anyway
     }
-    return withhold(attempt, SeedOutcome.BUSY_MACHINE, reason);
+    return withhold(attempt, RunSummary.BUSY_MACHINE, reason);
   }
 
   private static Ruling withhold(RunAttempt attempt, String finding, String reason) {
-    return new Accept(SeedOutcome.unfinished(attempt.outcome().seed(), finding, reason));
+    return new Accept(RunSummary.unfinished(attempt.summary().seed(), finding, reason));
   }
 }

@@ -2,26 +2,44 @@ package glomers.bench.runner;
 
 import static glomers.bench.text.PlainText.format;
 
+import glomers.bench.checker.RuleSet;
 import glomers.bench.engine.MachineLoad;
 import glomers.bench.node.Guest;
+import glomers.bench.options.TestOptions.Demands;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
+import glomers.bench.seed.Repetition;
+import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.text.PlainText;
+import glomers.bench.verdict.RunChecker;
+import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The record of one attempt at a run. It holds everything that {@link Ruling#after} needs.
+ * One attempt at a scheduled run, which has ended. {@link Ruling#after} decides whether it counts.
  *
- * @param outcome what the attempt showed before it ended
- * @param exceededLimits the limits that a valid run did not meet
+ * @param summary what the attempt showed before it ended
+ * @param run its events and verdict; empty if the bench could not finish it, or if they do not
+ *     support the summary
+ * @param seconds the elapsed real time
  * @param load the machine's load; empty for a simulation, which does not depend on it
  * @param refusal what the simulator refused, whether or not that ended the attempt
+ * @param features the configuration that a search sampled; empty for other runs
+ * @param coverage for a search, the faults that occurred in the run
  */
 public record RunAttempt(
-    SeedOutcome outcome,
+    ScheduledRun scheduled,
     Ending ending,
-    List<Metric.Row> exceededLimits,
+    RunSummary summary,
+    Optional<CheckedRun> run,
+    double seconds,
     Optional<Load> load,
-    Optional<Guest.Unsupported> refusal) {
+    Optional<Guest.Unsupported> refusal,
+    List<String> features,
+    Optional<FaultCoverage> coverage) {
+
   /** Why an attempt ended. */
   public enum Ending {
     /** The run reached its end, or its nodes aborted it. */
@@ -57,37 +75,99 @@ public record RunAttempt(
    */
   public record Load(double busyPart, boolean hasOnlySlownessSymptoms, Competition competition) {}
 
-  /** Creates the record of an attempt in which nothing was refused. */
-  public RunAttempt(
-      SeedOutcome outcome, Ending ending, List<Metric.Row> exceededLimits, Optional<Load> load) {
-    this(outcome, ending, exceededLimits, load, Optional.empty());
+  RunAttempt(
+      ScheduledRun scheduled,
+      Ending ending,
+      RunSummary summary,
+      Optional<CheckedRun> run,
+      double seconds,
+      Optional<Guest.Unsupported> refusal) {
+    this(
+        scheduled,
+        ending,
+        summary,
+        run,
+        seconds,
+        Optional.empty(),
+        refusal,
+        List.of(),
+        Optional.empty());
   }
 
-  /** Creates the record of a simulation that has no metrics. */
-  RunAttempt(SeedOutcome outcome, Ending ending) {
-    this(outcome, ending, List.of(), Optional.empty());
+  RunAttempt with(RunSummary other, Optional<CheckedRun> events) {
+    return new RunAttempt(
+        scheduled, ending, other, events, seconds, load, refusal, features, coverage);
   }
 
-  RunAttempt with(SeedOutcome other) {
-    return new RunAttempt(other, ending, exceededLimits, load, refusal);
+  /** Returns this attempt with the summary that a {@link Ruling} has accepted for its run. */
+  RunAttempt accepting(RunSummary accepted) {
+    return accepted.equals(summary) ? this : with(accepted, Optional.empty());
   }
 
-  RunAttempt with(Ending other) {
-    return new RunAttempt(outcome, other, exceededLimits, load, refusal);
+  RunAttempt ofProcesses(ScheduledRun own, Ending end, Load measured) {
+    return new RunAttempt(
+        own, end, summary, run, seconds, Optional.of(measured), refusal, features, coverage);
   }
 
-  RunAttempt with(Load other) {
-    return new RunAttempt(outcome, ending, exceededLimits, Optional.of(other), refusal);
+  RunAttempt ofSearch(List<String> sampled, Optional<FaultCoverage> faults) {
+    return new RunAttempt(scheduled, ending, summary, run, seconds, load, refusal, sampled, faults);
   }
 
-  RunAttempt withRefusal(Optional<Guest.Unsupported> other) {
-    return new RunAttempt(outcome, ending, exceededLimits, load, other);
+  public Validity verdict() {
+    return Ruling.verdict(summary.validity(), summary.metrics(), scheduled.series().limits());
+  }
+
+  /** Returns whether the run fails only because of its metrics. */
+  public boolean isOverLimit() {
+    return verdict() != summary.validity();
+  }
+
+  /** Returns whether this run alone keeps the verdict of all runs from being valid. */
+  public boolean preventsPass() {
+    return verdict() != Validity.VALID && !summary.isTolerated(scheduled.series().isExploratory());
+  }
+
+  /** Returns whether the run is valid, but breaks a rule that Maelstrom does not check. */
+  boolean breaksOnlyStricterRules() {
+    return summary.isValid()
+        && refusal.isEmpty()
+        && run.filter(it -> it.verdict().validity(RuleSet.ALL).isFailure())
+            .filter(
+                it -> !(it.record().wasMachineBusy() && it.hasOnlySlownessSymptoms(RuleSet.ALL)))
+            .isPresent();
+  }
+
+  /** Returns this run with the verdict that it has under the stricter rules. */
+  RunAttempt underAllRules() {
+    Demands strict = scheduled.spec().options().demands().withRules(RuleSet.ALL);
+    RunRecord record = run.orElseThrow().record().demanding(strict);
+    RunSpec spec = scheduled.spec().demanding(strict);
+    // Under these rules, a failed run does not repeat its final reads, so its replays would differ.
+    CheckedRun checked =
+        Optional.of(spec)
+            .filter(_ -> spec.isSimulated() && hasRepeatedFinalReads(record))
+            .map(_ -> CheckedRun.of(spec, Repetition.NEVER))
+            .filter(again -> again.verdict().validity().isFailure())
+            .orElseGet(() -> new CheckedRun(record, RunChecker.check(record)));
+    return new RunAttempt(
+        scheduled.with(spec),
+        ending,
+        RunSummary.of(checked),
+        Optional.of(checked),
+        seconds,
+        refusal);
+  }
+
+  private static boolean hasRepeatedFinalReads(RunRecord record) {
+    return record.history().stream()
+        .dropWhile(one -> !one.isRecovery())
+        .anyMatch(one -> !one.isRecovery());
   }
 
   /** Returns whether the attempt proves nothing, because the simulator may have made it fail. */
   public boolean mayBeDueToRefusal() {
     return ending == Ending.REFUSED
-        || refusal.isPresent() && (outcome.validity().isFailure() || !exceededLimits.isEmpty());
+        || refusal.isPresent() && (summary.validity().isFailure() || isOverLimit());
   }
 
   /**
@@ -96,25 +176,26 @@ public record RunAttempt(
    */
   boolean mayBeDueToLoad() {
     return load.filter(it -> it.busyPart >= MachineLoad.BUSY)
-        .filter(it -> it.hasOnlySlownessSymptoms || !exceededLimits.isEmpty())
+        .filter(it -> it.hasOnlySlownessSymptoms || isOverLimit())
         .isPresent();
   }
 
   /** Describes what the attempt showed, in one line. */
   String finding() {
-    return exceededLimits.isEmpty()
-        ? outcome.reason().lines().findFirst().orElse("no anomaly")
+    return !isOverLimit()
+        ? summary.reason().lines().findFirst().orElse("no anomaly")
         : PlainText.join(
-            exceededLimits.stream()
+            scheduled.series().limits().compare(summary.metrics()).stream()
+                .filter(row -> !row.isKept())
                 .map(row -> format("%s: %s, limit %s", row.name(), row.value(), row.limit())),
             "; ");
   }
 
   /** Describes the attempt's seed, its load and its result, in one line. */
-  public String summary() {
+  public String describe() {
     return format(
         "seed %d, %s: %s",
-        outcome.seed(),
+        summary.seed(),
         load.map(it -> format("as processes on a %.0f %% busy machine", 100 * it.busyPart))
             .orElse("simulated"),
         finding());

@@ -5,13 +5,13 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Ruling.AllowedRuntimes;
 import glomers.bench.runner.RunAttempt.Ending;
+import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.seed.ClusterPool;
 import glomers.bench.seed.Repetition;
 import glomers.bench.seed.SeedPool;
-import glomers.bench.seed.SeedRun.Detail;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -38,8 +38,8 @@ public final class Runner {
   /** The most runs of processes that are queued at once. */
   private static final int MAX_QUEUED_CLUSTERS = 1_000;
 
-  private static final Comparator<Finished> MILDEST_FIRST =
-      Comparator.comparingInt(run -> run.outcome().harshConditions().size());
+  private static final Comparator<RunAttempt> MILDEST_FIRST =
+      Comparator.comparingInt(run -> run.summary().harshConditions().size());
 
   /** Receives the progress of the runs. */
   @FunctionalInterface
@@ -47,10 +47,10 @@ public final class Runner {
     Listener NONE = _ -> {};
 
     /** Receives each run that has ended, in order, on the caller's thread. */
-    void finished(Finished run);
+    void finished(RunAttempt run);
 
     /** Returns the observer of a run that is about to start. Any thread may call this method. */
-    default RunObserver observe(Trial trial) {
+    default RunObserver observe(ScheduledRun scheduled) {
       return RunObserver.NONE;
     }
 
@@ -58,16 +58,16 @@ public final class Runner {
      * Receives an attempt whose outcome does not count, on the caller's thread. The ruling repeats
      * its run, or gives the run another outcome.
      */
-    default void overruled(Finished attempt, Ruling ruling) {}
+    default void overruled(RunAttempt attempt, Ruling ruling) {}
   }
 
   private final Policy policy;
   private final Listener listener;
   private final Tally tally = new Tally();
-  private final Map<String, Finished> failuresByFinding = new LinkedHashMap<>();
+  private final Map<String, RunAttempt> failuresByFinding = new LinkedHashMap<>();
 
   /** The outcomes of runs that several series share; see {@link #performShared}. */
-  private final Map<SeedTest, SeedOutcome> shared = new ConcurrentHashMap<>();
+  private final Map<RunSpec, RunSummary> shared = new ConcurrentHashMap<>();
 
   /** The attempts that were followed by another attempt at their run. */
   private final List<RunAttempt> repeated = new ArrayList<>();
@@ -75,16 +75,16 @@ public final class Runner {
   /**
    * The attempts with processes that have ended, and are waiting for earlier runs to be decided.
    */
-  private final Map<Trial, Finished> waiting = new ConcurrentHashMap<>();
+  private final Map<ScheduledRun, RunAttempt> waiting = new ConcurrentHashMap<>();
 
-  private Optional<Finished> firstStricterFailure = Optional.empty();
+  private Optional<RunAttempt> firstStricterFailure = Optional.empty();
   private List<Series> all = List.of();
 
   /** The programs that have left their first runtime. */
   private final Map<Policy.Fallback, ProgramSource> nextRuntimes = new ConcurrentHashMap<>();
 
   /** The latest run that has to be repeated. */
-  private Optional<Trial> overruled = Optional.empty();
+  private Optional<ScheduledRun> overruled = Optional.empty();
 
   private boolean isOneAtATime;
 
@@ -96,7 +96,7 @@ public final class Runner {
   }
 
   /** Performs the runs of each series in turn, until the policy stops them. */
-  public static Result run(List<Series> series, Policy policy, Listener listener) {
+  public static CombinedResult run(List<Series> series, Policy policy, Listener listener) {
     Runner runner = new Runner(policy, listener);
     runner.all = series;
     return runner.decideAll(runner::start);
@@ -107,10 +107,13 @@ public final class Runner {
    *
    * @param search creates the search for the program's current runtime
    */
-  public static Result search(Supplier<Search> search, Policy policy, Listener listener) {
+  public static CombinedResult search(Supplier<Search> search, Policy policy, Listener listener) {
     Runner runner = new Runner(policy, listener);
     return runner.decideAll(() ->
-        inOrder(search.get().tasks(policy.shard(), runner.overruled.map(Trial::index).orElse(0))));
+        inOrder(
+            search
+                .get()
+                .tasks(policy.shard(), runner.overruled.map(ScheduledRun::index).orElse(0))));
   }
 
   /**
@@ -121,17 +124,18 @@ public final class Runner {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     Policy policy =
         Policy.SWEEP.stopping((last, tally) ->
-            last.outcome().isOutOfTime()
+            last.summary().isOutOfTime()
                 || tally.seeds() >= MIN_SAMPLE && System.nanoTime() - endNanos >= 0);
-    Stream<Supplier<Optional<Finished>>> tasks =
+    Stream<Supplier<Optional<RunAttempt>>> tasks =
         IntStream.range(0, series.size())
-            .mapToObj(index -> new Trial(series, index, series.tests().apply(index)))
-            .map(trial ->
+            .mapToObj(index -> new ScheduledRun(series, index, series.tests().apply(index)))
+            .map(scheduled ->
                 () ->
                     TimeGuard.perform(
-                        trial,
+                        scheduled,
                         () ->
-                            trial.performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE),
+                            scheduled.performGuarded(
+                                Repetition.NEVER, Detail.BRIEF, RunObserver.NONE),
                         () -> seconds,
                         () -> false));
     var runner = new Runner(policy, Listener.NONE);
@@ -142,12 +146,12 @@ public final class Runner {
     }
   }
 
-  private static Stream<Finished> inOrder(Iterator<Supplier<Optional<Finished>>> tasks) {
+  private static Stream<RunAttempt> inOrder(Iterator<Supplier<Optional<RunAttempt>>> tasks) {
     return SeedPool.inOrder(tasks).filter(Optional::isPresent).map(Optional::orElseThrow);
   }
 
-  private Result result() {
-    return new Result(
+  private CombinedResult result() {
+    return new CombinedResult(
         tally,
         List.copyOf(repeated),
         failuresByFinding.values().stream().sorted(MILDEST_FIRST).toList(),
@@ -155,11 +159,11 @@ public final class Runner {
         policy);
   }
 
-  private void add(Finished run) {
-    tally.add(run.outcome(), run.verdict(), run.trial().series().isExploratory());
-    if (run.preventsPass() && !run.outcome().isValid()) {
+  private void add(RunAttempt run) {
+    tally.add(run.summary(), run.verdict(), run.scheduled().series().isExploratory());
+    if (run.preventsPass() && !run.summary().isValid()) {
       failuresByFinding.merge(
-          run.outcome().findings().stream().findFirst().orElse(""),
+          run.summary().findings().stream().findFirst().orElse(""),
           run,
           BinaryOperator.minBy(MILDEST_FIRST));
     }
@@ -175,12 +179,12 @@ public final class Runner {
    *
    * @param start starts the runs that have no outcome yet
    */
-  private Result decideAll(Supplier<Stream<Finished>> start) {
+  private CombinedResult decideAll(Supplier<Stream<RunAttempt>> start) {
     boolean isAccepted;
     do {
       isAccepted = true;
-      try (Stream<Finished> attempts = start.get()) {
-        Iterator<Finished> next = attempts.iterator();
+      try (Stream<RunAttempt> attempts = start.get()) {
+        Iterator<RunAttempt> next = attempts.iterator();
         while (isAccepted && !isStopped && next.hasNext()) {
           isAccepted = decide(next.next());
         }
@@ -194,60 +198,60 @@ public final class Runner {
 
   /** Keeps a run without a verdict from hiding a bug that a later run has already shown. */
   private void addWaitingFailure() {
-    List<Finished> ended =
+    List<RunAttempt> ended =
         waiting.values().stream()
             .sorted(
-                Comparator.comparingInt((Finished run) -> all.indexOf(run.trial().series()))
-                    .thenComparingInt(run -> run.trial().index()))
+                Comparator.comparingInt((RunAttempt run) -> all.indexOf(run.scheduled().series()))
+                    .thenComparingInt(run -> run.scheduled().index()))
             .toList();
-    for (Finished run : ended) {
-      if (Ruling.after(repeated, run.attempt(), allowedRuntimes(run.trial()))
-              instanceof Ruling.Accept(SeedOutcome outcome)
-          && outcome.validity().isFailure()) {
+    for (RunAttempt run : ended) {
+      if (Ruling.after(repeated, run, allowedRuntimes(run.scheduled()))
+              instanceof Ruling.Accept(RunSummary summary)
+          && summary.validity().isFailure()) {
         failuresByFinding.clear(); // the run without a verdict no longer explains the result
-        add(run.accepting(outcome));
+        add(run.accepting(summary));
         return;
       }
     }
   }
 
   /** Applies the ruling on an attempt, and returns whether its run has an outcome. */
-  private boolean decide(Finished run) {
-    if (!run.trial().test().isSimulated()) {
-      waiting.remove(run.trial());
+  private boolean decide(RunAttempt run) {
+    if (!run.scheduled().spec().isSimulated()) {
+      waiting.remove(run.scheduled());
     }
-    Ruling ruling = Ruling.after(repeated, run.attempt(), allowedRuntimes(run.trial()));
-    if (!ruling.equals(new Ruling.Accept(run.outcome()))) {
-      if (!run.attempt().mayBeDueToRefusal()) {
-        tally.addWarnings(run.outcome());
+    Ruling ruling = Ruling.after(repeated, run, allowedRuntimes(run.scheduled()));
+    if (!ruling.equals(new Ruling.Accept(run.summary()))) {
+      if (!run.mayBeDueToRefusal()) {
+        tally.addWarnings(run.summary());
       }
       listener.overruled(run, ruling);
     }
-    if (ruling instanceof Ruling.Accept(SeedOutcome outcome)) {
-      add(run.accepting(outcome));
+    if (ruling instanceof Ruling.Accept(RunSummary summary)) {
+      add(run.accepting(summary));
       return true;
     }
-    repeated.add(run.attempt());
-    overruled = Optional.of(run.trial());
-    if (ruling instanceof Ruling.NextRuntime) {
+    repeated.add(run);
+    overruled = Optional.of(run.scheduled());
+    if (ruling == Ruling.Repeat.ON_NEXT_RUNTIME) {
       Policy.Fallback runtimes =
           policy
               .fallback()
-              .apply(run.trial().series())
-              .orElseThrow(() -> run.attempt().refusal().orElseThrow());
-      nextRuntimes.put(runtimes, runtimeAfter(run.attempt(), runtimes));
+              .apply(run.scheduled().series())
+              .orElseThrow(() -> run.refusal().orElseThrow());
+      nextRuntimes.put(runtimes, runtimeAfter(run, runtimes));
     }
     // One cluster of nodes that exceed the budget already uses all cores.
-    isOneAtATime |=
-        ruling instanceof Ruling.RepeatAlone || run.attempt().ending() == Ending.OVER_BUDGET;
+    isOneAtATime |= ruling == Ruling.Repeat.ALONE || run.ending() == Ending.OVER_BUDGET;
     return false;
   }
 
-  private AllowedRuntimes allowedRuntimes(Trial trial) {
-    if (policy.fallback().apply(trial.series()).orElse(null) instanceof Policy.Fallback runtimes) {
+  private AllowedRuntimes allowedRuntimes(ScheduledRun scheduled) {
+    if (policy.fallback().apply(scheduled.series()).orElse(null)
+        instanceof Policy.Fallback runtimes) {
       return runtimes.allowsProcesses() ? AllowedRuntimes.ALL : AllowedRuntimes.SIMULATORS;
     }
-    return trial.test().plan().isPresent() ? AllowedRuntimes.SAME : AllowedRuntimes.SIMULATORS;
+    return scheduled.spec().plan().isPresent() ? AllowedRuntimes.SAME : AllowedRuntimes.SIMULATORS;
   }
 
   private static ProgramSource runtimeAfter(RunAttempt attempt, Policy.Fallback runtimes) {
@@ -262,105 +266,112 @@ public final class Runner {
   }
 
   /** Returns the runs of this shard that have not ended. */
-  private Stream<Trial> remaining() {
+  private Stream<ScheduledRun> remaining() {
     int total = Math.clamp(all.stream().mapToLong(Series::size).sum(), 0, Integer.MAX_VALUE);
-    return policy.shard().places(total).skip(tally.seeds()).mapToObj(this::trial);
+    return policy.shard().places(total).skip(tally.seeds()).mapToObj(this::scheduled);
   }
 
-  private Trial trial(int position) {
+  private ScheduledRun scheduled(int position) {
     int order = 0;
     int index = position;
     while (index >= all.get(order).size()) {
       index -= all.get(order++).size();
     }
-    SeedTest test = all.get(order).tests().apply(index);
+    RunSpec spec = all.get(order).tests().apply(index);
     Optional<ProgramSource> nextRuntime =
         policy.fallback().apply(all.get(order)).map(nextRuntimes::get);
-    return new Trial(all.get(order), index, nextRuntime.map(test::withProgram).orElse(test));
+    return new ScheduledRun(all.get(order), index, nextRuntime.map(spec::withProgram).orElse(spec));
   }
 
   /** Starts the remaining runs. Closing the stream cancels those that have not ended. */
-  private Stream<Finished> start() {
-    return remaining().findFirst().map(next -> next.test().isSimulated()).orElse(true)
+  private Stream<RunAttempt> start() {
+    return remaining().findFirst().map(next -> next.spec().isSimulated()).orElse(true)
         ? SeedPool.inOrder(remaining().map(this::task).iterator())
         : ClusterPool.inOrder(remaining().limit(MAX_QUEUED_CLUSTERS).map(this::job).toList());
   }
 
   /** Processes are not deterministic, so an attempt that has ended is kept when others restart. */
-  private ClusterPool.Job<Finished> job(Trial trial) {
-    TestOptions options = trial.test().options();
-    boolean isAlone = runsAlone(trial);
+  private ClusterPool.Job<RunAttempt> job(ScheduledRun scheduled) {
+    TestOptions options = scheduled.spec().options();
+    boolean isAlone = runsAlone(scheduled);
     boolean stopsEarly = repeated.stream().noneMatch(one -> one.ending() == Ending.WRONG_REPLY);
     return new ClusterPool.Job<>(
         options.nodes().size(),
         options.load().rate(),
         isAlone,
         pool -> {
-          if (waiting.containsKey(trial)) {
-            return waiting.get(trial);
+          if (waiting.containsKey(scheduled)) {
+            return waiting.get(scheduled);
           }
-          Finished run =
-              trial.performAsProcesses(
-                  policy.detail(), listener.observe(trial).and(pool), isAlone, stopsEarly);
+          RunAttempt run =
+              scheduled.performAsProcesses(
+                  policy.detail(), listener.observe(scheduled).and(pool), isAlone, stopsEarly);
           // Cancellation can look like a node's crash.
           if (!Thread.currentThread().isInterrupted()) {
-            waiting.put(trial, run);
+            waiting.put(scheduled, run);
           }
           return run;
         });
   }
 
   /** Other clusters would distort the metrics of a run that has limits. */
-  private boolean runsAlone(Trial trial) {
+  private boolean runsAlone(ScheduledRun scheduled) {
     return isOneAtATime
-        || !trial.series().limits().equals(Limits.NONE)
+        || !scheduled.series().limits().equals(Limits.NONE)
         || all.size() == 1 && all.getFirst().size() == 1;
   }
 
-  private Supplier<Finished> task(Trial trial) {
-    Repetition repetition = policy.repetition().apply(trial.index());
+  private Supplier<RunAttempt> task(ScheduledRun scheduled) {
+    Repetition repetition = policy.repetition().apply(scheduled.index());
     if (policy.detail() == Detail.BRIEF) {
-      return () -> performShared(trial, repetition);
+      return () -> performShared(scheduled, repetition);
     }
-    if (allowedRuntimes(trial) != AllowedRuntimes.ALL) {
-      return () -> trial.perform(repetition, policy.detail(), listener.observe(trial));
+    if (allowedRuntimes(scheduled) != AllowedRuntimes.ALL) {
+      return () -> scheduled.perform(repetition, policy.detail(), listener.observe(scheduled));
     }
-    Policy.Fallback fallback = policy.fallback().apply(trial.series()).orElseThrow();
-    Supplier<Finished> run =
+    Policy.Fallback fallback = policy.fallback().apply(scheduled.series()).orElseThrow();
+    Supplier<RunAttempt> run =
         () ->
-            trial.performWithin(
-                fallback.maxWork(trial.test()), policy.detail(), listener.observe(trial));
-    return () -> TimeGuard.perform(trial, run, fallback::guardSeconds, () -> false).orElseThrow();
+            scheduled.performWithin(
+                fallback.maxWork(scheduled.spec()), policy.detail(), listener.observe(scheduled));
+    return () ->
+        TimeGuard.perform(scheduled, run, fallback::guardSeconds, () -> false).orElseThrow();
   }
 
   /**
    * Simulates a run once for all series that differ only in their checks. If the run passes their
    * combined checks, it is valid for each. Otherwise it is simulated again with its own checks.
    */
-  private Finished performShared(Trial trial, Repetition repetition) {
+  private RunAttempt performShared(ScheduledRun scheduled, Repetition repetition) {
     List<Demands> alike =
         all.stream()
-            .filter(series -> trial.index() < series.size())
-            .map(series -> series.tests().apply(trial.index()))
-            .filter(trial.test()::runsLike)
-            .map(test -> test.options().demands())
+            .filter(series -> scheduled.index() < series.size())
+            .map(series -> series.tests().apply(scheduled.index()))
+            .filter(scheduled.spec()::runsLike)
+            .map(spec -> spec.options().demands())
             .toList();
     if (alike.size() > 1) {
-      SeedTest joint = trial.test().demanding(alike.stream().reduce(Demands::and).orElseThrow());
+      RunSpec joint = scheduled.spec().demanding(alike.stream().reduce(Demands::and).orElseThrow());
       long startNanos = System.nanoTime();
       if (!shared.containsKey(joint)) {
         shared.put(
             joint,
-            trial.with(joint).performGuarded(repetition, Detail.BRIEF, RunObserver.NONE).outcome());
+            scheduled
+                .with(joint)
+                .performGuarded(repetition, Detail.BRIEF, RunObserver.NONE)
+                .summary());
       }
       if (shared.get(joint).isValid()) {
-        return new Finished(
-            trial,
-            trial.attempt(shared.get(joint), Ending.COMPLETE),
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        return new RunAttempt(
+            scheduled,
+            Ending.COMPLETE,
+            shared.get(joint),
             Optional.empty(),
-            (System.nanoTime() - startNanos) / 1e9);
+            seconds,
+            Optional.empty());
       }
     }
-    return trial.performGuarded(repetition, Detail.BRIEF, RunObserver.NONE);
+    return scheduled.performGuarded(repetition, Detail.BRIEF, RunObserver.NONE);
   }
 }

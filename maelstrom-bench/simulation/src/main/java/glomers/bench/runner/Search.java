@@ -3,9 +3,9 @@ package glomers.bench.runner;
 import glomers.bench.engine.Decisions;
 import glomers.bench.plan.Plan;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun.Detail;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.swarm.Probe;
@@ -69,17 +69,17 @@ public final class Search {
    * Returns a task for each seed from an index on. A task has no result if its seed is skipped or
    * abandoned.
    */
-  Iterator<Supplier<Optional<Finished>>> tasks(Shard shard, int firstIndex) {
+  Iterator<Supplier<Optional<RunAttempt>>> tasks(Shard shard, int firstIndex) {
     return shard
         .places(series.size())
         .filter(index -> index >= firstIndex)
         .takeWhile(_ -> !schedule.isOver())
-        .<Supplier<Optional<Finished>>>mapToObj(
+        .<Supplier<Optional<RunAttempt>>>mapToObj(
             index -> () -> schedule.skips(firstSeed + index) ? Optional.empty() : simulate(index))
         .iterator();
   }
 
-  private Optional<Finished> simulate(int index) {
+  private Optional<RunAttempt> simulate(int index) {
     Configuration mildest = sample(index);
     List<HarshCondition> conditions =
         HarshCondition.allowedBy(mildest.settings().toOptions()).stream()
@@ -89,10 +89,10 @@ public final class Search {
         instanceof Turn turn)) {
       return Optional.empty();
     }
-    Optional<Finished> result = simulate(index, mildest, turn);
+    Optional<RunAttempt> result = simulate(index, mildest, turn);
     for (HarshCondition condition : conditions) {
       if (failedWith(result, condition)) {
-        Optional<Finished> milder = simulate(index, mildest.without(condition), turn);
+        Optional<RunAttempt> milder = simulate(index, mildest.without(condition), turn);
         if (hasFailed(milder)) {
           mildest = mildest.without(condition);
           result = milder;
@@ -105,7 +105,7 @@ public final class Search {
     }
     schedule.end(turn, result.isPresent());
     if (hasFailed(result)) {
-      Optional<Finished> failure = result;
+      Optional<RunAttempt> failure = result;
       schedule.failed(conditions.stream().anyMatch(condition -> failedWith(failure, condition)));
     }
     return result;
@@ -115,36 +115,31 @@ public final class Search {
    * Simulates a configuration. A run whose cluster has not recovered yet may be about to fail, so
    * it gets the full time limit, and is never abandoned or counted as merely slow.
    */
-  private Optional<Finished> simulate(int index, Configuration configuration, Turn turn) {
-    Trial trial = new Trial(series, index, configuration.toTest(space.program()));
-    var recorder = new FaultCoverage.Recorder(trial.test().options().nodes());
+  private Optional<RunAttempt> simulate(int index, Configuration configuration, Turn turn) {
+    ScheduledRun scheduled = new ScheduledRun(series, index, configuration.toTest(space.program()));
+    var recorder = new FaultCoverage.Recorder(scheduled.spec().options().nodes());
     Detail detail =
         space.assumesModel() ? Detail.METRICS : Detail.BRIEF; // to find the strongest model
     return TimeGuard.perform(
-            trial,
-            () -> trial.performGuarded(turn.repetition(), detail, recorder),
+            scheduled,
+            () -> scheduled.performGuarded(turn.repetition(), detail, recorder),
             () ->
                 recorder.isAwaitingRecovery()
                     ? seedSeconds
                     : schedule.limitSeconds(turn, seedSeconds),
             () -> schedule.isAbandoningSeeds() && !recorder.isAwaitingRecovery())
         .map(done -> {
-          SeedOutcome outcome = done.outcome();
+          RunSummary summary = done.summary();
           if (done.run().isEmpty() && recorder.isAwaitingRecovery()) {
-            outcome =
-                SeedOutcome.unfinished(
-                    outcome.seed(),
-                    SeedOutcome.UNRECOVERED,
-                    "the cluster had not recovered from its faults, and " + outcome.reason());
+            summary =
+                RunSummary.unfinished(
+                    summary.seed(),
+                    RunSummary.UNRECOVERED,
+                    "the cluster had not recovered from its faults, and " + summary.reason());
           }
           // An unfinished run may still be writing to its recorder.
-          return new Finished(
-              trial,
-              done.attempt().with(outcome),
-              done.run(),
-              done.seconds(),
-              configuration.features(),
-              done.run().map(_ -> recorder.coverage()));
+          return done.with(summary, done.run())
+              .ofSearch(configuration.features(), done.run().map(_ -> recorder.coverage()));
         });
   }
 
@@ -153,37 +148,35 @@ public final class Search {
    * Running the seed with duplication disabled would not show that, because under adaptive timing
    * it would also change all later faults.
    */
-  private Finished withoutNeedlessDuplicates(Finished failed, Turn turn) {
-    SeedTest test = failed.trial().test();
-    if (!test.options().adversity().isAdaptive()) {
+  private RunAttempt withoutNeedlessDuplicates(RunAttempt failed, Turn turn) {
+    RunSpec spec = failed.scheduled().spec();
+    if (!spec.options().adversity().isAdaptive()) {
       return failed;
     }
-    Supplier<Finished> replay =
+    Supplier<RunAttempt> replay =
         () -> {
-          Plan plan = failed.run().flatMap(run -> run.record().plan()).orElseGet(test::toPlan);
+          Plan plan = failed.run().flatMap(run -> run.record().plan()).orElseGet(spec::toPlan);
           Plan milder = plan.without(plan.named(Set.of(Decisions.Kind.COPY)));
           return failed
-              .trial()
-              .with(SeedTest.of(milder, test.program()))
+              .scheduled()
+              .with(RunSpec.of(milder, spec.program()))
               .performGuarded(Repetition.NEVER, Detail.BRIEF, RunObserver.NONE);
         };
     return TimeGuard.perform(
-            failed.trial(), replay, () -> schedule.limitSeconds(turn, seedSeconds), () -> false)
-        .map(Finished::outcome)
+            failed.scheduled(), replay, () -> schedule.limitSeconds(turn, seedSeconds), () -> false)
+        .map(RunAttempt::summary)
         .filter(milder ->
             milder.validity().isFailure()
-                && !Collections.disjoint(milder.findings(), failed.outcome().findings()))
-        .map(_ ->
-            failed.with(
-                failed.attempt().with(failed.outcome().without(HarshCondition.DUPLICATION))))
+                && !Collections.disjoint(milder.findings(), failed.summary().findings()))
+        .map(_ -> failed.with(failed.summary().without(HarshCondition.DUPLICATION), failed.run()))
         .orElse(failed);
   }
 
-  private static boolean hasFailed(Optional<Finished> run) {
-    return run.flatMap(Finished::run).filter(one -> one.verdict().hasSymptom()).isPresent();
+  private static boolean hasFailed(Optional<RunAttempt> run) {
+    return run.flatMap(RunAttempt::run).filter(one -> one.verdict().hasSymptom()).isPresent();
   }
 
-  private static boolean failedWith(Optional<Finished> run, HarshCondition condition) {
-    return hasFailed(run) && run.get().outcome().harshConditions().contains(condition.name());
+  private static boolean failedWith(Optional<RunAttempt> run, HarshCondition condition) {
+    return hasFailed(run) && run.get().summary().harshConditions().contains(condition.name());
   }
 }

@@ -1,6 +1,6 @@
 package glomers.bench.runner;
 
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.util.function.IntFunction;
 
 /**
@@ -12,15 +12,15 @@ import java.util.function.IntFunction;
  *     too slow for a verdict, which says nothing about the program
  */
 public record Series(
-    String name, int size, IntFunction<SeedTest> tests, Limits limits, boolean isExploratory) {
+    String name, int size, IntFunction<RunSpec> tests, Limits limits, boolean isExploratory) {
 
   /** Returns a series of one run. */
-  public static Series of(SeedTest test) {
-    return new Series(test.options().workload(), 1, _ -> test, Limits.NONE, false);
+  public static Series of(RunSpec spec) {
+    return new Series(spec.options().workload(), 1, _ -> spec, Limits.NONE, false);
   }
 
   /** Returns the runs of a test with consecutive seeds, starting at its own. */
-  public static Series ofSeeds(String name, SeedTest first, int size, Limits limits) {
+  public static Series ofSeeds(String name, RunSpec first, int size, Limits limits) {
     return new Series(
         name, size, index -> first.withSeed(first.options().seed() + index), limits, false);
   }

@@ -9,9 +9,9 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.RunAttempt.Ending;
 import java.util.Map;
 import java.util.Optional;
@@ -51,16 +51,16 @@ public final class SimulationBudget implements RunObserver {
   private final OptionalDouble messagesPerOperation;
   private final double maxOperations;
   private final Map<String, Long> countsByType = new TreeMap<>();
-  private TestRun run;
+  private ActiveRun run;
   private long bytes;
   private long messages;
   private long operations;
   private Optional<Ending> ending = Optional.empty();
 
-  SimulationBudget(Trial trial, long maxWork) {
-    TestOptions.Load load = trial.test().options().load();
+  SimulationBudget(ScheduledRun scheduled, long maxWork) {
+    TestOptions.Load load = scheduled.spec().options().load();
     this.maxWork = maxWork;
-    this.messagesPerOperation = trial.series().limits().messagesPerOperation();
+    this.messagesPerOperation = scheduled.series().limits().messagesPerOperation();
     this.maxOperations =
         OPERATIONS_FACTOR * load.rate() * load.timeLimitSeconds()
             + OPERATIONS_MARGIN
@@ -68,10 +68,10 @@ public final class SimulationBudget implements RunObserver {
   }
 
   /** Returns the units of work that a test may take. */
-  public static long defaultWork(SeedTest test) {
-    TestOptions.Load load = test.options().load();
+  public static long defaultWork(RunSpec spec) {
+    TestOptions.Load load = spec.options().load();
     double seconds = Math.max(MIN_SECONDS, load.timeLimitSeconds() + load.recoverySeconds());
-    ProgramSource program = test.program();
+    ProgramSource program = spec.program();
     long external = program.isCostlyToSimulate() ? NATIVE_WORK_PER_SECOND : SCRIPT_WORK_PER_SECOND;
     return (long) (seconds * (program.program().isPresent() ? JAVA_WORK_PER_SECOND : external));
   }
@@ -82,7 +82,7 @@ public final class SimulationBudget implements RunObserver {
   }
 
   @Override
-  public void starts(TestRun started) {
+  public void starts(ActiveRun started) {
     run = started;
     run.loop().after(CHECK_INTERVAL_NANOS, this::check);
   }

@@ -4,7 +4,7 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.node.LoggedExceptions;
-import glomers.bench.runner.SeedOutcome.Requests;
+import glomers.bench.runner.RunSummary.Requests;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
@@ -62,30 +62,30 @@ public final class Tally {
    * @param verdict its {@link Ruling#verdict}
    * @param isExploratory see {@link Series#isExploratory}
    */
-  public void add(SeedOutcome outcome, Validity verdict, boolean isExploratory) {
+  public void add(RunSummary summary, Validity verdict, boolean isExploratory) {
     seeds++;
     isSearch &= isExploratory;
     if (verdict.isFailure()) {
       aborted += verdict == Validity.CRASHED ? 1 : 0;
       invalid += verdict == Validity.INVALID ? 1 : 0;
-      conditionsOfFailures.add(outcome.isValid() ? List.of() : outcome.harshConditions());
+      conditionsOfFailures.add(summary.isValid() ? List.of() : summary.harshConditions());
     } else if (verdict == Validity.VALID) {
       valid++;
     } else {
-      undecided += outcome.isUndecided() ? 1 : 0;
-      unfinished += outcome.isUndecided() ? 0 : 1;
-      isInconclusive |= !outcome.isTolerated(isExploratory);
+      undecided += summary.isUndecided() ? 1 : 0;
+      unfinished += summary.isUndecided() ? 0 : 1;
+      isInconclusive |= !summary.isTolerated(isExploratory);
     }
-    failedByOtherRules += outcome.isValidByOtherRules() ? 0 : 1;
-    notRepeatable += outcome.isRepeatable() ? 0 : 1;
-    outcome.details().ifPresent(this::add);
-    addWarnings(outcome);
+    failedByOtherRules += summary.isValidByOtherRules() ? 0 : 1;
+    notRepeatable += summary.isRepeatable() ? 0 : 1;
+    summary.details().ifPresent(this::add);
+    addWarnings(summary);
   }
 
   /** Adds only the warnings and exceptions of an attempt, which do not affect the verdict. */
-  void addWarnings(SeedOutcome outcome) {
-    long seed = outcome.seed();
-    outcome
+  void addWarnings(RunSummary summary) {
+    long seed = summary.seed();
+    summary
         .details()
         .ifPresent(details -> {
           details
@@ -107,7 +107,7 @@ public final class Tally {
     runsWithExceptions++;
   }
 
-  private void add(SeedOutcome.Details details) {
+  private void add(RunSummary.Details details) {
     mayFailOnMaelstrom |= Diagnostic.mayFailOnMaelstrom(details.warnings().keySet());
     requests = requests.plus(details.requests());
     details.models().ifPresent(more -> models = Optional.of(models.map(more::and).orElse(more)));

@@ -49,13 +49,16 @@ final class TimeGuard {
    * @param isAbandoned whether the outcome is no longer wanted
    * @return empty if the run was abandoned
    */
-  static Optional<Finished> perform(
-      Trial trial, Supplier<Finished> run, IntSupplier limitSeconds, BooleanSupplier isAbandoned) {
+  static Optional<RunAttempt> perform(
+      ScheduledRun scheduled,
+      Supplier<RunAttempt> run,
+      IntSupplier limitSeconds,
+      BooleanSupplier isAbandoned) {
     var simulation = new FutureTask<>(run::get);
     Thread thread =
         Thread.ofPlatform()
             .daemon()
-            .name("seed " + trial.test().options().seed())
+            .name("seed " + scheduled.spec().options().seed())
             .start(simulation);
     var guard = new TimeGuard();
     RUNNING.incrementAndGet();
@@ -66,17 +69,17 @@ final class TimeGuard {
           // Give the run time to stop its nodes, and to report a failure that it had already found.
           return thread.join(Duration.ofSeconds(1)) && simulation.state() == Future.State.SUCCESS
               ? Optional.of(simulation.resultNow())
-                  .filter(done -> done.outcome().validity().isFailure())
+                  .filter(done -> done.summary().validity().isFailure())
               : Optional.empty();
         }
         if (polls % POLLS_PER_READING == 0 && guard.usedSeconds() >= limitSeconds.getAsInt()) {
           thread.interrupt();
-          if (thread.join(GRACE) && !simulation.get().outcome().isOutOfTime()) {
+          if (thread.join(GRACE) && !simulation.get().summary().isOutOfTime()) {
             break;
           }
           return Optional.of(
-              trial.unfinished(
-                  SeedOutcome.OUT_OF_TIME,
+              scheduled.unfinished(
+                  RunSummary.OUT_OF_TIME,
                   "the simulation took more than "
                       + limitSeconds.getAsInt()
                       + " s of processor time"));
@@ -87,9 +90,10 @@ final class TimeGuard {
 
       return Optional.of(
           e.getCause() instanceof OutOfMemoryError
-              ? trial.unfinished(
-                  SeedOutcome.OUT_OF_MEMORY, "out of memory: " + e.getCause().getMessage())
-              : trial.unfinished(SeedOutcome.BENCH_FAILED, "the bench crashed: " + e.getCause()));
+              ? scheduled.unfinished(
+                  RunSummary.OUT_OF_MEMORY, "out of memory: " + e.getCause().getMessage())
+              : scheduled.unfinished(
+                  RunSummary.BENCH_FAILED, "the bench crashed: " + e.getCause()));
     } catch (InterruptedException e) {
       thread.interrupt();
       throw new CancellationException("the run was cancelled");

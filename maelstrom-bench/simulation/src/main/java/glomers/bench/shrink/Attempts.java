@@ -11,11 +11,11 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.SeedPool;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.Validity;
 import java.util.Collections;
@@ -63,7 +63,7 @@ sealed class Attempts permits ProcessAttempts {
   private final Set<Plan> rejected = Collections.synchronizedSet(new HashSet<>());
 
   /** The run of the smallest failing plan so far. The plan is stored in the run's record. */
-  private volatile SeedRun best;
+  private volatile CheckedRun best;
 
   /**
    * Whether the simulator has refused a smaller cluster. A program that relies on its number of
@@ -74,7 +74,7 @@ sealed class Attempts permits ProcessAttempts {
   /** Starts from a failed run, whose record must include its plan. */
   Attempts(
       ProgramSource program,
-      SeedRun failed,
+      CheckedRun failed,
       Symptom symptom,
       TimeLimit limit,
       Shrinker.Progress progress) {
@@ -85,7 +85,7 @@ sealed class Attempts permits ProcessAttempts {
     this.progress = progress;
   }
 
-  SeedRun best() {
+  CheckedRun best() {
     return best;
   }
 
@@ -132,17 +132,17 @@ sealed class Attempts permits ProcessAttempts {
     IntStream indexes = IntStream.range(0, seeds).takeWhile(_ -> System.nanoTime() - endNanos < 0);
     return adoptFirst(
             indexes,
-            index -> run(new SeedTest(options.apply(index), program, arguments), maxOperations))
+            index -> run(new RunSpec(options.apply(index), program, arguments), maxOperations))
         .isPresent();
   }
 
-  private OptionalInt adoptFirst(IntStream indexes, IntFunction<Optional<SeedRun>> attempt) {
-    Stream<Supplier<Optional<SeedRun>>> tasks =
+  private OptionalInt adoptFirst(IntStream indexes, IntFunction<Optional<CheckedRun>> attempt) {
+    Stream<Supplier<Optional<CheckedRun>>> tasks =
         indexes.takeWhile(_ -> !isTimeUp()).mapToObj(index -> () -> attempt.apply(index));
-    try (Stream<Optional<SeedRun>> results = SeedPool.inOrder(tasks.iterator())) {
+    try (Stream<Optional<CheckedRun>> results = SeedPool.inOrder(tasks.iterator())) {
       int index = 0;
-      for (Iterator<Optional<SeedRun>> each = results.iterator(); each.hasNext(); index++) {
-        Optional<SeedRun> failed = each.next();
+      for (Iterator<Optional<CheckedRun>> each = results.iterator(); each.hasNext(); index++) {
+        Optional<CheckedRun> failed = each.next();
         failed.ifPresent(this::adopt);
         reportProgress();
         if (failed.isPresent()) {
@@ -157,7 +157,7 @@ sealed class Attempts permits ProcessAttempts {
     progress.update(plan(), count());
   }
 
-  void adopt(SeedRun run) {
+  void adopt(CheckedRun run) {
     int before = Shrunk.elements(plan());
     best = run;
     if (Shrunk.elements(plan()) < before) {
@@ -165,14 +165,14 @@ sealed class Attempts permits ProcessAttempts {
     }
   }
 
-  private Optional<SeedRun> attempt(Plan candidate) {
+  private Optional<CheckedRun> attempt(Plan candidate) {
     boolean isRemembered =
         candidate.operations().size() + candidate.decisions().size() <= MAX_REMEMBERED_SIZE;
     if (candidate.equals(plan()) || isRemembered && rejected.contains(candidate)) {
       return Optional.empty();
     }
-    Optional<SeedRun> failed =
-        isTimeUp() ? Optional.empty() : run(SeedTest.of(candidate, program), Integer.MAX_VALUE);
+    Optional<CheckedRun> failed =
+        isTimeUp() ? Optional.empty() : run(RunSpec.of(candidate, program), Integer.MAX_VALUE);
     if (failed.isEmpty() && isRemembered && !Thread.currentThread().isInterrupted()) {
       rejected.add(candidate);
     }
@@ -182,22 +182,22 @@ sealed class Attempts permits ProcessAttempts {
   }
 
   /** Runs a test, and returns the run if it has the symptom. */
-  private Optional<SeedRun> run(SeedTest test, int maxOperations) {
-    if (needsAllNodes && hasFewerNodes(test.options())) {
+  private Optional<CheckedRun> run(RunSpec spec, int maxOperations) {
+    if (needsAllNodes && hasFewerNodes(spec.options())) {
       return Optional.empty();
     }
     countAttempt();
-    var earlyStop = EarlyStop.atSymptom(test.options(), symptom, maxOperations);
+    var earlyStop = EarlyStop.atSymptom(spec.options(), symptom, maxOperations);
     boolean hasMessages = program.isCostlyToSimulate() || best.record().failure().isPresent();
-    Optional<SeedRun> failed =
-        run(test, hasMessages, earlyStop, limit.deadlineNanos())
+    Optional<CheckedRun> failed =
+        run(spec, hasMessages, earlyStop, limit.deadlineNanos())
             .filter(run -> symptom.in(run).isPresent());
     // If the clients were stopped early, verify the recorded plan by replaying it. Events at the
     // time of the stop may be ordered differently in a replay.
     if (failed.isPresent() && earlyStop.hasStopped()) {
       failed =
           run(
-                  SeedTest.of(failed.get().record().plan().orElseThrow(), program),
+                  RunSpec.of(failed.get().record().plan().orElseThrow(), program),
                   hasMessages,
                   RunObserver.NONE,
                   limit.deadlineNanos())
@@ -216,12 +216,12 @@ sealed class Attempts permits ProcessAttempts {
    * of a different bug. The smaller cluster must therefore pass an undisturbed run, or else fail it
    * as the current cluster does, with the same types of messages.
    */
-  private boolean keepsTheBug(SeedRun candidate) {
+  private boolean keepsTheBug(CheckedRun candidate) {
     if (!hasFewerNodes(candidate.options())) {
       return true;
     }
     Plan control = Simplifications.undisturbed(candidate.record().plan().orElseThrow());
-    Optional<SeedRun> small = ifUndisturbed(candidate).or(() -> runControl(control));
+    Optional<CheckedRun> small = ifUndisturbed(candidate).or(() -> runControl(control));
     if (small.isEmpty() || !small.get().verdict().hasSymptom()) {
       return small.isPresent();
     }
@@ -235,18 +235,18 @@ sealed class Attempts permits ProcessAttempts {
   }
 
   /** Returns a run if it can serve as its own control. */
-  private static Optional<SeedRun> ifUndisturbed(SeedRun run) {
+  private static Optional<CheckedRun> ifUndisturbed(CheckedRun run) {
     Plan plan = run.record().plan().orElseThrow();
     return Optional.of(run)
         .filter(_ ->
             !run.record().messages().isEmpty() && plan.equals(Simplifications.undisturbed(plan)));
   }
 
-  private Optional<SeedRun> runControl(Plan control) {
-    return run(SeedTest.of(control, program), true, RunObserver.NONE, limit.deadlineNanos());
+  private Optional<CheckedRun> runControl(Plan control) {
+    return run(RunSpec.of(control, program), true, RunObserver.NONE, limit.deadlineNanos());
   }
 
-  static Set<String> messageTypes(SeedRun run) {
+  static Set<String> messageTypes(CheckedRun run) {
     return run.record().messages().stream()
         .filter(message -> !message.involvesClient())
         .limit(MAX_COMPARED_MESSAGES)
@@ -260,16 +260,16 @@ sealed class Attempts permits ProcessAttempts {
    * @param endNanos the value of {@link System#nanoTime} at which to give up with UNKNOWN
    */
   Validity verdictOf(Plan plan, long endNanos) {
-    return run(SeedTest.of(plan, program), false, RunObserver.NONE, endNanos)
+    return run(RunSpec.of(plan, program), false, RunObserver.NONE, endNanos)
         .map(run -> run.verdict().validity())
         .orElse(Validity.UNKNOWN);
   }
 
   /** Returns a run's record with its messages. Reruns the test if they were not recorded. */
-  RunRecord withMessages(SeedRun run) {
+  RunRecord withMessages(CheckedRun run) {
     RunRecord record = run.record();
     return record.messages().isEmpty() && program.clock() == Clock.VIRTUAL
-        ? SeedTest.of(record.plan().orElseThrow(), program)
+        ? RunSpec.of(record.plan().orElseThrow(), program)
             .run(RunObserver.NONE, new MessageJournal())
         : record;
   }
@@ -278,21 +278,21 @@ sealed class Attempts permits ProcessAttempts {
    * Runs and checks a test; empty if it was cancelled or refused, or had not ended by the given
    * time.
    */
-  Optional<SeedRun> run(SeedTest test, boolean hasMessages, RunObserver observer, long endNanos) {
+  Optional<CheckedRun> run(RunSpec spec, boolean hasMessages, RunObserver observer, long endNanos) {
     var deadline = new Deadline(endNanos);
     try {
       RunRecord record =
-          test.record(
+          spec.record(
               observer.and(deadline), hasMessages ? new MessageJournal() : new MessageJournal(0));
       boolean hasNewRefusal =
           record.logs().refusedCall().isPresent() && best.record().logs().refusedCall().isEmpty();
       return deadline.hasExpired || hasNewRefusal
           ? Optional.empty()
-          : Optional.of(new SeedRun(record, RunChecker.check(record, true, _ -> {})));
+          : Optional.of(new CheckedRun(record, RunChecker.check(record, true, _ -> {})));
     } catch (CancellationException e) {
       return Optional.empty(); // an earlier candidate was adopted
     } catch (Guest.Unsupported e) {
-      if (hasFewerNodes(test.options())) {
+      if (hasFewerNodes(spec.options())) {
         needsAllNodes = true;
       }
       return Optional.empty(); // the refusal of another run must not replace the verdict
@@ -312,7 +312,7 @@ sealed class Attempts permits ProcessAttempts {
     }
 
     @Override
-    public void starts(TestRun run) {
+    public void starts(ActiveRun run) {
       loop = run.loop();
       if (program.clock() == Clock.REAL) {
         loop.after(Math.max(0, endNanos - System.nanoTime()), this::expire);

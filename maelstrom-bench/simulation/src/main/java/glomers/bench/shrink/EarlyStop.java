@@ -8,8 +8,8 @@ import glomers.bench.history.Operation;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.options.TestOptions;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.TestRun;
 import glomers.bench.verdict.WrongReplies;
 import glomers.bench.workload.Workloads;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class EarlyStop implements RunObserver {
   /** The operations by index. An open operation has an unknown outcome. */
   private final List<Operation> history = new ArrayList<>();
 
-  private TestRun run;
+  private ActiveRun run;
   private int nextCheckOperations = FIRST_CHECK_OPERATIONS;
   private boolean hasStopped;
 
@@ -78,7 +78,7 @@ public final class EarlyStop implements RunObserver {
   public void saw(Packet packet, TracedMessage.Fate fate, long nowNanos) {}
 
   @Override
-  public void starts(TestRun started) {
+  public void starts(ActiveRun started) {
     run = started;
   }
 

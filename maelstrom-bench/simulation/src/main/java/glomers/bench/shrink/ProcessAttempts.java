@@ -10,9 +10,9 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.ClusterPool;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +54,7 @@ final class ProcessAttempts extends Attempts {
    * @param size the number of elements that its plan has, or is expected to have
    * @param runs how often it is run
    */
-  private record Candidate(SeedTest test, int operations, int size, int runs) {}
+  private record Candidate(RunSpec spec, int operations, int size, int runs) {}
 
   private final Set<Candidate> proposed = new LinkedHashSet<>();
 
@@ -67,7 +67,7 @@ final class ProcessAttempts extends Attempts {
 
   ProcessAttempts(
       ProgramSource program,
-      SeedRun failed,
+      CheckedRun failed,
       Symptom symptom,
       TimeLimit limit,
       Shrinker.Progress progress) {
@@ -85,7 +85,7 @@ final class ProcessAttempts extends Attempts {
       Candidate next =
           candidate(withoutNeedlessProbes(plan.without(plan.named(Set.of(Kind.START)))));
       Optional<Candidate> control = control(next);
-      boolean isOwnControl = control.filter(one -> one.test().equals(next.test())).isPresent();
+      boolean isOwnControl = control.filter(one -> one.spec().equals(next.spec())).isPresent();
       if (mayFail && (!isOwnControl || isUndisturbed(plan())) && propose(next)) {
         control.filter(_ -> !isOwnControl).ifPresent(this::propose);
         proposedPlans++;
@@ -105,17 +105,17 @@ final class ProcessAttempts extends Attempts {
             .limit(MAX_SEEDS)
             .toList();
     for (TestOptions seeded : sameSize) {
-      var test = new SeedTest(seeded, program, plan().arguments());
+      var spec = new RunSpec(seeded, program, plan().arguments());
       // Expect a decision for each operation, and one for the start of each node.
-      int size = 2 * (test.options().nodes().size() + maxOperations);
-      propose(new Candidate(test, maxOperations, size, 1));
+      int size = 2 * (spec.options().nodes().size() + maxOperations);
+      propose(new Candidate(spec, maxOperations, size, 1));
     }
     return false;
   }
 
   private Candidate candidate(Plan plan) {
     return new Candidate(
-        SeedTest.of(plan, program),
+        RunSpec.of(plan, program),
         plan.operations().size(),
         Shrunk.elements(plan),
         Shrinker.REAL_TIME_TRIES);
@@ -136,17 +136,17 @@ final class ProcessAttempts extends Attempts {
    */
   private Optional<Candidate> control(Candidate candidate) {
     return candidate
-        .test()
+        .spec()
         .plan()
         .filter(plan -> hasFewerNodes(plan.options()))
         .map(Simplifications::undisturbed)
         .map(plan ->
             new Candidate(
-                SeedTest.of(plan, program), plan.operations().size(), Shrunk.elements(plan), 1));
+                RunSpec.of(plan, program), plan.operations().size(), Shrunk.elements(plan), 1));
   }
 
   /** Returns whether both clusters fail without faults, and send the same types of messages. */
-  private boolean failsLikeBest(SeedRun smaller) {
+  private boolean failsLikeBest(CheckedRun smaller) {
     return isUndisturbed(plan()) && messageTypes(smaller).equals(messageTypes(best()));
   }
 
@@ -204,22 +204,22 @@ final class ProcessAttempts extends Attempts {
     List<Candidate> all =
         Stream.concat(candidates.stream(), Stream.of(current).filter(_ -> replays.isEmpty()))
             .toList();
-    try (Stream<Optional<SeedRun>> stream = start(all, endNanos)) {
-      Iterator<Optional<SeedRun>> results = stream.iterator();
+    try (Stream<Optional<CheckedRun>> stream = start(all, endNanos)) {
+      Iterator<Optional<CheckedRun>> results = stream.iterator();
       for (Candidate candidate : all) {
-        List<SeedRun> runs = take(results, candidate);
+        List<CheckedRun> runs = take(results, candidate);
         if (runs.size() < candidate.runs()) {
           return;
         }
         countAttempt();
-        List<SeedRun> failed = runs.stream().filter(this::hasSymptom).toList();
+        List<CheckedRun> failed = runs.stream().filter(this::hasSymptom).toList();
         var outcome = new Replays(failed.size(), runs.size());
         if (candidate == current) {
           replays = Optional.of(outcome);
         } else if (isGoodEnough(outcome)
             && (passesControl(candidate) || failsLikeBest(failed.getFirst()))) {
           adopt(withDecisionsOfAll(failed.getFirst(), runs));
-          replays = Optional.of(outcome).filter(_ -> candidate.test().plan().isPresent());
+          replays = Optional.of(outcome).filter(_ -> candidate.spec().plan().isPresent());
           reportProgress();
           return;
         }
@@ -228,7 +228,7 @@ final class ProcessAttempts extends Attempts {
     }
   }
 
-  private boolean hasSymptom(SeedRun run) {
+  private boolean hasSymptom(CheckedRun run) {
     return run.verdict().hasSymptom() && symptom.in(run).isPresent();
   }
 
@@ -242,11 +242,11 @@ final class ProcessAttempts extends Attempts {
    * Returns a run whose plan has the decisions that any of the given runs used. That plan describes
    * each of those runs, so their outcomes are its replays.
    */
-  private static SeedRun withDecisionsOfAll(SeedRun run, List<SeedRun> all) {
+  private static CheckedRun withDecisionsOfAll(CheckedRun run, List<CheckedRun> all) {
     SortedMap<DecisionName, Long> used = new TreeMap<>();
     all.forEach(one -> used.putAll(one.record().plan().orElseThrow().decisions()));
     RunRecord record = run.record();
-    return new SeedRun(
+    return new CheckedRun(
         record.withPlan(record.plan().orElseThrow().withDecisions(used)), run.verdict());
   }
 
@@ -257,7 +257,7 @@ final class ProcessAttempts extends Attempts {
     double recoveryNanos = plan.hasFinalPhase() ? 1e9 * plan.options().load().recoverySeconds() : 0;
     if (!verdicts.containsKey(control)
         && endNanos - System.nanoTime() > plan.endNanos() + recoveryNanos) {
-      try (Stream<Optional<SeedRun>> results = start(List.of(control), endNanos)) {
+      try (Stream<Optional<CheckedRun>> results = start(List.of(control), endNanos)) {
         take(results.iterator(), control);
       }
     }
@@ -265,9 +265,10 @@ final class ProcessAttempts extends Attempts {
   }
 
   /** Returns a candidate's runs, and records its verdict unless time ran out before their end. */
-  private List<SeedRun> take(Iterator<Optional<SeedRun>> results, Candidate candidate) {
-    List<SeedRun> runs = new ArrayList<>();
-    while (runs.size() < candidate.runs() && results.next().orElse(null) instanceof SeedRun run) {
+  private List<CheckedRun> take(Iterator<Optional<CheckedRun>> results, Candidate candidate) {
+    List<CheckedRun> runs = new ArrayList<>();
+    while (runs.size() < candidate.runs()
+        && results.next().orElse(null) instanceof CheckedRun run) {
       runs.add(run);
     }
     if (runs.size() == candidate.runs()) {
@@ -277,28 +278,28 @@ final class ProcessAttempts extends Attempts {
     return runs;
   }
 
-  private Stream<Optional<SeedRun>> start(List<Candidate> candidates, long endNanos) {
+  private Stream<Optional<CheckedRun>> start(List<Candidate> candidates, long endNanos) {
     return ClusterPool.inOrder(
         candidates.stream()
             .flatMap(one -> Collections.nCopies(one.runs(), job(one, endNanos)).stream())
             .toList());
   }
 
-  private ClusterPool.Job<Optional<SeedRun>> job(Candidate candidate, long endNanos) {
-    SeedTest test = candidate.test();
-    TestOptions options = test.options();
+  private ClusterPool.Job<Optional<CheckedRun>> job(Candidate candidate, long endNanos) {
+    RunSpec spec = candidate.spec();
+    TestOptions options = spec.options();
     return new ClusterPool.Job<>(
         options.nodes().size(),
         Math.min(options.load().rate(), candidate.operations()),
         false,
         observer -> {
           RunObserver stop =
-              test.plan().isPresent()
+              spec.plan().isPresent()
                   ? RunObserver.NONE
                   : EarlyStop.atSymptom(options, symptom, candidate.operations());
           return System.nanoTime() - endNanos < 0
               ? program.isolated(
-                  own -> run(test.withProgram(own), true, observer.and(stop), endNanos))
+                  own -> run(spec.withProgram(own), true, observer.and(stop), endNanos))
               : Optional.empty();
         });
   }

@@ -11,8 +11,8 @@ import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.OriginReplay;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk.Extent;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
@@ -87,7 +87,7 @@ public final class Shrinker {
 
   private Shrinker(
       ProgramSource program,
-      SeedRun failed,
+      CheckedRun failed,
       Symptom symptom,
       long startNanos,
       int maxSeconds,
@@ -114,7 +114,11 @@ public final class Shrinker {
    * @return the smallest run found; empty if a correct node could also fail a smaller run
    */
   public static Optional<Shrunk> shrink(
-      ProgramSource program, SeedRun failed, long startNanos, int maxSeconds, Progress progress) {
+      ProgramSource program,
+      CheckedRun failed,
+      long startNanos,
+      int maxSeconds,
+      Progress progress) {
     return Symptom.of(failed)
         .map(symptom ->
             new Shrinker(program, failed, symptom, startNanos, maxSeconds, progress).shrink());
@@ -134,7 +138,7 @@ public final class Shrinker {
 
   /** Omits the steps that only make a run easier to read, because each would take a round. */
   private Shrunk shrinkInRounds(ProcessAttempts rounds) {
-    SeedRun original = attempts.best();
+    CheckedRun original = attempts.best();
     boolean isMinimal = false;
     while (!attempts.isTimeUp()) {
       takeBigSteps();
@@ -150,9 +154,9 @@ public final class Shrinker {
   }
 
   private Shrunk shrinkInSteps() {
-    SeedRun original = attempts.best();
+    CheckedRun original = attempts.best();
     takeBigSteps();
-    Optional<SeedRun> minimal = Optional.empty();
+    Optional<CheckedRun> minimal = Optional.empty();
     for (Plan before = null; !plan().equals(before) && !attempts.isTimeUp(); ) {
       removeAllThatCanGo();
       if (!attempts.isTimeUp()) {
@@ -170,7 +174,7 @@ public final class Shrinker {
     }
     // If time ran out during the last round, prefer the earlier result that is known to be minimal,
     // unless it is larger.
-    SeedRun smallest =
+    CheckedRun smallest =
         minimal
             .filter(run ->
                 Shrunk.elements(run.record().plan().orElseThrow()) <= Shrunk.elements(plan()))
@@ -186,20 +190,20 @@ public final class Shrinker {
    * nothing.
    */
   private Shrunk result(
-      SeedRun original,
-      SeedRun smallest,
+      CheckedRun original,
+      CheckedRun smallest,
       boolean isMinimal,
       Optional<Replays> replays,
       long endNanos) {
     RunRecord record =
         OriginReplay.addOrigins(
             attempts.withMessages(smallest),
-            SeedTest.of(smallest.record().plan().orElseThrow(), attempts.program));
-    SeedRun checked = new SeedRun(record, RunChecker.check(record));
+            RunSpec.of(smallest.record().plan().orElseThrow(), attempts.program));
+    CheckedRun checked = new CheckedRun(record, RunChecker.check(record));
     RunVerdict verdict = checked.verdict().startingWith(symptom.in(checked).orElseThrow());
     boolean isReliable = isSimulated || replays.filter(Replays::areReliable).isPresent();
-    SeedRun explained =
-        new SeedRun(
+    CheckedRun explained =
+        new CheckedRun(
             record,
             isReliable
                 ? Explainer.tested(

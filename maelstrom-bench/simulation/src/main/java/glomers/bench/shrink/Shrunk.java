@@ -8,7 +8,7 @@ import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.explain.Summary;
 import glomers.bench.explain.Trace;
 import glomers.bench.plan.Plan;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 public record Shrunk(
     Plan plan,
-    SeedRun run,
+    CheckedRun run,
     Anomaly anomaly,
     int attempts,
     double seconds,

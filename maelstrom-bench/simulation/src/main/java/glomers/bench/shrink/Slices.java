@@ -7,7 +7,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -50,7 +50,7 @@ final class Slices {
   private final OptionalLong endNanos;
   private final boolean needsFinalPhase;
 
-  Slices(SeedRun failed, Symptom symptom) {
+  Slices(CheckedRun failed, Symptom symptom) {
     this.run = failed.record();
     this.plan = run.plan().orElseThrow();
     this.anomaly = symptom.in(failed).orElseThrow();

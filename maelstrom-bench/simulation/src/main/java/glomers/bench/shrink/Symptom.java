@@ -7,7 +7,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.explain.Explainer;
 import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.WrongReplies;
 import glomers.bench.workload.WorkloadKind;
 import java.util.List;
@@ -30,7 +30,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
    * Returns a run's symptom; empty if the run did not fail, or if a correct node could also fail a
    * smaller run in the same way. The run's messages must have been recorded.
    */
-  static Optional<Symptom> of(SeedRun run) {
+  static Optional<Symptom> of(CheckedRun run) {
     boolean countsAll = run.verdict().rules() == RuleSet.ALL;
     return anomalies(run).stream()
         .filter(anomaly -> countsAll || anomaly.rule() != Rule.OURS)
@@ -53,7 +53,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
   }
 
   /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
-  private static List<Anomaly> anomalies(SeedRun run) {
+  private static List<Anomaly> anomalies(CheckedRun run) {
     return run.record()
         .failure()
         .map(failure ->
@@ -63,7 +63,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
         .orElse(run.verdict().anomalies());
   }
 
-  private static String variant(Anomaly anomaly, SeedRun failed) {
+  private static String variant(Anomaly anomaly, CheckedRun failed) {
     RunRecord run = failed.record();
     if (run.failure().isPresent()) {
       // Ignore the numbers in an exception, such as indexes, lengths and addresses, which vary
@@ -107,7 +107,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
   }
 
   /** Returns the run's first anomaly that has this symptom, if any. */
-  Optional<Anomaly> in(SeedRun run) {
+  Optional<Anomaly> in(CheckedRun run) {
     return anomalies(run).stream()
         .filter(anomaly -> anomaly.kind().equals(type) && variant(anomaly, run).equals(variant))
         .findFirst();

@@ -10,7 +10,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.HarshCondition;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -33,8 +33,8 @@ public record Configuration(long seed, Settings settings, List<String> nodeArgum
   private static final Set<Setting<?>> ALWAYS_SET =
       Set.of(NODE_COUNT, CONCURRENCY, RATE, TIME_LIMIT);
 
-  public SeedTest toTest(ProgramSource program) {
-    return new SeedTest(settings.toOptions().withSeed(seed), program, nodeArguments);
+  public RunSpec toTest(ProgramSource program) {
+    return new RunSpec(settings.toOptions().withSeed(seed), program, nodeArguments);
   }
 
   /** Returns a copy in which the given condition is disabled. */

@@ -14,9 +14,9 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.Plan;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
+import glomers.bench.run.RunSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ public record Probe(OptionalDouble timeoutSeconds, boolean syncsDisk) {
             false);
     Watcher watcher = new Watcher();
     try {
-      SeedTest.of(plan, program).run(watcher);
+      RunSpec.of(plan, program).run(watcher);
     } catch (Guest.Unsupported _) {
       return NONE;
     }
@@ -92,7 +92,7 @@ public record Probe(OptionalDouble timeoutSeconds, boolean syncsDisk) {
     private boolean syncsDisk;
 
     @Override
-    public void starts(TestRun run) {
+    public void starts(ActiveRun run) {
       loop = run.loop();
     }
 

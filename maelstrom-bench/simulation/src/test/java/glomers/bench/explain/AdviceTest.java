@@ -33,7 +33,7 @@ final class AdviceTest {
         new Explanation(topic, "", List.of(new Event.Sent(run.messages().getFirst(), "")));
 
     assertThat(
-            Advice.of(new FailedRun(new RecordedRun(run), List.of()), List.of(explanation))
+            Advice.of(new FailureQueries(new RecordQueries(run), List.of()), List.of(explanation))
                 .isPresent())
         .isEqualTo(hasHint);
   }

@@ -15,8 +15,8 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
@@ -39,23 +39,23 @@ import tools.jackson.databind.JsonNode;
 /** Tests that a cause is named only if an experiment confirms it, and that the trace shows it. */
 final class CausesTest {
 
-  private static SeedTest test(
+  private static RunSpec test(
       String workload, int nodes, String options, Consumer<SmallNode> node) {
-    return new SeedTest(
+    return new RunSpec(
         TestOptions.defaults(workload, nodes).withSeed(1).with("--recovery 1 " + options),
         SmallNode.program(node),
         List.of());
   }
 
-  private static String screen(SeedRun run) {
+  private static String screen(CheckedRun run) {
     Explanations.assertTraced(run);
     return String.join(
             "\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_FINDING_LINES))
         .replaceAll(" +", " ");
   }
 
-  private static String shrunkScreen(SeedTest test) {
-    SeedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
+  private static String shrunkScreen(RunSpec test) {
+    CheckedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
     Explanations.assertDisturbancesTraced(run);
     Explanations.assertCausesConfirmed(run, test.program());
     return screen(run);
@@ -120,8 +120,8 @@ final class CausesTest {
 
   @Test
   void without_experiments_an_overwrite_is_a_fact_whose_events_open_the_timeline() {
-    SeedRun run =
-        SeedRun.recorded(
+    CheckedRun run =
+        CheckedRun.recorded(
             test("g-counter", 3, "--time-limit 1 --rate 30 --latency 10", WITHOUT_CAS));
     Event first = run.verdict().evidence().events().getFirst();
     assertThat(screen(run))
@@ -142,8 +142,8 @@ final class CausesTest {
           node.on("add", add -> add(node, "seq-kv", add));
           readsFrom(node, "seq-kv");
         };
-    SeedTest test = test("g-counter", 3, "--time-limit 1 --rate 100", trustsSeqKv);
-    assertThat(screen(SeedRun.recorded(test))).doesNotContain("wrote 0");
+    RunSpec test = test("g-counter", 3, "--time-limit 1 --rate 100", trustsSeqKv);
+    assertThat(screen(CheckedRun.recorded(test))).doesNotContain("wrote 0");
     assertThat(shrunkScreen(test))
         .contains("If the service always uses its latest state, the same run passes.")
         .contains("stale, allowed to see an older state")
@@ -187,7 +187,7 @@ final class CausesTest {
 
     Plan delayed =
         add.deciding(all -> all.put(new DecisionName(Kind.HOLD, "n0>lin-kv", 0, 0), 300_000_000L));
-    assertThat(shrunkScreen(SeedTest.of(delayed, SmallNode.program(swallowsTimeouts))))
+    assertThat(shrunkScreen(RunSpec.of(delayed, SmallNode.program(swallowsTimeouts))))
         .contains("and it was delayed by 300.00 ms. Without the delay, the same run passes.")
         .containsPattern("n0 → lin-kv read sum .*delayed by 300.00 ms");
   }
@@ -205,13 +205,13 @@ final class CausesTest {
               });
           node.on("read", read -> read.reply("messages", List.of()));
         };
-    SeedRun run =
-        SeedRun.recorded(test("broadcast", 2, "--time-limit 1 --loss 0.9", storesNothing));
+    CheckedRun run =
+        CheckedRun.recorded(test("broadcast", 2, "--time-limit 1 --loss 0.9", storesNothing));
     RunVerdict tested =
         Explainer.tested(
             RunChecker.check(run.record()),
             run.record(),
-            plan -> Runs.outcome(SeedTest.of(plan, SmallNode.program(storesNothing))).validity(),
+            plan -> Runs.summary(RunSpec.of(plan, SmallNode.program(storesNothing))).validity(),
             false);
     assertThat(run.record().isDisturbed()).isTrue();
     assertThat(tested.causes()).isEmpty();
@@ -309,8 +309,8 @@ final class CausesTest {
                 echo.reply("echo", count.get() == 2 ? "stale buffer" : echo.get("echo"));
               });
         };
-    SeedTest test = test("echo", 1, "--time-limit 5", wrongThenDead);
-    assertThat(List.of(screen(SeedRun.recorded(test)), shrunkScreen(test)))
+    RunSpec test = test("echo", 1, "--time-limit 5", wrongThenDead);
+    assertThat(List.of(screen(CheckedRun.recorded(test)), shrunkScreen(test)))
         .allSatisfy(screen ->
             assertThat(screen).containsSubsequence("wrong-echo", "stale buffer", "out of buffers"));
   }
@@ -324,8 +324,8 @@ final class CausesTest {
           node.on("read", read -> read.reply("messages", values));
           node.after(1000, () -> node.exit("out of buffers"));
         };
-    SeedRun run =
-        SeedRun.recorded(
+    CheckedRun run =
+        CheckedRun.recorded(
             test("broadcast", 1, "--time-limit 5 --rate 50 --concurrency 20", neverAcknowledges));
     assertThat(run.record().history()).anyMatch(one -> one.output().size() > 0);
     assertThat(screen(run)).doesNotContain("invented");
@@ -333,8 +333,8 @@ final class CausesTest {
     // Earlier releases left the open operations out of the history.
     RunRecord record = run.record();
     List<Operation> completed = record.history().stream().filter(Operation::isOk).toList();
-    SeedRun released =
-        SeedRun.check(
+    CheckedRun released =
+        CheckedRun.check(
             record.withEvents(
                 completed, record.faults(), record.messages(), List.of(), record.plan()),
             _ -> {});
@@ -352,10 +352,11 @@ final class CausesTest {
         };
     String options = "--time-limit 2 --rate 10 --rules ";
     assertThat(
-            screen(SeedRun.recorded(test("broadcast", 1, options + "maelstrom", inventsAndDies))))
+            screen(
+                CheckedRun.recorded(test("broadcast", 1, options + "maelstrom", inventsAndDies))))
         .contains("a message of 70,0")
         .doesNotContain("invented");
-    assertThat(screen(SeedRun.recorded(test("broadcast", 1, options + "all", inventsAndDies))))
+    assertThat(screen(CheckedRun.recorded(test("broadcast", 1, options + "all", inventsAndDies))))
         .containsSubsequence("invented", "a message of 70,0");
   }
 
@@ -376,7 +377,7 @@ final class CausesTest {
                 }
               });
         };
-    assertThat(screen(SeedRun.recorded(test("broadcast", 1, "--rate 0", resendsItsBacklog))))
+    assertThat(screen(CheckedRun.recorded(test("broadcast", 1, "--rate 0", resendsItsBacklog))))
         .containsPattern(
             "The backlog messages kept growing.* 24,0\\d\\d at .* 48,0\\d\\d at .* 72,0\\d\\d at ");
   }
@@ -402,8 +403,8 @@ final class CausesTest {
 
   @Test
   void an_unanswered_setup_request_is_shown_with_its_msg_id() {
-    SeedRun run =
-        SeedRun.recorded(
+    CheckedRun run =
+        CheckedRun.recorded(
             test("broadcast", 1, "--time-limit 1", node -> node.on("topology", _ -> {})));
     assertThat(screen(run)).contains("n0 received topology with msg_id 1");
   }
@@ -428,15 +429,15 @@ final class CausesTest {
                       "in_reply_to",
                       answer.get("request").path("msg_id")));
         };
-    assertThat(SeedRun.recorded(test("echo", 2, "--time-limit 1", forwards)).record().history())
+    assertThat(CheckedRun.recorded(test("echo", 2, "--time-limit 1", forwards)).record().history())
         .isNotEmpty()
         .allMatch(one -> one.isOk() && one.node().equals("n" + one.process()));
   }
 
   @Test
   void a_control_does_not_pass_by_ending_just_before_the_crash() {
-    SeedRun run =
-        SeedRun.recorded(
+    CheckedRun run =
+        CheckedRun.recorded(
             test("echo", 1, "--time-limit 1", node -> node.after(500, () -> node.exit("tick"))));
     Plan cutShort = run.record().plan().orElseThrow().withOperations(List.of()).withoutFinalPhase();
     RunRecord record =
@@ -460,7 +461,7 @@ final class CausesTest {
   @Test
   void ids_that_collide_far_apart_are_not_blamed_on_the_resolution_of_the_clock() {
     RunRecord record =
-        SeedRun.recorded(
+        CheckedRun.recorded(
                 test(
                     "unique-ids",
                     1,

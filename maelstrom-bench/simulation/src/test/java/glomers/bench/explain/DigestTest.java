@@ -9,8 +9,8 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -67,8 +67,8 @@ final class DigestTest {
   private static String digest(Consumer<SmallNode> node, MessageJournal journal) {
     TestOptions options = TestOptions.defaults("echo", 1).withSeed(1).with("--time-limit 20");
     RunRecord result =
-        new SeedTest(options, SmallNode.program(node), List.of()).run(RunObserver.NONE, journal);
-    return String.join("\n", SeedRun.check(result, _ -> {}).verdict().evidence().lines());
+        new RunSpec(options, SmallNode.program(node), List.of()).run(RunObserver.NONE, journal);
+    return String.join("\n", CheckedRun.check(result, _ -> {}).verdict().evidence().lines());
   }
 
   @Test

@@ -7,8 +7,8 @@ import glomers.bench.fixture.Scenes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -27,18 +27,18 @@ final class OnsetTest {
     sent(millis, src, dest, Fate.DELIVERED, body);
   }
 
-  private static SeedRun simulate(String workload, String options, Consumer<SmallNode> node) {
+  private static CheckedRun simulate(String workload, String options, Consumer<SmallNode> node) {
     TestOptions test = TestOptions.defaults(workload, 2).withSeed(1).with(options);
-    return SeedRun.recorded(new SeedTest(test, SmallNode.program(node), List.of()));
+    return CheckedRun.recorded(new RunSpec(test, SmallNode.program(node), List.of()));
   }
 
-  private static List<String> screen(SeedRun run) {
+  private static List<String> screen(CheckedRun run) {
     return Summary.lines("", run.verdict(), run.record(), false);
   }
 
   @Test
   void the_report_of_an_aborted_run_starts_with_the_node_that_stopped_sending() {
-    SeedRun run =
+    CheckedRun run =
         simulate(
             "echo",
             "--time-limit 1",
@@ -66,7 +66,7 @@ final class OnsetTest {
 
   @Test
   void a_node_that_does_not_swap_src_and_dest_is_not_reported_as_silent() {
-    SeedRun run =
+    CheckedRun run =
         simulate(
             "echo",
             "--time-limit 1",
@@ -85,7 +85,7 @@ final class OnsetTest {
 
   @Test
   void the_first_ignored_request_is_reported_if_a_node_ignores_one_request_type() {
-    SeedRun run =
+    CheckedRun run =
         simulate(
             "broadcast",
             "--time-limit 20 --concurrency 10n --recovery 1",
@@ -125,11 +125,11 @@ final class OnsetTest {
               _ -> IntStream.range(0, 100).forEach(_ -> node.send(node.others.getFirst(), "ball")));
           node.on("ball", ball -> node.send(ball.src, "ball"));
         };
-    SeedTest test =
-        new SeedTest(
+    RunSpec test =
+        new RunSpec(
             TestOptions.defaults("echo", 2).withSeed(1), SmallNode.program(bounce), List.of());
 
-    assertThat(Runs.outcome(test).reason()).startsWith("Message storm").contains("ball");
+    assertThat(Runs.summary(test).reason()).startsWith("Message storm").contains("ball");
   }
 
   @Test
@@ -146,7 +146,7 @@ final class OnsetTest {
 
   @Test
   void the_trace_of_a_crash_shows_the_last_message_that_the_node_received() {
-    SeedRun run =
+    CheckedRun run =
         simulate(
             "echo",
             "--node-count 1 --time-limit 2",

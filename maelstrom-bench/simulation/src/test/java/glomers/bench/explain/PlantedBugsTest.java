@@ -9,8 +9,8 @@ import glomers.bench.fixture.SmallNode.Incoming;
 import glomers.bench.json.Json;
 import glomers.bench.junit.Seeds;
 import glomers.bench.options.TestOptions;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -57,19 +57,19 @@ public final class PlantedBugsTest {
       return new Bug(name, options, node, said, words);
     }
 
-    SeedTest test() {
+    RunSpec test() {
       String[] words = options.split(" ", 2);
       TestOptions test =
           TestOptions.defaults(words[0], 3).withSeed(1).with("--recovery 2 " + words[1]);
-      return new SeedTest(test, SmallNode.program(node), List.of());
+      return new RunSpec(test, SmallNode.program(node), List.of());
     }
 
     /** Returns the screen, which explains the smallest run if the failure can be shrunk. */
     String top() {
-      SeedRun run =
+      CheckedRun run =
           Runs.shrink(test(), MAX_SECONDS)
               .map(Shrunk::run)
-              .orElseGet(() -> SeedRun.recorded(test()));
+              .orElseGet(() -> CheckedRun.recorded(test()));
       List<String> lines = Summary.lines(name, run.verdict(), run.record(), false);
       assertThat(lines).hasSizeLessThanOrEqualTo(1 + Summary.MAX_FINDING_LINES);
       return String.join("\n", lines);
@@ -1018,8 +1018,8 @@ public final class PlantedBugsTest {
   @MethodSource("all")
   void every_named_event_is_in_the_trace_and_every_cause_passes_its_experiment(Bug bug) {
     for (long seed = 1; seed <= Seeds.times(2); seed++) {
-      SeedTest test = bug.test().withSeed(seed);
-      SeedRun original = SeedRun.recorded(test);
+      RunSpec test = bug.test().withSeed(seed);
+      CheckedRun original = CheckedRun.recorded(test);
       Explanations.assertTraced(original);
       Explanations.assertCausesConfirmed(original, test.program());
       Runs.shrink(test, MAX_SECONDS)

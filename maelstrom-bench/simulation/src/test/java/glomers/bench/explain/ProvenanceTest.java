@@ -14,8 +14,8 @@ import glomers.bench.fixture.Scenes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,8 @@ import tools.jackson.databind.JsonNode;
 /** Tests that a trace follows a wrong value to the event that made it wrong. */
 final class ProvenanceTest {
 
-  private static String shrunkScreen(SeedTest test) {
-    SeedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
+  private static String shrunkScreen(RunSpec test) {
+    CheckedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
     Explanations.assertTraced(run);
     return screen(run);
   }
@@ -58,8 +58,9 @@ final class ProvenanceTest {
 
   @Test
   void a_large_run_shows_only_the_messages_with_the_lost_value() {
-    SeedRun run =
-        SeedRun.recorded(test("broadcast", 5, "--rate 200 --loss 0.02", BuggyNodes::neverResends));
+    CheckedRun run =
+        CheckedRun.recorded(
+            test("broadcast", 5, "--rate 200 --loss 0.02", BuggyNodes::neverResends));
 
     JsonNode lost =
         run.verdict().anomalies().getFirst().subject().items().getFirst().value().orElseThrow();
@@ -95,14 +96,14 @@ final class ProvenanceTest {
 
   @Test
   void a_proven_loss_fails_and_is_shrunk_although_maelstroms_checker_would_crash() {
-    SeedTest test =
+    RunSpec test =
         test(
             "kafka",
             1,
             "--rules maelstrom",
             BuggyNodes.log((offset, message) -> List.of(message, offset)));
 
-    assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.INVALID);
+    assertThat(Runs.summary(test).validity()).isEqualTo(Validity.INVALID);
     assertThat(shrunkScreen(test)).containsSubsequence("lost-write", "send 101 to key", "phantom");
   }
 
@@ -178,13 +179,13 @@ final class ProvenanceTest {
 
   @Test
   void the_handlers_of_a_request_and_of_its_duplicate_are_not_confused() {
-    SeedTest test =
+    RunSpec test =
         test(
             "g-counter",
             1,
             "--time-limit 1 --retry 1",
             node -> node.on("add", add -> node.ask("seq-kv", _ -> add.reply(), "read", "key", 0)));
-    RecordedRun run = new RecordedRun(SeedRun.recorded(test).record());
+    RecordQueries run = new RecordQueries(CheckedRun.recorded(test).record());
 
     assertThat(run.messages().filter(Message::isToService))
         .isNotEmpty()
@@ -247,9 +248,9 @@ final class ProvenanceTest {
   @Tag("integration")
   @Test
   void a_message_that_is_unseen_because_of_malformed_polls_shows_such_a_poll() {
-    SeedTest test =
+    RunSpec test =
         test("kafka", 1, "--rules maelstrom", BuggyNodes.log((_, message) -> List.of(message)));
-    SeedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
+    CheckedRun run = Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run();
 
     assertThat(run.verdict().cause().orElseThrow()).contains("reply to poll is malformed");
     Explanations.assertTraced(run);
@@ -269,7 +270,7 @@ final class ProvenanceTest {
             .amongOthers();
     Anomaly lost =
         scenes.anomaly("lost", "7 is lost.", 0, 1).about(Subject.ofValue(Json.number(7)));
-    var failed = new FailedRun(new RecordedRun(scenes.run()), List.of(lost));
+    var failed = new FailureQueries(new RecordQueries(scenes.run()), List.of(lost));
 
     assertThat(scenes.trace(lost).lines()).flatMap(Trace.Line::messages).contains(0L, 2L);
     assertThat(Advice.of(failed, List.of(Facts.untested(failed).orElseThrow()))).isEmpty();
@@ -277,8 +278,8 @@ final class ProvenanceTest {
 
   @Test
   void a_malformed_reply_of_another_node_does_not_explain_a_wrong_sum() {
-    SeedRun run =
-        SeedRun.recorded(
+    CheckedRun run =
+        CheckedRun.recorded(
             test(
                 "g-counter",
                 2,

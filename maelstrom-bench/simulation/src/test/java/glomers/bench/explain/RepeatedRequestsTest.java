@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -34,8 +34,8 @@ final class RepeatedRequestsTest {
                   }
                 });
     var run =
-        new RecordedRun(
-            SeedRun.recorded(BuggyNodes.test("echo", 3, "--concurrency 1" + options, rules))
+        new RecordQueries(
+            CheckedRun.recorded(BuggyNodes.test("echo", 3, "--concurrency 1" + options, rules))
                 .record());
     return run.messages().flatMap(message -> run.repetitionOf(message).stream()).toList();
   }

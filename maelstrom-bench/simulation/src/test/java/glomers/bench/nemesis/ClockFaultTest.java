@@ -15,7 +15,7 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.RunChecker;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class ClockFaultTest {
   }
 
   private static List<String> ticks(Plan plan) {
-    return SeedTest.of(plan, TICKER).run(RunObserver.NONE).logs().lines().stream()
+    return RunSpec.of(plan, TICKER).run(RunObserver.NONE).logs().lines().stream()
         .map(LogLine::text)
         .toList();
   }
@@ -102,7 +102,7 @@ final class ClockFaultTest {
   }
 
   private static List<Anomaly> anomalies(TestOptions options, ProgramSource program) {
-    return RunChecker.check(new SeedTest(options, program, List.of()).run(RunObserver.NONE))
+    return RunChecker.check(new RunSpec(options, program, List.of()).run(RunObserver.NONE))
         .anomalies();
   }
 }

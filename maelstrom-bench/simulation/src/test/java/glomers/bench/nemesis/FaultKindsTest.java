@@ -11,7 +11,7 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.HarshCondition;
 import java.util.List;
@@ -31,15 +31,15 @@ final class FaultKindsTest {
         node.every(100, () -> node.others.forEach(other -> node.send(other, "ping")));
       });
 
-  private static SeedTest test(String options) {
-    return new SeedTest(
+  private static RunSpec test(String options) {
+    return new RunSpec(
         TestOptions.defaults("echo", 3)
             .with("--time-limit 20 --nemesis-interval 0.5 --max-down all --seed 1 " + options),
         CHATTY,
         List.of());
   }
 
-  private static RunRecord run(SeedTest test) {
+  private static RunRecord run(RunSpec test) {
     return test.run(RunObserver.NONE, new MessageJournal());
   }
 
@@ -48,12 +48,12 @@ final class FaultKindsTest {
   @EnumSource(NemesisKind.class)
   void each_fault_occurs_under_every_timing_and_replays_from_its_stored_plan(NemesisKind kind) {
     for (String timing : List.of("random", "adaptive", "restart")) {
-      SeedTest test = test("--nemesis " + PlainText.label(kind) + " --nemesis-timing " + timing);
+      RunSpec test = test("--nemesis " + PlainText.label(kind) + " --nemesis-timing " + timing);
       RunRecord original = run(test);
       assertThat(original.faults())
           .as(timing)
           .anyMatch(event -> event.isStart() && event.kind().scheduled() == kind.scheduled());
-      RunRecord replay = run(SeedTest.of(PlanFile.read(PlanFile.write(test.toPlan())), CHATTY));
+      RunRecord replay = run(RunSpec.of(PlanFile.read(PlanFile.write(test.toPlan())), CHATTY));
       assertThat(replay.history()).as(timing).isEqualTo(original.history());
       assertThat(replay.network()).as(timing).isEqualTo(original.network());
     }
@@ -85,7 +85,7 @@ final class FaultKindsTest {
         "--nemesis clock | clock faults"
       })
   void a_run_names_the_conditions_that_maelstrom_never_produces(String options, String expected) {
-    SeedTest test = test(options);
+    RunSpec test = test(options);
     List<HarshCondition> conditions = HarshCondition.in(run(test));
     assertThat(conditions)
         .extracting(HarshCondition::name)

@@ -19,9 +19,9 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.SetVerbs;
@@ -141,10 +141,10 @@ final class SimulatedDiskTest {
     }
   }
 
-  private static SeedTest test(Flaw flaw, NemesisKind... nemeses) {
+  private static RunSpec test(Flaw flaw, NemesisKind... nemeses) {
     Adversity adversity =
         new Adversity(Latency.NONE, LinkFaults.NONE, Set.of(nemeses), 1, OptionalInt.of(1));
-    return new SeedTest(
+    return new RunSpec(
         TestOptions.defaults("g-set", 1).withLoad(new Load(5, 10, 50, 1)).withAdversity(adversity),
         program(flaw),
         List.of());
@@ -155,10 +155,10 @@ final class SimulatedDiskTest {
   }
 
   /** Returns the seeds whose runs are not valid. */
-  private static Stream<SeedTest> failures(SeedTest test, long seeds) {
+  private static Stream<RunSpec> failures(RunSpec test, long seeds) {
     return LongStream.rangeClosed(1, seeds)
         .mapToObj(test::withSeed)
-        .filter(one -> SeedRun.of(one, Repetition.NEVER).verdict().validity() != Validity.VALID);
+        .filter(one -> CheckedRun.of(one, Repetition.NEVER).verdict().validity() != Validity.VALID);
   }
 
   @Tag("seeded")
@@ -172,8 +172,8 @@ final class SimulatedDiskTest {
   @Test
   void a_paused_node_sends_nothing_when_its_sync_completes() {
     for (long seed = 1; seed <= Seeds.atMost(20); seed++) {
-      SeedTest test =
-          SeedTest.of(
+      RunSpec test =
+          RunSpec.of(
               test(Flaw.NONE, NemesisKind.PAUSE).withSeed(seed).toPlan(), program(Flaw.NONE));
       List<Long> saidNanos = new ArrayList<>();
       long beganNanos =
@@ -196,14 +196,14 @@ final class SimulatedDiskTest {
 
   @Test
   void disk_decisions_are_recorded_in_the_plan() {
-    SeedTest drawn =
-        test(Flaw.TRUSTS_A_TORN_RECORD, NemesisKind.KILL, NemesisKind.DISK).withSeed(4);
+    RunSpec drawn = test(Flaw.TRUSTS_A_TORN_RECORD, NemesisKind.KILL, NemesisKind.DISK).withSeed(4);
     Plan plan = PlanFile.read(PlanFile.write(drawn.toPlan()));
     assertThat(plan.named(Set.of(Kind.SYNC, Kind.UNSYNCED, Kind.TORN)))
         .extracting(DecisionName::kind)
         .contains(Kind.SYNC, Kind.UNSYNCED, Kind.TORN);
-    assertThat(SeedRun.of(SeedTest.of(plan, drawn.program()), Repetition.NEVER).record().history())
-        .isEqualTo(SeedRun.of(drawn, Repetition.NEVER).record().history());
+    assertThat(
+            CheckedRun.of(RunSpec.of(plan, drawn.program()), Repetition.NEVER).record().history())
+        .isEqualTo(CheckedRun.of(drawn, Repetition.NEVER).record().history());
   }
 
   @Tag("integration")
@@ -214,7 +214,7 @@ final class SimulatedDiskTest {
     "DOES_NOT_SYNC_SNAPSHOTS, lost 1 record that was not synced",
   })
   void a_durability_bug_is_found_and_the_trace_shows_the_lost_data(Flaw flaw, String loss) {
-    SeedTest failed = failures(test(flaw, NemesisKind.KILL), 100).findFirst().orElseThrow();
+    RunSpec failed = failures(test(flaw, NemesisKind.KILL), 100).findFirst().orElseThrow();
     List<String> trace = Runs.shrink(failed, Integer.MAX_VALUE).orElseThrow().text();
     assertThat(trace).hasSizeLessThan(20).anyMatch(line -> line.endsWith(loss));
     assertThat(trace).anyMatch(line -> line.contains("still lacks"));
@@ -230,7 +230,7 @@ final class SimulatedDiskTest {
             Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 0.1, OptionalInt.of(1));
     TestOptions options =
         TestOptions.defaults("g-set", 1).withLoad(new Load(100, 5, 50, 1)).withAdversity(kills);
-    SeedTest test = new SeedTest(options, program, List.of("--data", "simulated"));
+    RunSpec test = new RunSpec(options, program, List.of("--data", "simulated"));
     return failures(test, 50).findFirst().isPresent();
   }
 
@@ -274,8 +274,8 @@ final class SimulatedDiskTest {
   void a_journal_recovers_from_any_damage_caused_by_a_power_failure() {
     var program = NodeProgram.of(SetVerbs.Request.class, SimulatedDiskTest::journaledSet);
     TestOptions options = test(Flaw.NONE, NemesisKind.KILL).options();
-    SeedTest test =
-        new SeedTest(
+    RunSpec test =
+        new RunSpec(
             options.withLoad(new Load(200, 5, 2_000, 1)),
             ProgramSource.of(program),
             List.of("--data", "simulated"));

@@ -16,7 +16,7 @@ import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.UniqueIdsVerbs.GenerateOk;
@@ -98,7 +98,7 @@ final class IndependenceTest {
   private static List<TracedMessage> messages(Plan plan) {
     MessageJournal journal = new MessageJournal();
     RunRecord run =
-        new SeedTest(
+        new RunSpec(
                 plan.options(), ProgramSource.of(CHATTERBOX), plan.arguments(), Optional.of(plan))
             .run(RunObserver.NONE, journal);
     return journal.messages(run.beganNanos());
@@ -121,7 +121,7 @@ final class IndependenceTest {
   @Test
   void removing_a_decision_does_not_change_the_fate_of_other_messages() {
     for (long seed = 1; seed <= 10; seed++) {
-      Plan plan = new SeedTest(options(seed), ProgramSource.of(CHATTERBOX), List.of()).toPlan();
+      Plan plan = new RunSpec(options(seed), ProgramSource.of(CHATTERBOX), List.of()).toPlan();
       List<DecisionName> names =
           plan.decisions().keySet().stream()
               .filter(name -> isOfMessages(name.kind()) && isBetweenNodes(name.subject()))

@@ -13,8 +13,8 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -236,7 +236,7 @@ final class PlanFileTest {
         .replace("\"workload\":\"broadcast\"", "\"workload\":\"" + workload + "\"");
   }
 
-  private static SeedRun replay(String plan) {
+  private static CheckedRun replay(String plan) {
     ProgramSource accepting =
         SmallNode.program(node -> {
           node.on("broadcast", request -> request.reply());
@@ -245,8 +245,8 @@ final class PlanFileTest {
           node.on("send", request -> request.reply("offset", 0));
           node.on("txn", request -> request.reply("txn", Json.parse("[[\"w\",1,null]]")));
         });
-    return SeedRun.recorded(
-        SeedTest.of(
+    return CheckedRun.recorded(
+        RunSpec.of(
             PlanFile.read(plan.replace("\"hasFinalPhase\": true", "\"hasFinalPhase\": false")),
             accepting));
   }
@@ -322,7 +322,10 @@ final class PlanFileTest {
                 .forEach(
                     type -> node.on(type, request -> request.reply("type", "error", "code", 11))));
     Plan plan =
-        SeedRun.recorded(new SeedTest(options, refusing, List.of())).record().plan().orElseThrow();
+        CheckedRun.recorded(new RunSpec(options, refusing, List.of()))
+            .record()
+            .plan()
+            .orElseThrow();
 
     assertThat(plan.operations()).isNotEmpty();
     assertThat(warnings(PlanFile.write(plan))).isEmpty();

@@ -25,7 +25,7 @@ import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.core.node.NodeProgram;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,11 +69,11 @@ final class PlanTest {
   }
 
   private static RunRecord drawn(TestOptions options, NodeProgram<?, ?> program) {
-    return new SeedTest(options, ProgramSource.of(program), List.of()).run(RunObserver.NONE);
+    return new RunSpec(options, ProgramSource.of(program), List.of()).run(RunObserver.NONE);
   }
 
   private static RunRecord replayed(Plan plan, NodeProgram<?, ?> program) {
-    return new SeedTest(
+    return new RunSpec(
             plan.options(), ProgramSource.of(program), plan.arguments(), Optional.of(plan))
         .run(RunObserver.NONE);
   }
@@ -90,7 +90,7 @@ final class PlanTest {
             requests.add(json);
           }
         };
-    new SeedTest(
+    new RunSpec(
             plan.options(),
             ProgramSource.of(BroadcastFixtures.values()[0]),
             plan.arguments(),
@@ -106,7 +106,7 @@ final class PlanTest {
         TestOptions.defaults("broadcast", 3)
             .withAdversity(Adversity.NONE.withNemeses(Set.of(NemesisKind.KILL)));
     Plan plan =
-        new SeedTest(options, ProgramSource.of(BroadcastFixtures.values()[0]), List.of()).toPlan();
+        new RunSpec(options, ProgramSource.of(BroadcastFixtures.values()[0]), List.of()).toPlan();
     Plan old =
         plan.without(
             plan.decisions().keySet().stream()
@@ -156,7 +156,7 @@ final class PlanTest {
     for (int nodes : new int[] {1, 2, 5}) {
       for (long seed = 1; seed <= Seeds.atMost(3); seed++) {
         TestOptions options = stormy(workload, nodes, seed);
-        Plan plan = new SeedTest(options, ProgramSource.of(program), List.of()).toPlan();
+        Plan plan = new RunSpec(options, ProgramSource.of(program), List.of()).toPlan();
         Plan read = PlanFile.read(PlanFile.write(plan));
         assertThat(read).isEqualTo(plan);
         RunRecord first = drawn(options, program);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.fixture.BroadcastFixtures;
-import glomers.bench.fixture.CheckedRun;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.history.Operation;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
@@ -55,8 +55,8 @@ final class BroadcastFixturesTest {
                 3,
                 OptionalInt.empty()));
     for (long seed = 0; seed < Seeds.atMost(10); seed++) {
-      CheckedRun run =
-          CheckedRun.of(options.withSeed(seed).withMaxStale(3), BroadcastFixtures.GOOD)
+      RunAssertions run =
+          RunAssertions.of(options.withSeed(seed).withMaxStale(3), BroadcastFixtures.GOOD)
               .assertValid();
       assertThat((int) run.verdict().results().get("stale").get("checked-read-count")).isPositive();
     }
@@ -66,9 +66,10 @@ final class BroadcastFixturesTest {
   @Test
   void nodes_that_gossip_only_when_idle_violate_the_staleness_bound() {
     TestOptions busy = CALM.withLoad(new TestOptions.Load(5, 20, 200, 10));
-    CheckedRun.of(busy, BroadcastFixtures.TELLS_ONLY_WHEN_IDLE).assertValid();
-    CheckedRun run =
-        CheckedRun.of(busy.withMaxStale(3), BroadcastFixtures.TELLS_ONLY_WHEN_IDLE).assertInvalid();
+    RunAssertions.of(busy, BroadcastFixtures.TELLS_ONLY_WHEN_IDLE).assertValid();
+    RunAssertions run =
+        RunAssertions.of(busy.withMaxStale(3), BroadcastFixtures.TELLS_ONLY_WHEN_IDLE)
+            .assertInvalid();
     assertThat(run.types()).containsExactly("stale-read");
   }
 
@@ -83,14 +84,15 @@ final class BroadcastFixturesTest {
                 Set.of(NemesisKind.KILL),
                 5,
                 OptionalInt.of(1)));
-    CheckedRun.of(killed.withMaxStale(3), BroadcastFixtures.GOOD).assertValid();
-    CheckedRun run = CheckedRun.of(killed.withMaxStale(3), BroadcastFixtures.GOSSIPS_WITHOUT_RETRY);
+    RunAssertions.of(killed.withMaxStale(3), BroadcastFixtures.GOOD).assertValid();
+    RunAssertions run =
+        RunAssertions.of(killed.withMaxStale(3), BroadcastFixtures.GOSSIPS_WITHOUT_RETRY);
     assertThat(run.types()).contains("stale-read");
   }
 
   @Test
   void values_do_not_reach_other_nodes_without_gossip() {
-    CheckedRun run = CheckedRun.of(CALM, BroadcastFixtures.NEVER_GOSSIPS).assertInvalid();
+    RunAssertions run = RunAssertions.of(CALM, BroadcastFixtures.NEVER_GOSSIPS).assertInvalid();
     assertThat(run.types()).contains("incomplete-node");
     assertThat(run.reasons()).anyMatch(reason -> reason.contains("n0 still lacks"));
   }
@@ -98,8 +100,8 @@ final class BroadcastFixturesTest {
   @Tag("integration")
   @Test
   void a_node_that_lacks_values_at_the_end_is_valid_only_under_maelstrom_rules() {
-    CheckedRun run =
-        CheckedRun.of(CALM.withSeed(1), BroadcastFixtures.SPARES_THE_FIRST_NODE).assertInvalid();
+    RunAssertions run =
+        RunAssertions.of(CALM.withSeed(1), BroadcastFixtures.SPARES_THE_FIRST_NODE).assertInvalid();
     assertThat(run.types()).containsExactly("incomplete-node");
     assertThat(run.verdict().validity(RuleSet.ALL)).isEqualTo(Validity.INVALID);
     assertThat(run.verdict().validity(RuleSet.MAELSTROM)).isEqualTo(Validity.VALID);
@@ -107,8 +109,8 @@ final class BroadcastFixturesTest {
     assertThat(run.reasons().getFirst())
         .startsWith("incomplete-node (stricter than Maelstrom): n0 still lacks");
 
-    CheckedRun maelstroms =
-        CheckedRun.of(
+    RunAssertions maelstroms =
+        RunAssertions.of(
             CALM.withSeed(1).withRules(RuleSet.MAELSTROM), BroadcastFixtures.SPARES_THE_FIRST_NODE);
     assertThat(maelstroms.verdict().validity()).isEqualTo(Validity.VALID);
     assertThat(maelstroms.reasons()).isEqualTo(run.reasons());
@@ -127,7 +129,7 @@ final class BroadcastFixturesTest {
                 OptionalInt.empty()));
     var journal = new MessageJournal();
     RunRecord result =
-        new SeedTest(lossy, ProgramSource.of(BroadcastFixtures.GOOD), List.of())
+        new RunSpec(lossy, ProgramSource.of(BroadcastFixtures.GOOD), List.of())
             .run(RunObserver.NONE, journal);
     long healedNanos =
         result.history().stream()
@@ -142,22 +144,22 @@ final class BroadcastFixturesTest {
 
   @Test
   void gossip_without_retry_is_valid_without_faults_and_incomplete_after_a_partition() {
-    CheckedRun.of(CALM, BroadcastFixtures.GOSSIPS_WITHOUT_RETRY).assertValid();
-    CheckedRun run =
-        CheckedRun.of(PARTITIONED, BroadcastFixtures.GOSSIPS_WITHOUT_RETRY).assertInvalid();
+    RunAssertions.of(CALM, BroadcastFixtures.GOSSIPS_WITHOUT_RETRY).assertValid();
+    RunAssertions run =
+        RunAssertions.of(PARTITIONED, BroadcastFixtures.GOSSIPS_WITHOUT_RETRY).assertInvalid();
     assertThat(run.types()).contains("incomplete-node").doesNotContain("invented");
   }
 
   @Test
   void a_forgotten_value_is_reported_as_lost() {
-    CheckedRun run = CheckedRun.of(CALM, BroadcastFixtures.FORGETS);
+    RunAssertions run = RunAssertions.of(CALM, BroadcastFixtures.FORGETS);
     assertThat(run.types()).contains("lost");
     assertThat(run.reasons()).anyMatch(reason -> reason.startsWith("lost: value 0 is lost: "));
   }
 
   @Test
   void an_invented_value_is_reported() {
-    CheckedRun run = CheckedRun.of(CALM, BroadcastFixtures.INVENTS);
+    RunAssertions run = RunAssertions.of(CALM, BroadcastFixtures.INVENTS);
     assertThat(run.types()).containsExactly("invented");
     assertThat(run.reasons().getFirst())
         .contains("invented by n", "although no client had broadcast");
@@ -166,7 +168,7 @@ final class BroadcastFixturesTest {
   @Tag("integration")
   @Test
   void a_read_of_the_same_node_detects_a_value_that_was_acknowledged_but_not_stored() {
-    CheckedRun run = CheckedRun.of(CALM, BroadcastFixtures.ANSWERS_BEFORE_IT_HAS_STORED);
+    RunAssertions run = RunAssertions.of(CALM, BroadcastFixtures.ANSWERS_BEFORE_IT_HAS_STORED);
     assertThat(run.types()).containsExactly("acknowledged-not-stored");
   }
 }

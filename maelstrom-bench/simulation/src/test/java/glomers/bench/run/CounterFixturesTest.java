@@ -2,8 +2,8 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.CounterFixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
@@ -33,9 +33,11 @@ final class CounterFixturesTest {
                 2,
                 OptionalInt.empty()));
     for (long seed = 0; seed < Seeds.atMost(10); seed++) {
-      CheckedRun run = CheckedRun.of(options.withSeed(seed), CounterFixtures.GOOD).assertValid();
+      RunAssertions run =
+          RunAssertions.of(options.withSeed(seed), CounterFixtures.GOOD).assertValid();
       run =
-          CheckedRun.of(options.withSeed(seed).withMaxStale(2), CounterFixtures.GOOD).assertValid();
+          RunAssertions.of(options.withSeed(seed).withMaxStale(2), CounterFixtures.GOOD)
+              .assertValid();
       assertThat((int) run.verdict().results().get("stale").get("checked-read-count")).isPositive();
     }
   }
@@ -44,27 +46,28 @@ final class CounterFixturesTest {
   @Test
   void counters_that_gossip_only_when_idle_violate_the_staleness_bound() {
     TestOptions busy = CALM.withLoad(new Load(3, 20, 200, 5));
-    CheckedRun.of(busy, CounterFixtures.TELLS_ONLY_WHEN_IDLE).assertValid();
-    CheckedRun run =
-        CheckedRun.of(busy.withMaxStale(3), CounterFixtures.TELLS_ONLY_WHEN_IDLE).assertInvalid();
+    RunAssertions.of(busy, CounterFixtures.TELLS_ONLY_WHEN_IDLE).assertValid();
+    RunAssertions run =
+        RunAssertions.of(busy.withMaxStale(3), CounterFixtures.TELLS_ONLY_WHEN_IDLE)
+            .assertInvalid();
     assertThat(run.types()).containsExactly("stale-read");
   }
 
   @Test
   void a_counter_that_gossips_its_sum_overcounts() {
-    CheckedRun run = CheckedRun.of(CALM, CounterFixtures.GOSSIPS_SUMS).assertInvalid();
+    RunAssertions run = RunAssertions.of(CALM, CounterFixtures.GOSSIPS_SUMS).assertInvalid();
     assertThat(run.types()).contains("overcount", "wrong-sum");
   }
 
   @Test
   void double_counting_a_retried_add_is_found_only_under_message_loss() {
-    CheckedRun.of(CALM, CounterFixtures.COUNTS_A_RETRIED_ADD_TWICE).assertValid();
+    RunAssertions.of(CALM, CounterFixtures.COUNTS_A_RETRIED_ADD_TWICE).assertValid();
     TestOptions lossy =
         CALM.withAdversity(
             new Adversity(
                 Latency.NONE, new LinkFaults(0.2, 0, 0), Set.of(), 10, OptionalInt.empty()));
-    CheckedRun run =
-        CheckedRun.of(lossy, CounterFixtures.COUNTS_A_RETRIED_ADD_TWICE).assertInvalid();
+    RunAssertions run =
+        RunAssertions.of(lossy, CounterFixtures.COUNTS_A_RETRIED_ADD_TWICE).assertInvalid();
     assertThat(run.reasons()).anyMatch(reason -> reason.contains(" instead of "));
   }
 }

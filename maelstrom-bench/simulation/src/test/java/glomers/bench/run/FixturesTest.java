@@ -2,8 +2,8 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.Fixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
@@ -22,30 +22,31 @@ final class FixturesTest {
 
   @Test
   void a_correct_echo_is_valid_and_a_wrong_reply_is_invalid() {
-    CheckedRun.of(ECHO, Fixtures.goodEcho()).assertValid();
-    CheckedRun wrong = CheckedRun.of(ECHO, Fixtures.wrongEcho()).assertInvalid();
+    RunAssertions.of(ECHO, Fixtures.goodEcho()).assertValid();
+    RunAssertions wrong = RunAssertions.of(ECHO, Fixtures.wrongEcho()).assertInvalid();
     assertThat(wrong.reasons().getFirst()).contains("wrong-echo", "echoed", "instead of");
-    CheckedRun malformed =
-        CheckedRun.of(ECHO, Fixtures.echoThatRepliesWithWrongType()).assertInvalid();
+    RunAssertions malformed =
+        RunAssertions.of(ECHO, Fixtures.echoThatRepliesWithWrongType()).assertInvalid();
     assertThat(malformed.reasons())
         .anyMatch(reason -> reason.contains("its type is 'generate_ok', not 'echo_ok'"));
   }
 
   @Test
   void a_counter_per_node_generates_duplicate_identifiers() {
-    CheckedRun run = CheckedRun.of(IDS, Fixtures.idsByPerNodeCounter()).assertInvalid();
+    RunAssertions run = RunAssertions.of(IDS, Fixtures.idsByPerNodeCounter()).assertInvalid();
     assertThat(run.reasons().getFirst()).contains(" returned \"0\" at ");
   }
 
   @Test
   void identifiers_that_repeat_after_a_restart_are_found_only_with_kills() {
-    CheckedRun.of(IDS, Fixtures.idsThatRepeatAfterRestart()).assertValid();
+    RunAssertions.of(IDS, Fixtures.idsThatRepeatAfterRestart()).assertValid();
     TestOptions killing =
         IDS.withAdversity(
             new TestOptions.Adversity(
                 Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 2, OptionalInt.empty()));
-    CheckedRun.of(killing, Fixtures.goodUniqueIds()).assertValid();
-    CheckedRun run = CheckedRun.of(killing, Fixtures.idsThatRepeatAfterRestart()).assertInvalid();
+    RunAssertions.of(killing, Fixtures.goodUniqueIds()).assertValid();
+    RunAssertions run =
+        RunAssertions.of(killing, Fixtures.idsThatRepeatAfterRestart()).assertInvalid();
     assertThat(run.reasons().getFirst()).contains("duplicate-id", " returned it again at ");
   }
 
@@ -56,7 +57,7 @@ final class FixturesTest {
             new TestOptions.Adversity(
                 Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 2, OptionalInt.empty()));
     TestOptions total = killing.withTotalAvailability();
-    CheckedRun run = CheckedRun.of(total, Fixtures.goodUniqueIds()).assertInvalid();
+    RunAssertions run = RunAssertions.of(total, Fixtures.goodUniqueIds()).assertInvalid();
     assertThat(run.reasons().getFirst())
         .containsPattern(
             "unavailable: \\d+ of \\d+ operations did not succeed; first failure: no answer within 5 s");

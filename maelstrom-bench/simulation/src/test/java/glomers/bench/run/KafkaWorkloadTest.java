@@ -3,8 +3,8 @@ package glomers.bench.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.KafkaFixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.options.TestOptions;
@@ -23,7 +23,7 @@ final class KafkaWorkloadTest {
   private static final TestOptions OPTIONS =
       TestOptions.defaults("kafka", 1).withLoad(new TestOptions.Load(2, 20, 1000, 10));
 
-  private static final CheckedRun GOOD = CheckedRun.of(OPTIONS, KafkaFixtures.GOOD);
+  private static final RunAssertions GOOD = RunAssertions.of(OPTIONS, KafkaFixtures.GOOD);
 
   private static double share(List<Operation> history, String function) {
     return (double) history.stream().filter(op -> op.function().equals(function)).count()
@@ -32,7 +32,7 @@ final class KafkaWorkloadTest {
 
   @Test
   void an_in_memory_log_is_valid_and_fully_polled_at_the_end() {
-    CheckedRun run = GOOD.assertValid();
+    RunAssertions run = GOOD.assertValid();
     assertThat(run.verdict().results().get("workload")).containsEntry("unseen-count", 0L);
     assertThat((double) run.verdict().results().get("availability").get("ok-fraction"))
         .isBetween(0.998, 0.99999);
@@ -95,7 +95,7 @@ final class KafkaWorkloadTest {
   @Test
   void a_dropped_message_is_a_lost_write() {
     TestOptions brief = OPTIONS.withLoad(new TestOptions.Load(2, 2, 1000, 10));
-    CheckedRun run = CheckedRun.of(brief, KafkaFixtures.DROPS_SOME).assertInvalid();
+    RunAssertions run = RunAssertions.of(brief, KafkaFixtures.DROPS_SOME).assertInvalid();
     assertThat(run.reasons()).isNotEmpty();
   }
 }

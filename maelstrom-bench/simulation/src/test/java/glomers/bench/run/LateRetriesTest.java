@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Tests {@code --late-retries} on nodes that fail the first request of each client. */
 final class LateRetriesTest {
 
-  private static SeedTest test(String options, Consumer<SmallNode> rules) {
+  private static RunSpec test(String options, Consumer<SmallNode> rules) {
     String load = "-w broadcast --node-count 1 --time-limit 3 --availability 0 ";
-    return new SeedTest(
+    return new RunSpec(
         Settings.parse(load + options).toOptions(), SmallNode.program(rules), List.of());
   }
 
@@ -46,8 +46,8 @@ final class LateRetriesTest {
   void a_cached_timeout_is_found_only_with_late_retries_and_its_run_can_be_shrunk() {
     Consumer<SmallNode> caching = failing(Integer.MAX_VALUE, 0);
 
-    assertThat(Runs.outcome(test("", caching)).findings()).isEmpty();
-    assertThat(Runs.outcome(test("--late-retries 3", caching)).findings())
+    assertThat(Runs.summary(test("", caching)).findings()).isEmpty();
+    assertThat(Runs.summary(test("--late-retries 3", caching)).findings())
         .containsExactly("failed-retry");
     assertThat(Runs.shrink(test("--late-retries 3", caching), 60).orElseThrow().text())
         .anyMatch(line -> line.contains("got no definite reply in 3 attempts"));
@@ -55,7 +55,7 @@ final class LateRetriesTest {
 
   @Test
   void a_retry_may_succeed_at_its_last_attempt() {
-    assertThat(Runs.outcome(test("--late-retries 3", failing(3, 0))).findings()).isEmpty();
-    assertThat(Runs.outcome(test("--late-retries 3", failing(4, 0))).findings()).isNotEmpty();
+    assertThat(Runs.summary(test("--late-retries 3", failing(3, 0))).findings()).isEmpty();
+    assertThat(Runs.summary(test("--late-retries 3", failing(4, 0))).findings()).isNotEmpty();
   }
 }

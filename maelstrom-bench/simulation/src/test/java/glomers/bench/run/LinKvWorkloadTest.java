@@ -2,8 +2,8 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.LinKvFixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.junit.Seeds;
@@ -34,8 +34,8 @@ final class LinKvWorkloadTest {
                   10,
                   OptionalInt.empty()));
 
-  private static CheckedRun run(TestOptions options, String service) {
-    return CheckedRun.of(options, LinKvFixtures.proxyOf(service));
+  private static RunAssertions run(TestOptions options, String service) {
+    return RunAssertions.of(options, LinKvFixtures.proxyOf(service));
   }
 
   @Tag("seeded")
@@ -50,7 +50,7 @@ final class LinKvWorkloadTest {
                 2,
                 OptionalInt.empty()));
     for (long seed = 0; seed < Seeds.atMost(5); seed++) {
-      CheckedRun run = run(harmed.withSeed(seed), "lin-kv").assertValid();
+      RunAssertions run = run(harmed.withSeed(seed), "lin-kv").assertValid();
       assertThat(run.history()).anyMatch(operation -> operation.outcome() == Outcome.INFO);
     }
   }

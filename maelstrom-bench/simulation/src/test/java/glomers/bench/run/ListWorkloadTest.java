@@ -2,8 +2,8 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.ListFixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class ListWorkloadTest {
 
-  private static CheckedRun run(int nodes, ListFixtures program, long seed, String... models) {
+  private static RunAssertions run(int nodes, ListFixtures program, long seed, String... models) {
     TestOptions options =
         TestOptions.defaults("txn-list-append", nodes)
             .withLoad(new Load(2 * nodes, 10, 200, 10))
@@ -20,7 +20,7 @@ final class ListWorkloadTest {
     if (models.length > 0) {
       options = options.withConsistencyModels(List.of(models));
     }
-    return CheckedRun.of(options, program);
+    return RunAssertions.of(options, program);
   }
 
   @Test
@@ -31,7 +31,7 @@ final class ListWorkloadTest {
   @Tag("integration")
   @Test
   void replicas_that_overwrite_whole_lists_lose_updates() {
-    CheckedRun run = run(2, ListFixtures.LAST_WRITER_WINS, 1);
+    RunAssertions run = run(2, ListFixtures.LAST_WRITER_WINS, 1);
     assertThat(run.types()).contains("incompatible-order", "lost-update", "lost-write");
     assertThat(run.reasons().toString()).contains("disagree on the order of appends");
   }

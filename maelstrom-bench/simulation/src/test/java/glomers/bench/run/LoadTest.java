@@ -74,7 +74,7 @@ final class LoadTest {
   }
 
   private static RunRecord run(TestOptions options, NodeProgram<?, ?> program) {
-    return new SeedTest(options, ProgramSource.of(program), List.of()).run(RunObserver.NONE);
+    return new RunSpec(options, ProgramSource.of(program), List.of()).run(RunObserver.NONE);
   }
 
   /** Runs one client that starts at n0 and may fail over to n1. */

@@ -2,8 +2,8 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.Fixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
 import glomers.core.message.EchoVerbs;
@@ -51,7 +51,7 @@ final class MaelstromParityTest {
                     () -> context.reply(request, answer));
               };
             });
-    assertThat(CheckedRun.of(options("echo"), late).reasons())
+    assertThat(RunAssertions.of(options("echo"), late).reasons())
         .anyMatch(reason ->
             reason.startsWith(
                 "n0 answered c0 after its timeout. Maelstrom would then stop reading the output of n0."));
@@ -69,7 +69,7 @@ final class MaelstromParityTest {
                       isThird(count) ? TOO_LONG : Duration.ZERO,
                       () -> context.reply(request, new GenerateOk("" + count[0]++)));
             });
-    assertThat(CheckedRun.of(options("unique-ids"), late).assertValid().reasons())
+    assertThat(RunAssertions.of(options("unique-ids"), late).assertValid().reasons())
         .singleElement()
         .asString()
         .startsWith("no-reply (warning)");
@@ -91,7 +91,7 @@ final class MaelstromParityTest {
                   context.reply(request, new TxnOk(((TxnVerbs.Txn) request.body()).txn()));
             });
     Map<String, Object> net =
-        CheckedRun.of(options("txn-rw-register"), beating).verdict().results().get("net");
+        RunAssertions.of(options("txn-rw-register"), beating).verdict().results().get("net");
     // Each heartbeat is two messages. They are counted during the 20 s of load, but not during the
     // 10 s before the final reads.
     assertThat((Long) ((Map<?, ?>) net.get("servers")).get("msg-count")).isBetween(390L, 410L);

@@ -10,7 +10,7 @@ import glomers.bench.fixture.Runs;
 import glomers.bench.history.Operation;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
 import java.util.Collections;
@@ -28,7 +28,7 @@ final class RecoveryPhaseTest {
 
   private static final String DEADLINE = "--recovery-deadline 6";
 
-  private static final SeedTest LOSSY =
+  private static final RunSpec LOSSY =
       test("broadcast", 2, DEADLINE + " --loss 0.9", BuggyNodes::neverResends);
 
   private static List<Long> values(Stream<Operation> operations) {
@@ -40,8 +40,10 @@ final class RecoveryPhaseTest {
 
   @Test
   void probes_continue_the_values_of_the_workload_and_change_no_metric() {
-    SeedRun probed = SeedRun.recorded(test("broadcast", 2, DEADLINE, BuggyNodes::neverResends));
-    SeedRun plain = SeedRun.recorded(test("broadcast", 2, "--latency 0", BuggyNodes::neverResends));
+    CheckedRun probed =
+        CheckedRun.recorded(test("broadcast", 2, DEADLINE, BuggyNodes::neverResends));
+    CheckedRun plain =
+        CheckedRun.recorded(test("broadcast", 2, "--latency 0", BuggyNodes::neverResends));
 
     List<Long> ordinary = values(plain.record().history().stream());
     assertThat(values(probed.record().history().stream().filter(Operation::isRecovery)))
@@ -55,7 +57,7 @@ final class RecoveryPhaseTest {
 
   @Test
   void repeated_reads_and_probes_are_recorded_and_labelled() {
-    SeedRun run = SeedRun.recorded(LOSSY);
+    CheckedRun run = CheckedRun.recorded(LOSSY);
 
     List<Operation> history = run.record().history();
     long reads = history.stream().filter(one -> one.function().equals("read")).count();
@@ -71,8 +73,7 @@ final class RecoveryPhaseTest {
     Shrunk shrunk = Runs.shrink(LOSSY, Integer.MAX_VALUE).orElseThrow();
 
     Plan stored = PlanFile.read(PlanFile.write(shrunk.plan()));
-    assertThat(
-            values(SeedTest.of(stored, LOSSY.program()).run(RunObserver.NONE).history().stream()))
+    assertThat(values(RunSpec.of(stored, LOSSY.program()).run(RunObserver.NONE).history().stream()))
         .hasSize(1);
   }
 
@@ -80,7 +81,7 @@ final class RecoveryPhaseTest {
   @CsvSource({"n0, 1", "n1, 1", "n2, 1", "n0, 2"})
   void a_node_that_receives_nothing_breaks_the_rules_of_maelstrom_in_any_position(
       String forgotten, int copiesInRead) {
-    SeedTest test =
+    RunSpec test =
         test(
             "broadcast",
             3,
@@ -108,12 +109,12 @@ final class RecoveryPhaseTest {
                   });
             });
 
-    assertThat(Runs.outcome(test).reason()).contains("is lost: ", forgotten + " still lacks it");
+    assertThat(Runs.summary(test).reason()).contains("is lost: ", forgotten + " still lacks it");
   }
 
   @Test
   void a_crash_in_a_probe_shows_that_probe() {
-    SeedTest test =
+    RunSpec test =
         test(
             "broadcast",
             1,
@@ -123,11 +124,12 @@ final class RecoveryPhaseTest {
               node.on("broadcast", _ -> node.exit("no space"));
             });
 
-    assertThat(screen(SeedRun.recorded(test))).contains("recovery: broadcast 0, outcome unknown");
+    assertThat(screen(CheckedRun.recorded(test)))
+        .contains("recovery: broadcast 0, outcome unknown");
   }
 
   private static String screenOfRefusing(String type) {
-    SeedTest test = test("kafka", 1, DEADLINE, BuggyNodes.logThatRefuses(type));
+    RunSpec test = test("kafka", 1, DEADLINE, BuggyNodes.logThatRefuses(type));
     return screen(Runs.shrink(test, Integer.MAX_VALUE).orElseThrow().run());
   }
 

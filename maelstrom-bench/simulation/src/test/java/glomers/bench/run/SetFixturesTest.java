@@ -2,7 +2,7 @@ package glomers.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.bench.fixture.CheckedRun;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.fixture.SetFixtures;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.Latency;
@@ -34,29 +34,29 @@ final class SetFixturesTest {
                     OptionalInt.empty()))
             .withMaxStale(2);
     for (long seed = 0; seed < Seeds.atMost(5); seed++) {
-      CheckedRun run = CheckedRun.of(options.withSeed(seed), SetFixtures.GOOD).assertValid();
+      RunAssertions run = RunAssertions.of(options.withSeed(seed), SetFixtures.GOOD).assertValid();
       assertThat((int) run.verdict().results().get("stale").get("checked-read-count")).isPositive();
     }
   }
 
   @Test
   void a_set_without_retries_is_incomplete_under_message_loss() {
-    CheckedRun.of(CALM, SetFixtures.TELLS_ONCE).assertValid();
+    RunAssertions.of(CALM, SetFixtures.TELLS_ONCE).assertValid();
     TestOptions lossy =
         CALM.withAdversity(
             new Adversity(
                 Latency.NONE, new LinkFaults(0.3, 0, 0), Set.of(), 10, OptionalInt.empty()));
-    assertThat(CheckedRun.of(lossy, SetFixtures.TELLS_ONCE).types()).contains("incomplete-node");
+    assertThat(RunAssertions.of(lossy, SetFixtures.TELLS_ONCE).types()).contains("incomplete-node");
   }
 
   @Test
   void a_set_without_replication_is_incomplete() {
-    assertThat(CheckedRun.of(CALM, SetFixtures.TELLS_NOBODY).types())
+    assertThat(RunAssertions.of(CALM, SetFixtures.TELLS_NOBODY).types())
         .contains("lost", "incomplete-node");
   }
 
   @Test
   void a_value_that_disappears_after_being_read_is_reported_as_vanished() {
-    assertThat(CheckedRun.of(CALM, SetFixtures.TAKES_OVER).types()).contains("vanished");
+    assertThat(RunAssertions.of(CALM, SetFixtures.TAKES_OVER).types()).contains("vanished");
   }
 }

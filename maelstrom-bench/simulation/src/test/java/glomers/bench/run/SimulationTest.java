@@ -41,7 +41,7 @@ final class SimulationTest {
                   OptionalInt.empty()));
 
   private static RunRecord run(TestOptions options) {
-    return new SeedTest(options, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
+    return new RunSpec(options, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
         .run(RunObserver.NONE);
   }
 
@@ -156,7 +156,7 @@ final class SimulationTest {
     int asked = 0;
     for (int seed = 0; seed < 10; seed++) {
       RunRecord result =
-          new SeedTest(
+          new RunSpec(
                   options.withSeed(seed),
                   ProgramSource.of(Fixtures.idsThatRepeatAfterRestart()),
                   List.of())
@@ -204,7 +204,7 @@ final class SimulationTest {
     TestOptions options =
         TestOptions.defaults("unique-ids", 3).withLoad(new TestOptions.Load(3, 30, 10, 10));
     RunRecord result =
-        new SeedTest(options, ProgramSource.of(Fixtures.moodyUniqueIds()), List.of())
+        new RunSpec(options, ProgramSource.of(Fixtures.moodyUniqueIds()), List.of())
             .run(RunObserver.NONE);
     assertThat(result.history())
         .allSatisfy(operation -> {
@@ -237,7 +237,7 @@ final class SimulationTest {
     Set<String> sentences = new HashSet<>();
     for (int i = 0; i < 3; i++) {
       RunRecord result =
-          new SeedTest(
+          new RunSpec(
                   UNIQUE_IDS.withSeed(42),
                   ProgramSource.of(Fixtures.idsOfANodeThatBreaks()),
                   List.of())

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.engine.Chance;
 import glomers.bench.engine.Decisions;
-import glomers.bench.fixture.CheckedRun;
 import glomers.bench.fixture.RegisterFixtures;
+import glomers.bench.fixture.RunAssertions;
 import glomers.bench.history.Operation;
 import glomers.bench.junit.Seeds;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Load;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.Workloads;
 import java.util.List;
@@ -23,16 +23,16 @@ import org.junit.jupiter.api.Test;
 
 final class TxnWorkloadTest {
 
-  private static CheckedRun run(int nodes, RegisterFixtures program) {
+  private static RunAssertions run(int nodes, RegisterFixtures program) {
     return run(nodes, program, 0);
   }
 
-  private static CheckedRun run(int nodes, RegisterFixtures program, long seed) {
+  private static RunAssertions run(int nodes, RegisterFixtures program, long seed) {
     TestOptions options =
         TestOptions.defaults("txn-rw-register", nodes)
             .withLoad(new Load(2 * nodes, 10, 200, 10))
             .withSeed(seed);
-    return CheckedRun.of(options, program);
+    return RunAssertions.of(options, program);
   }
 
   @Test
@@ -61,13 +61,13 @@ final class TxnWorkloadTest {
               .withLoad(new Load(4, 5, 100, 10))
               .withConsistencyModels(List.of("causal-cerone"))
               .withSeed(seed);
-      SeedTest test = new SeedTest(options, ProgramSource.of(RegisterFixtures.LOCAL), List.of());
+      RunSpec test = new RunSpec(options, ProgramSource.of(RegisterFixtures.LOCAL), List.of());
       assertThat(
-              SeedRun.of(test, Repetition.NEVER, SeedRun.Detail.BRIEF, RunObserver.NONE)
+              CheckedRun.of(test, Repetition.NEVER, CheckedRun.Detail.BRIEF, RunObserver.NONE)
                   .verdict()
                   .anomalies())
           .isNotEmpty()
-          .isEqualTo(SeedRun.of(test, Repetition.NEVER).verdict().anomalies());
+          .isEqualTo(CheckedRun.of(test, Repetition.NEVER).verdict().anomalies());
     }
   }
 

@@ -12,7 +12,7 @@ import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
 import java.util.LinkedHashSet;
@@ -68,7 +68,7 @@ final class WorkBudgetTest {
           node.after(900, () -> node.send(node.others.getFirst(), "ball"));
         };
 
-    SeedRun run = SeedRun.recorded(test("broadcast", 2, "--recovery 20", inventing));
+    CheckedRun run = CheckedRun.recorded(test("broadcast", 2, "--recovery 20", inventing));
 
     assertThat(run.verdict().validity(RuleSet.ALL)).isEqualTo(Validity.INVALID);
     assertThat(run.verdict().validity(RuleSet.MAELSTROM)).isEqualTo(Validity.UNKNOWN);
@@ -79,10 +79,10 @@ final class WorkBudgetTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void exponential_growth_fails_and_shows_the_sizes(boolean asProcesses) {
-    SeedTest test = test("broadcast", 3, "--rate 2 --rules maelstrom", BuggyNodes::keepsDuplicates);
+    RunSpec test = test("broadcast", 3, "--rate 2 --rules maelstrom", BuggyNodes::keepsDuplicates);
 
-    SeedRun run =
-        SeedRun.recorded(
+    CheckedRun run =
+        CheckedRun.recorded(
             asProcesses ? test.withProgram(new ImitatedProcesses(test.program(), 0, false)) : test);
 
     assertThat(run.verdict().validity()).isEqualTo(Validity.INVALID);
@@ -137,7 +137,8 @@ final class WorkBudgetTest {
           node.after(5_000, () -> node.send(node.others.getFirst(), "ball", "route", ""));
         };
 
-    SeedRun run = SeedRun.recorded(test("echo", 2, "--time-limit 9 --rate 0.2", recordsItsRoute));
+    CheckedRun run =
+        CheckedRun.recorded(test("echo", 2, "--time-limit 9 --rate 0.2", recordsItsRoute));
 
     assertThat(screen(run)).doesNotContain("exponentially");
     assertThat(run.verdict().validity()).isEqualTo(Validity.UNKNOWN);
@@ -155,7 +156,7 @@ final class WorkBudgetTest {
           node.after(100, () -> send.accept(node.others.getFirst()));
         };
 
-    SeedRun run = SeedRun.recorded(test("echo", 2, "--time-limit 1 --rate 2", varies));
+    CheckedRun run = CheckedRun.recorded(test("echo", 2, "--time-limit 1 --rate 2", varies));
 
     assertThat(screen(run)).contains("Message storm").doesNotContain("kept growing");
   }
@@ -169,9 +170,9 @@ final class WorkBudgetTest {
           node.after(100, () -> node.others.forEach(peer -> sync(node, peer)));
         };
 
-    SeedTest test = test("echo", 5, "--time-limit 3 --rate 5 --latency 5", syncsAgainAtOnce);
+    RunSpec test = test("echo", 5, "--time-limit 3 --rate 5 --latency 5", syncsAgainAtOnce);
 
-    assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.VALID);
+    assertThat(Runs.summary(test).validity()).isEqualTo(Validity.VALID);
   }
 
   private static void sync(SmallNode node, String peer) {
@@ -196,9 +197,9 @@ final class WorkBudgetTest {
               });
         };
 
-    SeedTest test = test("echo", 12, "--time-limit 1 --rate 2", resends);
+    RunSpec test = test("echo", 12, "--time-limit 1 --rate 2", resends);
 
-    assertThat(Runs.outcome(test).validity()).isEqualTo(expected);
+    assertThat(Runs.summary(test).validity()).isEqualTo(expected);
   }
 
   @Test
@@ -218,7 +219,7 @@ final class WorkBudgetTest {
               });
         };
 
-    SeedTest test =
+    RunSpec test =
         test("broadcast", 17, "--time-limit 1 --rate 1 --latency 10 --recovery-deadline 5", floods);
 
     assertThat(test.run(RunObserver.NONE).isRunaway()).isFalse();
@@ -237,7 +238,7 @@ final class WorkBudgetTest {
           node.after(100, () -> node.after(node.all.indexOf(node.name) * millis / nodes, begin));
         };
 
-    SeedRun run = SeedRun.recorded(test("echo", nodes, "--time-limit 1 --rate 5", gossips));
+    CheckedRun run = CheckedRun.recorded(test("echo", nodes, "--time-limit 1 --rate 5", gossips));
 
     assertThat(screen(run)).doesNotContain("loop");
   }
@@ -249,7 +250,7 @@ final class WorkBudgetTest {
         node ->
             node.on("echo", echo -> scan(node, 1_000, () -> echo.reply("echo", echo.get("echo"))));
 
-    assertThat(Runs.outcome(test("echo", 1, "--time-limit 3", scans)).validity())
+    assertThat(Runs.summary(test("echo", 1, "--time-limit 3", scans)).validity())
         .isEqualTo(Validity.VALID);
   }
 
@@ -288,9 +289,9 @@ final class WorkBudgetTest {
                   node.others.forEach(peer -> node.ask(peer, _ -> {}, "gossip", "values", values)));
         };
 
-    SeedTest test =
+    RunSpec test =
         test("broadcast", nodes, "--recovery 5 --value-bytes " + valueBytes, sendsEverything);
 
-    assertThat(Runs.outcome(test).validity()).isEqualTo(Validity.VALID);
+    assertThat(Runs.summary(test).validity()).isEqualTo(Validity.VALID);
   }
 }

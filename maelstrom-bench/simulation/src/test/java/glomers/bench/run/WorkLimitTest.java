@@ -28,7 +28,7 @@ final class WorkLimitTest {
   private static RunRecord run(WorkLimit limit, Consumer<SmallNode> rules) {
     Consumer<SmallNode> echoing =
         node -> node.on("echo", echo -> echo.reply("echo", echo.get("echo")));
-    SeedTest test = test("echo", 2, "--time-limit 2 --rate 1", echoing.andThen(rules));
+    RunSpec test = test("echo", 2, "--time-limit 2 --rate 1", echoing.andThen(rules));
     return test.withProgram(new Limited(test.program(), limit)).run(RunObserver.NONE);
   }
 
@@ -73,7 +73,7 @@ final class WorkLimitTest {
                 }
               });
         };
-    SeedTest test = test("echo", 2, "--time-limit 2 --rate 1000", firstLoops);
+    RunSpec test = test("echo", 2, "--time-limit 2 --rate 1000", firstLoops);
     var limited = new Limited(test.program(), new WorkLimit(Long.MAX_VALUE, 500));
 
     RunRecord record = test.withProgram(limited).run(RunObserver.NONE);

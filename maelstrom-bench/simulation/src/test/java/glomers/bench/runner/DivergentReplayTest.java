@@ -4,8 +4,8 @@ import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.explain.Summary;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,7 +19,7 @@ final class DivergentReplayTest {
   void a_failure_that_does_not_recur_is_shown_from_its_own_record(
       boolean crashes, Validity expected, String reason) {
     var isFirst = new AtomicBoolean(true);
-    SeedTest test =
+    RunSpec test =
         test(
             "echo",
             1,
@@ -34,11 +34,11 @@ final class DivergentReplayTest {
                       }
                       request.reply("echo", fails ? "oops" : request.get("echo"));
                     }));
-    Result.Failure failure =
+    CombinedResult.Failure failure =
         Runner.run(List.of(Series.of(test)), Policy.CHECK, Runner.Listener.NONE)
             .failures()
             .getFirst();
-    SeedRun shown = failure.run().orElseThrow();
+    CheckedRun shown = failure.run().orElseThrow();
     assertThat(shown.verdict().validity()).isEqualTo(expected);
     assertThat(
             String.join("\n", Summary.findings(shown.verdict(), shown.record(), Summary.MAX_LINES)))

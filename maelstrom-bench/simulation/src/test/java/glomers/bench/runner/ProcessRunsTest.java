@@ -12,7 +12,7 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.shrink.Replays;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
@@ -41,33 +41,33 @@ final class ProcessRunsTest {
   private static final int SHRINK_SECONDS = 3_600;
 
   private final List<Ruling> rulings = new ArrayList<>();
-  private final List<Finished> finished = new ArrayList<>();
+  private final List<RunAttempt> finished = new ArrayList<>();
   private final AtomicBoolean isAlone = new AtomicBoolean();
 
-  private static SeedTest test(ProgramSource nodes, double busyPart, TestOptions options) {
-    return new SeedTest(
+  private static RunSpec test(ProgramSource nodes, double busyPart, TestOptions options) {
+    return new RunSpec(
         options.withSeed(1), new ImitatedProcesses(nodes, busyPart, false), List.of());
   }
 
-  private Result run(SeedTest test, Policy policy, Limits limits) {
+  private CombinedResult run(RunSpec test, Policy policy, Limits limits) {
     return Runner.run(
         List.of(Series.ofSeeds("", test, 2, limits)),
         policy,
         new Runner.Listener() {
           @Override
-          public void finished(Finished run) {
+          public void finished(RunAttempt run) {
             finished.add(run);
           }
 
           @Override
-          public void overruled(Finished attempt, Ruling ruling) {
+          public void overruled(RunAttempt attempt, Ruling ruling) {
             rulings.add(ruling);
             isAlone.set(true);
           }
         });
   }
 
-  private Result check(SeedTest test) {
+  private CombinedResult check(RunSpec test) {
     return run(test, Policy.CHECK, Limits.NONE);
   }
 
@@ -135,7 +135,7 @@ final class ProcessRunsTest {
     ProgramSource inventing =
         SmallNode.program(
             node -> node.on("read", request -> request.reply("messages", List.of(-1))));
-    SeedTest test =
+    RunSpec test =
         test(
             inventing,
             IDLE,
@@ -152,36 +152,36 @@ final class ProcessRunsTest {
 
   @Test
   void a_simulation_that_exceeds_its_budget_is_replaced_by_processes() {
-    Result result =
+    CombinedResult result =
         fallBack(
             ECHO.with("--time-limit 100000000 --rate 0.000001"),
             new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
 
-    assertThat(rulings).containsExactly(new Ruling.NextRuntime());
-    assertThat(finished).hasSize(2).noneMatch(run -> run.trial().test().isSimulated());
+    assertThat(rulings).containsExactly(Ruling.Repeat.ON_NEXT_RUNTIME);
+    assertThat(finished).hasSize(2).noneMatch(run -> run.scheduled().spec().isSimulated());
     assertThat(result.validity()).isEqualTo(Validity.VALID);
   }
 
   @Test
   void a_program_that_is_too_slow_to_simulate_gets_no_verdict_from_its_overloaded_processes() {
-    Result result =
+    CombinedResult result =
         fallBack(
             PARTITIONED.with("--recovery 100000000"),
             new ImitatedProcesses(flooding(600), BUSY, false));
 
     assertThat(result.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(result.failures().getFirst().outcome().reason()).contains("--simulate", "lost");
+    assertThat(result.failures().getFirst().summary().reason()).contains("--simulate", "lost");
   }
 
   /** Simulates nodes that never finish, so that the runner falls back to the given processes. */
-  private Result fallBack(TestOptions options, ProgramSource processes) {
+  private CombinedResult fallBack(TestOptions options, ProgramSource processes) {
     ProgramSource neverIdle =
         SmallNode.program(node -> {
           node.on("topology", SmallNode.Incoming::reply);
           List.of("echo", "broadcast", "read").forEach(type -> node.on(type, _ -> {}));
           node.every(1, () -> {});
         });
-    var endless = new SeedTest(options, neverIdle, List.of());
+    var endless = new RunSpec(options, neverIdle, List.of());
     return run(endless, ToProcesses.after(1_000, processes), Limits.NONE);
   }
 
@@ -208,15 +208,15 @@ final class ProcessRunsTest {
         ToProcesses.after(
             Long.MAX_VALUE, new ImitatedProcesses(slowEcho(() -> 0, ""), IDLE, false));
 
-    assertThat(run(new SeedTest(ECHO, polling, List.of()), policy, Limits.NONE).validity())
+    assertThat(run(new RunSpec(ECHO, polling, List.of()), policy, Limits.NONE).validity())
         .isEqualTo(expected);
   }
 
   @Test
   void timeouts_on_a_busy_machine_are_repeated_alone_and_do_not_count() {
-    Result result = check(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO));
-    assertThat(rulings).containsOnly(new Ruling.RepeatAlone());
-    assertThat(result.repeatedAttempts().getFirst().summary())
+    CombinedResult result = check(test(slowEcho(() -> isAlone.get() ? 0 : 1_000, ""), BUSY, ECHO));
+    assertThat(rulings).containsOnly(Ruling.Repeat.ALONE);
+    assertThat(result.repeatedAttempts().getFirst().describe())
         .contains("seed 1", "99 % busy machine");
     assertThat(result.validity()).isEqualTo(Validity.VALID);
     assertThat(result.tally().valid()).isEqualTo(2);
@@ -238,7 +238,7 @@ final class ProcessRunsTest {
                   }
                 }));
 
-    Result result = check(test(throwingUnderLoad, BUSY, ECHO));
+    CombinedResult result = check(test(throwingUnderLoad, BUSY, ECHO));
 
     assertThat(result.validity()).isEqualTo(Validity.VALID);
     assertThat(result.tally().warnings()).anyMatch(line -> line.contains("TimeoutError: too slow"));
@@ -250,7 +250,7 @@ final class ProcessRunsTest {
         .isEqualTo(Validity.INVALID);
     assertThat(rulings).isEmpty();
 
-    Result busy = check(test(slowEcho(() -> 1_000, ""), BUSY, ECHO));
+    CombinedResult busy = check(test(slowEcho(() -> 1_000, ""), BUSY, ECHO));
     assertThat(busy.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(busy.failures().getFirst().run().orElseThrow().verdict().reasons())
         .anyMatch(reason -> reason.contains("this machine is overloaded"));
@@ -258,7 +258,7 @@ final class ProcessRunsTest {
 
   @Test
   void a_quick_run_that_fails_on_an_overloaded_machine_prevents_a_pass() {
-    SeedTest slow = test(slowEcho(() -> 1_000, ""), BUSY, ECHO);
+    RunSpec slow = test(slowEcho(() -> 1_000, ""), BUSY, ECHO);
     List<Series> stages =
         List.of(
             new Series("quick runs", 1, _ -> slow, Limits.NONE, true),
@@ -277,19 +277,20 @@ final class ProcessRunsTest {
 
   @Test
   void a_loss_among_slow_nodes_on_a_busy_machine_is_repeated_alone() {
-    Result result = check(test(flooding(600), BUSY, PARTITIONED));
+    CombinedResult result = check(test(flooding(600), BUSY, PARTITIONED));
     assertThat(rulings).hasSize(1);
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
   }
 
   @Test
   void slow_nodes_that_fail_again_beside_other_programs_get_no_verdict() {
-    SeedTest test = test(flooding(600), BUSY, PARTITIONED);
-    Result result = check(test.withProgram(new ImitatedProcesses(flooding(600), BUSY, true)));
+    RunSpec test = test(flooding(600), BUSY, PARTITIONED);
+    CombinedResult result =
+        check(test.withProgram(new ImitatedProcesses(flooding(600), BUSY, true)));
     assertThat(result.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(result.failures().getFirst().outcome().reason()).contains("other programs", "lost");
+    assertThat(result.failures().getFirst().summary().reason()).contains("other programs", "lost");
     assertThat(rulings)
-        .containsExactly(new Ruling.RepeatAlone(), new Ruling.Accept(finished.getLast().outcome()));
+        .containsExactly(Ruling.Repeat.ALONE, new Ruling.Accept(finished.getLast().summary()));
   }
 
   @Test
@@ -299,9 +300,9 @@ final class ProcessRunsTest {
     assertThat(run(test(flooding(0), IDLE, options), Policy.CHECK, limits).validity())
         .isEqualTo(Validity.INVALID);
 
-    Result busy = run(test(flooding(0), BUSY, options), Policy.CHECK, limits);
+    CombinedResult busy = run(test(flooding(0), BUSY, options), Policy.CHECK, limits);
     assertThat(busy.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(busy.failures().getFirst().outcome().reason())
+    assertThat(busy.failures().getFirst().summary().reason())
         .contains("exceeds a limit", "99 % busy");
   }
 
@@ -321,15 +322,15 @@ final class ProcessRunsTest {
     assertThat(shrunk.run().verdict().has(Diagnostic.Kind.ADVICE)).isTrue();
   }
 
-  private static SeedTest staleRun() {
-    SeedTest first =
+  private static RunSpec staleRun() {
+    RunSpec first =
         test(
             staleCounter(),
             IDLE,
             TestOptions.defaults("g-counter", 2).with("--time-limit 1 --rate 5"));
     return LongStream.range(0, 100)
         .mapToObj(first::withSeed)
-        .filter(test -> !Runs.outcome(test).isValid())
+        .filter(test -> !Runs.summary(test).isValid())
         .findFirst()
         .orElseThrow();
   }
@@ -347,15 +348,15 @@ final class ProcessRunsTest {
 
   @Test
   void a_plan_that_numbers_all_requests_to_seq_kv_together_still_has_its_stale_reads() {
-    SeedTest test = staleRun();
+    RunSpec test = staleRun();
     Plan fresh = test.toPlan().deciding(Map::clear);
     Plan stale =
         fresh.deciding(all ->
             LongStream.range(0, 50)
                 .forEach(index -> all.put(new DecisionName(Kind.LAG, "seq-kv", index, 0), 9L)));
 
-    assertThat(Runs.outcome(SeedTest.of(fresh, test.program())).isValid()).isTrue();
-    assertThat(Runs.outcome(SeedTest.of(stale, test.program())).findings()).contains("wrong-sum");
+    assertThat(Runs.summary(RunSpec.of(fresh, test.program())).isValid()).isTrue();
+    assertThat(Runs.summary(RunSpec.of(stale, test.program())).findings()).contains("wrong-sum");
   }
 
   @Test
@@ -366,7 +367,7 @@ final class ProcessRunsTest {
             node.on(
                 "echo",
                 request -> request.reply("echo", isBuggy.get() ? "?" : request.get("echo"))));
-    Result result =
+    CombinedResult result =
         check(test(once, IDLE, TestOptions.defaults("echo", 1).with("--time-limit 1 --rate 4")));
     isBuggy.set(false);
 
@@ -396,32 +397,32 @@ final class ProcessRunsTest {
             // A run with limits starts only when the others have ended.
             Series.ofSeeds(
                 "last", test(wrongOnce, IDLE, ECHO), 1, Limits.parse(Map.of("--max-millis", "1"))));
-    Result result =
+    CombinedResult result =
         Runner.run(
             stages,
             Policy.CHECK,
             new Runner.Listener() {
               @Override
-              public void finished(Finished run) {
+              public void finished(RunAttempt run) {
                 finished.add(run);
               }
 
               @Override
-              public RunObserver observe(Trial trial) {
-                if (trial.series() == stages.getLast()) {
+              public RunObserver observe(ScheduledRun scheduled) {
+                if (scheduled.series() == stages.getLast()) {
                   hasEnded.complete(null);
                 }
                 return RunObserver.NONE;
               }
 
               @Override
-              public void overruled(Finished attempt, Ruling ruling) {
+              public void overruled(RunAttempt attempt, Ruling ruling) {
                 hasEnded.join();
                 isAlone.set(true);
               }
             });
-    assertThat(finished.getFirst().outcome().validity()).isEqualTo(validityAlone);
-    assertThat(result.failures().getFirst().trial().series()).isSameAs(stages.get(1));
+    assertThat(finished.getFirst().summary().validity()).isEqualTo(validityAlone);
+    assertThat(result.failures().getFirst().scheduled().series()).isSameAs(stages.get(1));
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
   }
 }

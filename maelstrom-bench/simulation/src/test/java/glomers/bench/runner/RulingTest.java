@@ -9,25 +9,42 @@ import glomers.bench.runner.RunAttempt.Ending;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The table of what follows an attempt. */
 final class RulingTest {
+  private static final Limits LIMITS =
+      new Limits(OptionalDouble.of(30), OptionalDouble.empty(), OptionalDouble.empty());
+  private static final ScheduledRun SCHEDULED =
+      new ScheduledRun(new Series("test", 1, _ -> null, LIMITS, false), 0, null);
+
   private static RunAttempt simulated(Ending ending, Validity validity) {
-    return new RunAttempt(
-        new SeedOutcome(
-            1, validity, false, Set.of(), "the reason", RunMetrics.NONE, Optional.empty()),
-        ending);
+    return attempt(ending, validity, 1, Optional.empty());
+  }
+
+  private static RunAttempt attempt(
+      Ending ending,
+      Validity validity,
+      int messagesPerOperation,
+      Optional<Guest.Unsupported> refusal) {
+    RunMetrics metrics =
+        RunMetrics.of(
+            true, Map.of("net", Map.of("servers", Map.of("msgs-per-op", messagesPerOperation))));
+    var summary =
+        new RunSummary(1, validity, false, Set.of(), "the reason", metrics, Optional.empty());
+    return new RunAttempt(SCHEDULED, ending, summary, Optional.empty(), 0, refusal);
   }
 
   private static String label(Ruling ruling) {
     return switch (ruling) {
-      case Ruling.Accept(SeedOutcome outcome) -> outcome.validity().name();
-      case Ruling.RepeatAlone() -> "repeat alone";
-      case Ruling.NextRuntime() -> "next runtime";
+      case Ruling.Accept(RunSummary summary) -> summary.validity().name();
+      case Ruling.Repeat.ALONE -> "repeat alone";
+      case Ruling.Repeat.ON_NEXT_RUNTIME -> "next runtime";
     };
   }
 
@@ -91,13 +108,11 @@ final class RulingTest {
       Validity overBudget,
       String expected) {
     var attempt =
-        new RunAttempt(
-            simulated(ending, validity).outcome(),
-            ending,
-            symptom.equals("limit")
-                ? List.of(new Metric.Row("Messages", "31", "below 30", false, ""))
-                : List.of(),
-            Optional.of(new RunAttempt.Load(busyPart, symptom.equals("slow"), competition)));
+        attempt(ending, validity, symptom.equals("limit") ? 31 : 1, Optional.empty())
+            .ofProcesses(
+                SCHEDULED,
+                ending,
+                new RunAttempt.Load(busyPart, symptom.equals("slow"), competition));
     List<RunAttempt> earlier =
         overBudget == null ? List.of() : List.of(simulated(Ending.OVER_BUDGET, overBudget));
     assertThat(label(Ruling.after(earlier, attempt, AllowedRuntimes.ALL))).isEqualTo(expected);
@@ -108,8 +123,8 @@ final class RulingTest {
   void a_failure_after_a_refused_call_is_left_to_the_next_runtime(
       Validity validity, String ruling) {
     RunAttempt attempt =
-        simulated(Ending.COMPLETE, validity)
-            .withRefusal(Optional.of(new Guest.Unsupported("n0 needs sockets")));
+        attempt(
+            Ending.COMPLETE, validity, 1, Optional.of(new Guest.Unsupported("n0 needs sockets")));
     assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.SIMULATORS)))
         .isEqualTo(ruling);
     assertThat(label(Ruling.after(List.of(), attempt, AllowedRuntimes.SAME)))

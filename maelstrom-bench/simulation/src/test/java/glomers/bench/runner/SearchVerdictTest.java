@@ -19,9 +19,9 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.Probe;
@@ -64,7 +64,8 @@ final class SearchVerdictTest {
     return new SearchSpace(SmallNode.program(rules), Settings.parse(options), List.of());
   }
 
-  private static Result search(String options, Mode mode, int seeds, Consumer<SmallNode> rules) {
+  private static CombinedResult search(
+      String options, Mode mode, int seeds, Consumer<SmallNode> rules) {
     var schedule = new SwarmSchedule(mode, true, false, Integer.MAX_VALUE, () -> 0);
     var search =
         new Search(space(options, rules), Probe.NONE, schedule, 0, seeds, Integer.MAX_VALUE);
@@ -75,8 +76,8 @@ final class SearchVerdictTest {
     return search("--time-limit 2 --rate 10 -w " + workload, Mode.DEEP, seeds, rules).tally();
   }
 
-  private static Set<String> findings(Result result) {
-    return result.failures().getFirst().outcome().findings();
+  private static Set<String> findings(CombinedResult result) {
+    return result.failures().getFirst().summary().findings();
   }
 
   private static void refuse(SmallNode node, SmallNode.Incoming request, int code) {
@@ -93,7 +94,7 @@ final class SearchVerdictTest {
 
   @Test
   void a_node_that_refuses_every_request_is_never_valid() {
-    Result result =
+    CombinedResult result =
         search("-w lin-kv --time-limit 2", Mode.DEEP, 1, SearchVerdictTest::refuseEverything);
 
     assertThat(result.validity()).isEqualTo(Validity.INVALID);
@@ -146,7 +147,7 @@ final class SearchVerdictTest {
   @Tag("integration")
   @Test
   void a_cluster_that_goes_silent_for_good_is_invalid_and_its_run_can_be_shrunk() {
-    Result result =
+    CombinedResult result =
         search(
             "-w unique-ids --time-limit 4 --rate 10 --node-count 3",
             Mode.DEEP,
@@ -225,7 +226,7 @@ final class SearchVerdictTest {
 
   @Test
   void the_writes_that_test_recovery_do_not_hide_a_value_that_is_never_resent() {
-    Result result =
+    CombinedResult result =
         search(
             "-w broadcast --node-count 2 --time-limit 2 --rate 10 --loss 0.5",
             Mode.BROAD,
@@ -237,7 +238,7 @@ final class SearchVerdictTest {
 
   private static Validity withDeadline(String options, Consumer<SmallNode> rules) {
     TestOptions parsed = Settings.parse(options + " --recovery-deadline 100").toOptions();
-    return Runs.outcome(new SeedTest(parsed, SmallNode.program(rules), List.of())).validity();
+    return Runs.summary(new RunSpec(parsed, SmallNode.program(rules), List.of())).validity();
   }
 
   /** The nodes of a larger cluster take longer to react, and a node may also batch its messages. */
@@ -337,12 +338,12 @@ final class SearchVerdictTest {
           node.after(30_000, Thread.currentThread()::interrupt); // as the time limit does
         };
 
-    Result result =
+    CombinedResult result =
         search("-w unique-ids --node-count 1 --time-limit 2 --rate 10", Mode.DEEP, 5, rules);
 
     assertThat(result.tally().valid()).isEqualTo(4);
     assertThat(result.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(result.failures().getFirst().outcome().reason()).contains("had not recovered");
+    assertThat(result.failures().getFirst().summary().reason()).contains("had not recovered");
   }
 
   @Test
@@ -367,8 +368,8 @@ final class SearchVerdictTest {
             .map(each ->
                 LongStream.range(0, 8)
                     .mapToObj(seed ->
-                        Runs.outcome(
-                                new SeedTest(
+                        Runs.summary(
+                                new RunSpec(
                                     each.withSeed(seed), SmallNode.program(counter), List.of()))
                             .validity())
                     .toList())
@@ -459,13 +460,13 @@ final class SearchVerdictTest {
   @Tag("integration")
   @Test
   void a_delayed_request_to_a_service_exposes_a_poll_that_skips_a_hole() {
-    Result result =
+    CombinedResult result =
         search("-w kafka --node-count 1", Mode.DEEP, 10, SearchVerdictTest::logWithHoles);
 
     assertThat(findings(result)).anyMatch(type -> type.endsWith("poll-skip"));
-    SeedTest failed = result.failures().getFirst().trial().test();
+    RunSpec failed = result.failures().getFirst().scheduled().spec();
     Plan plan = PlanFile.read(PlanFile.write(failed.toPlan()));
-    assertThat(SeedTest.of(plan, failed.program()).run(RunObserver.NONE).history())
+    assertThat(RunSpec.of(plan, failed.program()).run(RunObserver.NONE).history())
         .isEqualTo(failed.run(RunObserver.NONE).history());
   }
 
@@ -482,15 +483,15 @@ final class SearchVerdictTest {
         };
 
     assertThat(
-            Runs.outcome(
-                    new SeedTest(
+            Runs.summary(
+                    new RunSpec(
                         options, SmallNode.program(SearchVerdictTest::logWithHoles), List.of()))
                 .findings())
         .isEmpty();
-    SeedOutcome outcome =
-        Runs.outcome(new SeedTest(options, SmallNode.program(forgetful), List.of()));
-    assertThat(outcome.findings()).containsExactly("lost-commit");
-    assertThat(outcome.isValidByOtherRules()).isTrue();
+    RunSummary summary =
+        Runs.summary(new RunSpec(options, SmallNode.program(forgetful), List.of()));
+    assertThat(summary.findings()).containsExactly("lost-commit");
+    assertThat(summary.isValidByOtherRules()).isTrue();
   }
 
   @Tag("integration")
@@ -507,8 +508,7 @@ final class SearchVerdictTest {
         Stream.of("1", "30")
             .map(rate -> Settings.parse(options + rate).toOptions())
             .map(each ->
-                Runs.outcome(new SeedTest(each, SmallNode.program(forgetful), List.of()))
-                    .findings())
+                Runs.summary(new RunSpec(each, SmallNode.program(forgetful), List.of())).findings())
             .toList();
 
     assertThat(findings.getFirst()).doesNotContain("lost-commit");
@@ -518,13 +518,13 @@ final class SearchVerdictTest {
   @Test
   void a_line_that_is_no_message_is_invalid_under_both_rule_sets() {
     ProgramSource printing = SmallNode.program(node -> node.on("echo", _ -> node.print("debug")));
-    SeedOutcome outcome =
-        Runs.outcome(
-            new SeedTest(
+    RunSummary summary =
+        Runs.summary(
+            new RunSpec(
                 TestOptions.defaults("echo", 1).withRules(RuleSet.MAELSTROM), printing, List.of()));
 
-    assertThat(outcome.validity()).isEqualTo(Validity.INVALID);
-    assertThat(outcome.isValidByOtherRules()).isFalse();
+    assertThat(summary.validity()).isEqualTo(Validity.INVALID);
+    assertThat(summary.isValidByOtherRules()).isFalse();
   }
 
   @Test
@@ -637,29 +637,29 @@ final class SearchVerdictTest {
         .allMatch(one -> one.settings().toOptions().nodes().size() >= 9);
   }
 
-  private static SeedOutcome outcome(Validity validity, String... conditions) {
+  private static RunSummary summary(Validity validity, String... conditions) {
     var details =
-        new SeedOutcome.Details(
+        new RunSummary.Details(
             List.of(conditions),
             Map.of(),
-            SeedOutcome.Requests.NONE,
+            RunSummary.Requests.NONE,
             Optional.empty(),
             Optional.empty());
     Set<String> findings = validity.isFailure() ? Set.of("lost") : Set.of();
-    return new SeedOutcome(1, validity, true, findings, "", RunMetrics.NONE, Optional.of(details));
+    return new RunSummary(1, validity, true, findings, "", RunMetrics.NONE, Optional.of(details));
   }
 
-  private static Tally tally(boolean areExploratory, SeedOutcome... outcomes) {
+  private static Tally tally(boolean areExploratory, RunSummary... outcomes) {
     Tally tally = new Tally();
-    Stream.of(outcomes).forEach(outcome -> tally.add(outcome, outcome.validity(), areExploratory));
+    Stream.of(outcomes).forEach(summary -> tally.add(summary, summary.validity(), areExploratory));
     return tally;
   }
 
   @Test
   void a_slow_seed_or_a_bench_crash_never_makes_the_verdict_invalid() {
-    SeedOutcome valid = outcome(Validity.VALID);
-    SeedOutcome slow = SeedOutcome.unfinished(2, SeedOutcome.OUT_OF_TIME, "slow");
-    SeedOutcome crash = SeedOutcome.unfinished(3, SeedOutcome.BENCH_FAILED, "the bench crashed");
+    RunSummary valid = summary(Validity.VALID);
+    RunSummary slow = RunSummary.unfinished(2, RunSummary.OUT_OF_TIME, "slow");
+    RunSummary crash = RunSummary.unfinished(3, RunSummary.BENCH_FAILED, "the bench crashed");
     assertThat(tally(true, slow).validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(tally(true, valid, slow).validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(tally(true, valid, valid, crash).validity()).isEqualTo(Validity.UNKNOWN);
@@ -672,12 +672,12 @@ final class SearchVerdictTest {
 
   @Test
   void harsh_conditions_are_reported_only_if_no_seed_failed_without_them() {
-    SeedOutcome duplicated = outcome(Validity.INVALID, "duplicates");
-    SeedOutcome both = outcome(Validity.INVALID, "duplicates", "losses");
-    Tally harsh = tally(true, both, outcome(Validity.VALID), duplicated);
+    RunSummary duplicated = summary(Validity.INVALID, "duplicates");
+    RunSummary both = summary(Validity.INVALID, "duplicates", "losses");
+    Tally harsh = tally(true, both, summary(Validity.VALID), duplicated);
     assertThat(harsh.validity()).isEqualTo(Validity.INVALID);
     assertThat(harsh.harshConditions()).contains("duplicates");
-    assertThat(tally(true, both, outcome(Validity.INVALID)).harshConditions()).isEmpty();
+    assertThat(tally(true, both, summary(Validity.INVALID)).harshConditions()).isEmpty();
   }
 
   @Test
@@ -690,9 +690,9 @@ final class SearchVerdictTest {
           }
         });
     var test =
-        new SeedTest(TestOptions.defaults("echo", 1).with("--time-limit 2"), wrongEcho, List.of());
-    SeedOutcome outcome = SeedOutcome.of(SeedRun.of(test, Repetition.OF_FAILURES));
+        new RunSpec(TestOptions.defaults("echo", 1).with("--time-limit 2"), wrongEcho, List.of());
+    RunSummary summary = RunSummary.of(CheckedRun.of(test, Repetition.OF_FAILURES));
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(outcome.validity()).isEqualTo(Validity.INVALID);
+    assertThat(summary.validity()).isEqualTo(Validity.INVALID);
   }
 }

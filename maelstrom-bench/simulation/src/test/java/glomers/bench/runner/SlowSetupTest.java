@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.ImitatedProcesses;
 import glomers.bench.fixture.SmallNode;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.Validity;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,8 +46,8 @@ final class SlowSetupTest {
     node.on("read", request -> request.reply("messages", List.copyOf(values)));
   }
 
-  private static Result check(boolean isExploratory, Consumer<SmallNode> node) {
-    SeedTest test =
+  private static CombinedResult check(boolean isExploratory, Consumer<SmallNode> node) {
+    RunSpec test =
         test(
             "broadcast",
             1,
@@ -79,14 +79,14 @@ final class SlowSetupTest {
             node.on(
                 "topology",
                 _ -> node.every(gossipMillis, () -> node.ask("lin-kv", _ -> {}, "read", "key", 1)));
-    assertThat(check(true, hung).failures().getFirst().outcome().reason())
+    assertThat(check(true, hung).failures().getFirst().summary().reason())
         .contains("did not reply to topology");
   }
 
   @Tag("integration")
   @Test
   void a_hang_with_frequent_gossip_is_reported_within_the_budget() {
-    SeedTest hung =
+    RunSpec hung =
         test(
             "broadcast",
             3,
@@ -97,14 +97,14 @@ final class SlowSetupTest {
                   "topology",
                   _ -> node.every(4, () -> node.others.forEach(peer -> node.send(peer, "gossip"))));
             });
-    Result result =
+    CombinedResult result =
         Runner.run(
             List.of(Series.of(hung)),
             ToProcesses.after(100_000, new ImitatedProcesses(hung.program(), 0, false)),
             Runner.Listener.NONE);
 
     assertThat(result.repeatedAttempts()).isEmpty();
-    assertThat(result.failures().getFirst().outcome().reason())
+    assertThat(result.failures().getFirst().summary().reason())
         .contains("did not reply to topology");
   }
 }

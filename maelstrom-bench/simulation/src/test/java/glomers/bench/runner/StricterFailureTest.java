@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.ImitatedProcesses;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 /** Tests the explanation of a valid run that breaks a rule which Maelstrom does not check. */
 final class StricterFailureTest {
 
-  private static final SeedTest DIVERGING =
+  private static final RunSpec DIVERGING =
       test(
           "txn-rw-register",
           2,
           "--consistency-models read-uncommitted --rules maelstrom",
           BuggyNodes::keepsWritesToItself);
 
-  private static Result check(SeedTest test) {
+  private static CombinedResult check(RunSpec test) {
     Policy policy = Policy.CHECK.shrinkingFor(OptionalInt.of(Integer.MAX_VALUE));
     return Runner.run(List.of(Series.of(test)), policy, Runner.Listener.NONE);
   }
 
   @Test
   void the_run_is_shrunk_under_all_rules_and_the_verdict_stays_valid() {
-    Result result = check(DIVERGING);
+    CombinedResult result = check(DIVERGING);
 
     Shrunk shrunk =
         result.stricterFailure().orElseThrow().shrink(Shrinker.Progress.NONE).orElseThrow();
@@ -45,24 +45,24 @@ final class StricterFailureTest {
 
   @Test
   void a_run_of_processes_is_explained_from_its_own_record() {
-    Result result =
+    CombinedResult result =
         check(DIVERGING.withProgram(new ImitatedProcesses(DIVERGING.program(), 0.1, false)));
 
-    SeedRun run = result.stricterFailure().orElseThrow().run().orElseThrow();
+    CheckedRun run = result.stricterFailure().orElseThrow().run().orElseThrow();
 
     assertThat(screen(run)).contains("divergence (stricter than Maelstrom)", "→ n1");
   }
 
   @Test
   void a_run_that_would_end_earlier_under_all_rules_is_still_repeatable() {
-    SeedTest storingNothing =
+    RunSpec storingNothing =
         test(
             "txn-rw-register",
             1,
             "--consistency-models read-uncommitted --rules maelstrom --recovery-deadline 10",
             node -> node.on("txn", request -> request.reply("txn", request.get("txn"))));
 
-    SeedRun run = check(storingNothing).stricterFailure().orElseThrow().run().orElseThrow();
+    CheckedRun run = check(storingNothing).stricterFailure().orElseThrow().run().orElseThrow();
 
     assertThat(screen(run)).contains("internal").doesNotContain("not deterministic");
   }

@@ -2,7 +2,7 @@ package glomers.bench.runner;
 
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 
 /** The runtimes of a program that has one simulator, with the given budget and guard. */
 record ToProcesses(ProgramSource processes, long work, int guardSeconds)
@@ -27,7 +27,7 @@ record ToProcesses(ProgramSource processes, long work, int guardSeconds)
   }
 
   @Override
-  public long maxWork(SeedTest test) {
+  public long maxWork(RunSpec test) {
     return work;
   }
 }

@@ -11,7 +11,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class DifferenceTest {
       TestOptions.defaults("unique-ids", 1).withLoad(new TestOptions.Load(1, 2, 5, 0));
 
   private static final RunRecord RESULT =
-      new SeedTest(OPTIONS, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
+      new RunSpec(OPTIONS, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
           .run(RunObserver.NONE);
 
   private static Packet packet(long id, String src, String dest, String json) {

@@ -8,7 +8,7 @@ import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.Validity;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FixedProgramTest {
 
   private static Plan shrunkCrashOn(String type) {
-    SeedTest crashing =
+    RunSpec crashing =
         test(
             "broadcast",
             1,
@@ -33,7 +33,7 @@ final class FixedProgramTest {
   }
 
   private static Validity validity(Plan plan, Consumer<SmallNode> node) {
-    return Runs.outcome(SeedTest.of(plan, SmallNode.program(node))).validity();
+    return Runs.summary(RunSpec.of(plan, SmallNode.program(node))).validity();
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ final class FixedProgramTest {
 
   @Test
   void a_whole_run_without_a_write_has_no_verdict() {
-    SeedTest idle = test("broadcast", 1, "--rate 0", BuggyNodes::neverResends);
+    RunSpec idle = test("broadcast", 1, "--rate 0", BuggyNodes::neverResends);
 
     assertThat(validity(idle.toPlan(), BuggyNodes::neverResends)).isEqualTo(Validity.UNKNOWN);
   }

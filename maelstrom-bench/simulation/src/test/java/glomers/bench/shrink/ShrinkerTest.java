@@ -25,9 +25,9 @@ import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.verdict.Validity;
 import glomers.core.node.NodeProgram;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class ShrinkerTest {
   /** No time limit, so that the results do not depend on the machine's speed. */
   private static final int MAX_SECONDS = Integer.MAX_VALUE;
 
-  private static SeedTest test(String workload, NodeProgram<?, ?> program, NemesisKind... nemeses) {
+  private static RunSpec test(String workload, NodeProgram<?, ?> program, NemesisKind... nemeses) {
     TestOptions options =
         TestOptions.defaults(workload, 4)
             .withLoad(new Load(8, 10, 20, 10))
@@ -64,18 +64,18 @@ final class ShrinkerTest {
                     Set.of(nemeses),
                     2,
                     OptionalInt.empty()));
-    return new SeedTest(options, ProgramSource.of(program), List.of());
+    return new RunSpec(options, ProgramSource.of(program), List.of());
   }
 
-  private static SeedTest firstFailure(SeedTest test) {
+  private static RunSpec firstFailure(RunSpec test) {
     return LongStream.rangeClosed(1, 20)
         .mapToObj(test::withSeed)
-        .filter(failed -> SeedRun.of(failed, Repetition.NEVER).verdict().validity().isFailure())
+        .filter(failed -> CheckedRun.of(failed, Repetition.NEVER).verdict().validity().isFailure())
         .findFirst()
         .orElseThrow();
   }
 
-  private static Shrunk shrunk(SeedTest test) {
+  private static Shrunk shrunk(RunSpec test) {
     return Runs.shrink(firstFailure(test), MAX_SECONDS).orElseThrow();
   }
 
@@ -138,10 +138,10 @@ final class ShrinkerTest {
                 "--time-limit 1 --rate 6 --recovery 2 --nemesis partition --nemesis-interval 100");
     ProgramSource buggy = asProcesses ? new ImitatedProcesses(ring(false), 0, false) : ring(false);
 
-    Plan plan = shrunk(new SeedTest(options, buggy, List.of())).plan();
+    Plan plan = shrunk(new RunSpec(options, buggy, List.of())).plan();
 
     assertThat(plan.options().nodes()).hasSize(3);
-    assertThat(Runs.outcome(SeedTest.of(plan, ring(true))).isValid()).isTrue();
+    assertThat(Runs.summary(RunSpec.of(plan, ring(true))).isValid()).isTrue();
   }
 
   @Test
@@ -161,7 +161,7 @@ final class ShrinkerTest {
         });
 
     Plan plan =
-        shrunk(new SeedTest(TestOptions.defaults("broadcast", 3), needsThreeNodes, List.of()))
+        shrunk(new RunSpec(TestOptions.defaults("broadcast", 3), needsThreeNodes, List.of()))
             .plan();
 
     assertThat(plan.options().nodes()).hasSize(3);
@@ -172,7 +172,7 @@ final class ShrinkerTest {
   @ParameterizedTest
   @MethodSource("broken")
   void a_failure_shrinks_to_a_few_operations_with_the_same_anomaly(
-      SeedTest test, int operations, int nodes) {
+      RunSpec test, int operations, int nodes) {
     Shrunk shrunk = shrunk(test);
     assertThat(shrunk.isMinimal()).isTrue();
     assertThat(shrunk.run().verdict().anomalies()).contains(shrunk.anomaly());
@@ -188,19 +188,19 @@ final class ShrinkerTest {
   @ParameterizedTest
   @MethodSource("broken")
   void no_single_element_can_be_removed_from_a_shrunk_plan(
-      SeedTest test, int operations, int nodes) {
+      RunSpec test, int operations, int nodes) {
     Shrunk shrunk = shrunk(test);
-    Symptom symptom = Symptom.of(SeedRun.recorded(firstFailure(test))).orElseThrow();
+    Symptom symptom = Symptom.of(CheckedRun.recorded(firstFailure(test))).orElseThrow();
     Plan plan = shrunk.plan();
     for (Plan smaller : smallerByOne(plan)) {
-      SeedRun run = SeedRun.recorded(SeedTest.of(smaller, test.program()));
+      CheckedRun run = CheckedRun.recorded(RunSpec.of(smaller, test.program()));
       assertThat(symptom.in(run)).as("%s of %s", smaller, plan).isEmpty();
     }
   }
 
   @Test
   void a_run_is_reported_as_not_shrunk_if_time_runs_out_before_the_first_attempt() {
-    SeedTest failure = firstFailure(test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY));
+    RunSpec failure = firstFailure(test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY));
     Shrunk unfinished = Runs.shrink(failure, 0).orElseThrow();
     assertThat(unfinished.attempts()).isZero();
     assertThat(unfinished.text().getFirst())
@@ -247,7 +247,7 @@ final class ShrinkerTest {
               });
         });
     TestOptions options = TestOptions.defaults("broadcast", 1).with("--time-limit 10 --rate 100");
-    SeedRun failed = SeedRun.recorded(new SeedTest(options, inventsOnce, List.of()));
+    CheckedRun failed = CheckedRun.recorded(new RunSpec(options, inventsOnce, List.of()));
     int ofWholeRun = requests.getAndSet(0);
     Shrunk shrunk =
         Shrinker.shrink(inventsOnce, failed, System.nanoTime(), MAX_SECONDS, Shrinker.Progress.NONE)
@@ -315,9 +315,9 @@ final class ShrinkerTest {
   void a_shrunk_cluster_has_consecutive_node_names_and_passes_with_the_fixed_program() {
     TestOptions options =
         TestOptions.defaults("g-counter", 4).with("--time-limit 2 --rate 50 --latency 20");
-    Plan plan = shrunk(new SeedTest(options, counter(false), List.of())).plan();
+    Plan plan = shrunk(new RunSpec(options, counter(false), List.of())).plan();
     assertThat(plan.options().nodes()).containsExactly("n0", "n1", "n2");
-    assertThat(SeedRun.recorded(SeedTest.of(plan, counter(true))).verdict().validity())
+    assertThat(CheckedRun.recorded(RunSpec.of(plan, counter(true))).verdict().validity())
         .isEqualTo(Validity.VALID);
   }
 
@@ -353,8 +353,9 @@ final class ShrinkerTest {
   @Tag("integration")
   @ParameterizedTest
   @MethodSource("plantedBugs")
-  void the_fixed_program_passes_the_shrunk_plan(SeedTest test, NodeProgram<?, ?> repaired) {
-    SeedRun replay = SeedRun.recorded(SeedTest.of(shrunk(test).plan(), ProgramSource.of(repaired)));
+  void the_fixed_program_passes_the_shrunk_plan(RunSpec test, NodeProgram<?, ?> repaired) {
+    CheckedRun replay =
+        CheckedRun.recorded(RunSpec.of(shrunk(test).plan(), ProgramSource.of(repaired)));
     assertThat(replay.verdict().validity().isFailure())
         .as("%s", replay.verdict().reasons())
         .isFalse();
@@ -378,15 +379,15 @@ final class ShrinkerTest {
         });
     TestOptions options = TestOptions.defaults("pn-counter", 2).with("--time-limit 5 --rate 20");
     for (long seed = 1; seed <= 4; seed++) {
-      var test = new SeedTest(options.withSeed(seed), program, List.of());
+      var test = new RunSpec(options.withSeed(seed), program, List.of());
       Shrunk shrunk = Runs.shrink(test, MAX_SECONDS).orElseThrow();
-      SeedRun whole = SeedRun.recorded(test);
+      CheckedRun whole = CheckedRun.recorded(test);
       assertThat(direction(shrunk.anomaly(), shrunk.run()))
           .isEqualTo(direction(whole.verdict().anomalies().getFirst(), whole));
     }
   }
 
-  private static int direction(Anomaly wrongSum, SeedRun run) {
+  private static int direction(Anomaly wrongSum, CheckedRun run) {
     int sum =
         run.record().history().stream()
             .filter(one -> one.function().equals("add"))
@@ -425,25 +426,25 @@ final class ShrinkerTest {
 
   @Test
   void shrinking_is_deterministic() {
-    SeedTest test = test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY);
+    RunSpec test = test("broadcast", BroadcastFixtures.GOSSIPS_WITHOUT_RETRY);
     assertThat(shrunk(test).plan()).isEqualTo(shrunk(test).plan());
   }
 
   @Test
   void many_message_losses_shrink_to_one_partition() {
-    SeedTest test = test("broadcast", BroadcastFixtures.GIVES_UP);
+    RunSpec test = test("broadcast", BroadcastFixtures.GIVES_UP);
     TestOptions options = test.options();
     Adversity adversity =
         new Adversity(Latency.NONE, new LinkFaults(0.4, 0, 0), Set.of(), 10, OptionalInt.empty());
     Shrunk shrunk =
-        shrunk(new SeedTest(options.withAdversity(adversity), test.program(), List.of()));
+        shrunk(new RunSpec(options.withAdversity(adversity), test.program(), List.of()));
     assertThat(shrunk.takenAway().getFirst()).isEqualTo("2 nodes, 2 operations, 1 fault");
     assertThat(shrunk.text().get(1)).endsWith("Without this fault, the same run passes.");
   }
 
   @Test
   void a_valid_run_is_not_shrunk() {
-    SeedTest valid = test("broadcast", BroadcastFixtures.GOOD).withSeed(1);
+    RunSpec valid = test("broadcast", BroadcastFixtures.GOOD).withSeed(1);
     assertThat(Runs.shrink(valid, MAX_SECONDS)).isEqualTo(Optional.empty());
   }
 
@@ -461,11 +462,11 @@ final class ShrinkerTest {
                                 SmallNode.body("error", "code", 11)
                                     .set("in_reply_to", request.get("msg_id"))))));
     var test =
-        new SeedTest(
+        new RunSpec(
             TestOptions.defaults("lin-kv", 1).with("--concurrency 2n --time-limit 5"),
             refuser,
             List.of());
-    assertThat(SeedRun.recorded(test).verdict().anomalyCounts()).containsKey("never-ok");
+    assertThat(CheckedRun.recorded(test).verdict().anomalyCounts()).containsKey("never-ok");
     assertThat(Runs.shrink(test, MAX_SECONDS)).isEmpty();
   }
 
@@ -473,7 +474,7 @@ final class ShrinkerTest {
   void shrinking_an_availability_test_under_loss_adds_no_partition() {
     Plan plan =
         shrunk(
-                new SeedTest(
+                new RunSpec(
                     TestOptions.defaults("broadcast", 3)
                         .with("--time-limit 5 --loss 0.4 --availability total"),
                     ProgramSource.of(BroadcastFixtures.GOSSIPS_WITHOUT_RETRY),

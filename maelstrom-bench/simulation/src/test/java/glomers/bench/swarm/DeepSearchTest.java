@@ -12,7 +12,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -27,15 +27,15 @@ final class DeepSearchTest {
 
   private static final ProgramSource RAFT = ProgramSource.of(TextbookRaft.program());
 
-  private static Stream<SeedTest> deepRuns(long count, String... arguments) {
+  private static Stream<RunSpec> deepRuns(long count, String... arguments) {
     List<String> given = List.of(arguments);
     var space = new SearchSpace(RAFT, Settings.parse("-w lin-kv"), given);
     Probe probe = space.probe();
     return LongStream.range(0, count).mapToObj(seed -> space.sampleDeep(seed, probe).toTest(RAFT));
   }
 
-  private static Set<String> findings(SeedTest test) {
-    return Runs.outcome(test).findings();
+  private static Set<String> findings(RunSpec test) {
+    return Runs.summary(test).findings();
   }
 
   private static void assertFound(int maxSeeds, String bug) {
@@ -99,9 +99,9 @@ final class DeepSearchTest {
         .forEach(sampled -> {
           TestOptions options =
               sampled.options().with("--nemesis partition,kill,pause,clock --max-down all");
-          var test = new SeedTest(options, RAFT, List.of("--data", "data"));
+          var test = new RunSpec(options, RAFT, List.of("--data", "data"));
           Plan plan = PlanFile.read(PlanFile.write(test.toPlan()));
-          assertThat(SeedTest.of(plan, RAFT).run(RunObserver.NONE).history())
+          assertThat(RunSpec.of(plan, RAFT).run(RunObserver.NONE).history())
               .isEqualTo(test.run(RunObserver.NONE).history());
         });
   }

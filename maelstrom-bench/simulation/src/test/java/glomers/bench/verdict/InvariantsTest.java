@@ -7,7 +7,7 @@ import glomers.bench.fixture.SmallNode;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ final class InvariantsTest {
                 node.after(isFirst ? 1_000 : 2_000, () -> node.log(isFirst ? first : second));
               });
         });
-    return RunChecker.check(new SeedTest(OPTIONS, program, List.of()).run(RunObserver.NONE));
+    return RunChecker.check(new RunSpec(OPTIONS, program, List.of()).run(RunObserver.NONE));
   }
 
   @Test

@@ -9,7 +9,7 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.Validity;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class StrictGeneratorTest {
           node.on("read", request -> request.reply("messages", Json.tree(positions)));
         });
     TestOptions options = options("broadcast", generator);
-    RunRecord run = new SeedTest(options, program, List.of()).run(RunObserver.NONE);
+    RunRecord run = new RunSpec(options, program, List.of()).run(RunObserver.NONE);
     assertThat(RunChecker.check(run).validity()).isEqualTo(expected);
   }
 

@@ -9,7 +9,7 @@ import glomers.bench.exchange.HistoryReader;
 import glomers.bench.exchange.JepsenLog;
 import glomers.bench.exchange.NetJournal;
 import glomers.bench.explain.Explainer;
-import glomers.bench.explain.Tracer;
+import glomers.bench.explain.TraceSelector;
 import glomers.bench.flag.ShellWords;
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
@@ -56,7 +56,7 @@ final class MaelstromRun {
    * @param results the parsed {@code results.edn}, to which this method adds the bench's own keys
    * @param givenOptions the options of the test; empty to read them from the log
    */
-  static FinishedRun read(RunFolder folder, ObjectNode results, List<String> givenOptions)
+  static StoredRun read(RunFolder folder, ObjectNode results, List<String> givenOptions)
       throws IOException {
     Path file = folder.path().resolve("history.edn");
     if (!Files.exists(file)) {
@@ -90,9 +90,9 @@ final class MaelstromRun {
     results.put("command", command);
     results.put("run-nanos", history.lastNanos());
     RunReport.putVerdict(results, verdict);
-    RunReport.putAnomalies(results, verdict, Tracer.ofAnomalies(verdict, run));
+    RunReport.putAnomalies(results, verdict, TraceSelector.ofAnomalies(verdict, run));
     results.putObject("options").set("nodes", Json.value(nodes));
-    return new FinishedRun(folder, results, operations, history.faults(), messages, List.of());
+    return new StoredRun(folder, results, operations, history.faults(), messages, List.of());
   }
 
   /**
@@ -116,7 +116,7 @@ final class MaelstromRun {
   }
 
   private RunVerdict verdict(ObjectNode results) {
-    Validity validity = FinishedRun.validity(results);
+    Validity validity = StoredRun.validity(results);
     List<Diagnostic> diagnostics = new ArrayList<>();
     for (var checker : results.properties()) {
       String said = checker.getValue().path("valid?").asString("true");

@@ -11,7 +11,7 @@ import glomers.bench.explain.Snippet;
 import glomers.bench.explain.Trace;
 import glomers.bench.explain.Trace.Arrow;
 import glomers.bench.explain.Trace.Line;
-import glomers.bench.explain.Tracer;
+import glomers.bench.explain.TraceSelector;
 import glomers.bench.flag.Flags;
 import glomers.bench.json.Json;
 import glomers.bench.plan.Plan;
@@ -19,7 +19,7 @@ import glomers.bench.plan.PlanFile;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.Diagnostic;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
@@ -47,12 +47,12 @@ public record RunReport(
     String title,
     String command,
     boolean isSimulated,
-    SeedRun run,
+    CheckedRun run,
     Optional<Plan> plan,
     List<String> takenAway) {
 
   /** Creates a report without a plan. */
-  public RunReport(String title, String command, boolean isSimulated, SeedRun run) {
+  public RunReport(String title, String command, boolean isSimulated, CheckedRun run) {
     this(title, command, isSimulated, run, Optional.empty(), List.of());
   }
 
@@ -62,15 +62,16 @@ public record RunReport(
   }
 
   /** Writes all files of the run except its HTML report, replacing those of the unfinished run. */
-  public FinishedRun write(RunFolder folder) throws IOException {
+  public StoredRun write(RunFolder folder) throws IOException {
     RunRecord result = run.record();
     if (plan.isPresent()) {
       folder.writeText(RunFolder.PLAN, PlanFile.write(plan.get()));
     }
-    ObjectNode results = toJson(folder.write(result), Tracer.ofAnomalies(run.verdict(), result));
+    ObjectNode results =
+        toJson(folder.write(result), TraceSelector.ofAnomalies(run.verdict(), result));
     folder.writeText(RunFolder.RESULTS, Json.pretty(results) + "\n");
     UnfinishedRun.delete(folder);
-    return new FinishedRun(
+    return new StoredRun(
         folder,
         results,
         result.history(),

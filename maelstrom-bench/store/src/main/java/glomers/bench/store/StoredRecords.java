@@ -73,7 +73,7 @@ final class StoredRecords {
    * Reads a record. Components that an earlier release did not store are reconstructed from the
    * run's other data.
    */
-  static RunRecord read(FinishedRun run, TestOptions options) {
+  static RunRecord read(StoredRun run, TestOptions options) {
     ObjectNode stored =
         run.results().path(KEY) instanceof ObjectNode object ? object : Json.object();
     ObjectNode json =
@@ -96,7 +96,7 @@ final class StoredRecords {
     }
   }
 
-  private static ObjectNode reconstruct(FinishedRun run, TestOptions options) {
+  private static ObjectNode reconstruct(StoredRun run, TestOptions options) {
     ObjectNode results = run.results();
     ObjectNode json =
         (ObjectNode)
@@ -112,7 +112,7 @@ final class StoredRecords {
     return json;
   }
 
-  private static Traffic traffic(FinishedRun run) {
+  private static Traffic traffic(StoredRun run) {
     JsonNode net = run.results().path("net");
     List<TracedMessage> copies =
         run.messages().stream()

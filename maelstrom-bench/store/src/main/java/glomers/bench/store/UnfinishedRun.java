@@ -18,7 +18,7 @@ import glomers.bench.plan.PlanFormatException;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -190,7 +190,10 @@ public class UnfinishedRun implements RunObserver {
       var record =
           RunRecord.ofEvents(options, left.history(), left.faults(), left.messages(), failure);
       new RunReport(
-              title, command, false, SeedRun.check(record, analysis.apply(record.history().size())))
+              title,
+              command,
+              false,
+              CheckedRun.check(record, analysis.apply(record.history().size())))
           .write(RunFolder.at(run.path()));
     } catch (JacksonException | PlanFormatException e) {
       throw new IOException("cannot read " + file + ": " + e.getMessage(), e);

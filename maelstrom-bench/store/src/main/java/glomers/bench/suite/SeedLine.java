@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.bench.json.Json;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Ruling;
-import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.RunSummary;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.verdict.Validity;
 import java.util.List;
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record SeedLine(
     @JsonUnwrapped Test test,
     int place,
-    @JsonUnwrapped SeedOutcome outcome,
+    @JsonUnwrapped RunSummary outcome,
     double seconds,
     List<String> features,
     String command,
@@ -79,7 +79,7 @@ public record SeedLine(
     upgrade(json);
     try {
       Json.convert(json, Test.class); // parse each part to detect missing fields
-      Json.convert(json, SeedOutcome.class);
+      Json.convert(json, RunSummary.class);
       SeedLine seed = Json.convert(json, SeedLine.class);
       require(seed.place() >= 0, "place must be at least 0, not %d", seed.place());
       return seed;
@@ -94,7 +94,7 @@ public record SeedLine(
    */
   private static void upgrade(JsonNode json) {
     if (json instanceof ObjectNode line && line.path("details") instanceof ObjectNode details) {
-      details.putIfAbsent("requests", Json.tree(SeedOutcome.Requests.NONE));
+      details.putIfAbsent("requests", Json.tree(RunSummary.Requests.NONE));
       if (details.path("models") instanceof ObjectNode models) {
         models.putIfAbsent("tested", Json.tree(true));
       }

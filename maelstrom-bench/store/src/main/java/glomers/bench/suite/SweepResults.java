@@ -4,7 +4,7 @@ import static glomers.bench.flag.Flags.require;
 
 import glomers.bench.checker.RuleSet;
 import glomers.bench.runner.Metric;
-import glomers.bench.runner.SeedOutcome;
+import glomers.bench.runner.RunSummary;
 import glomers.bench.runner.Tally;
 import glomers.bench.swarm.FaultCoverage;
 import glomers.bench.verdict.Diagnostic;
@@ -188,13 +188,13 @@ public final class SweepResults {
 
   /** Returns the key that groups failures, based on the type of the first problem. */
   private static List<Object> kind(SeedLine line) {
-    SeedOutcome outcome = line.outcome();
+    RunSummary outcome = line.outcome();
     Optional<String> finding = outcome.findings().stream().findFirst();
     return List.of(line.test().name(), outcome.validity(), finding, outcome.isRepeatable());
   }
 
   private static String describe(SeedLine line, int count, boolean color) {
-    SeedOutcome first = line.outcome();
+    RunSummary first = line.outcome();
     boolean isOverLimit = first.isValid();
     Validity validity = line.verdict();
 

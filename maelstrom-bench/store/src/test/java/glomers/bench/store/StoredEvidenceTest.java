@@ -17,8 +17,8 @@ import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.text.Seconds;
 import java.io.IOException;
@@ -90,12 +90,12 @@ final class StoredEvidenceTest {
   @Tag("integration")
   @ParameterizedTest
   @MethodSource("bugs")
-  void an_explanation_says_nothing_that_the_stored_run_lacks(SeedTest first) throws IOException {
+  void an_explanation_says_nothing_that_the_stored_run_lacks(RunSpec first) throws IOException {
     int explained = 0;
     for (long seed = 1; seed <= Seeds.times(4); seed++) {
-      SeedTest test = first.withSeed(seed);
+      RunSpec test = first.withSeed(seed);
       if (Runs.shrink(test, Integer.MAX_VALUE).orElse(null) instanceof Shrunk shrunk) {
-        assertDerivable(SeedRun.recorded(test));
+        assertDerivable(CheckedRun.recorded(test));
         assertDerivable(shrunk.run());
         explained++;
       }
@@ -103,9 +103,9 @@ final class StoredEvidenceTest {
     assertThat(explained).isPositive();
   }
 
-  private void assertDerivable(SeedRun run) throws IOException {
+  private void assertDerivable(CheckedRun run) throws IOException {
     new RunReport("title", "command", true, run).write(RunFolder.at(folder));
-    FinishedRun files = FinishedRun.read(folder);
+    StoredRun files = StoredRun.read(folder);
     List<TracedMessage> requests =
         files.messages().stream()
             .filter(one -> Packet.isClient(one.src()) && one.sentNanos() >= 0)
@@ -134,12 +134,12 @@ final class StoredEvidenceTest {
 
     // Only the experiments on a shrunk run need the program. All other sentences need only the
     // files.
-    assertThat(screen(SeedRun.check(files.record(run.options()), _ -> {})))
-        .isEqualTo(screen(SeedRun.check(run.record(), _ -> {})));
+    assertThat(screen(CheckedRun.check(files.record(run.options()), _ -> {})))
+        .isEqualTo(screen(CheckedRun.check(run.record(), _ -> {})));
   }
 
   /** Asserts that each time in a sentence is the time of a stored event, or the end of the run. */
-  private static void assertTimes(String screen, FinishedRun files, RunRecord record) {
+  private static void assertTimes(String screen, StoredRun files, RunRecord record) {
     Set<String> times =
         Stream.of(
                 files.history().stream().map(Operation::invokedNanos),
@@ -160,7 +160,7 @@ final class StoredEvidenceTest {
     return Json.parse(message.json()).at("/body/type").asString();
   }
 
-  private static List<Operation> operationsOf(TracedMessage request, FinishedRun files) {
+  private static List<Operation> operationsOf(TracedMessage request, StoredRun files) {
     return files.history().stream()
         .filter(one -> request.src().equals("c" + one.process()))
         .filter(one ->
@@ -169,7 +169,7 @@ final class StoredEvidenceTest {
         .toList();
   }
 
-  private static void assertCounts(MatchResult row, FinishedRun files) {
+  private static void assertCounts(MatchResult row, StoredRun files) {
     boolean isFromClient = row.group(1).equals("client");
     List<TracedMessage> sent =
         files.messages().stream()
@@ -189,7 +189,7 @@ final class StoredEvidenceTest {
   }
 
   /** Asserts that each number in a line of a trace is in that line's own operation or messages. */
-  private static void assertValues(Trace.Line line, FinishedRun files) {
+  private static void assertValues(Trace.Line line, StoredRun files) {
     StringBuilder stored = new StringBuilder();
     line.operation()
         .ifPresent(index -> {

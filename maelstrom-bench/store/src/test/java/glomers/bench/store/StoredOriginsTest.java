@@ -8,7 +8,7 @@ import glomers.bench.node.Origin;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,13 +39,13 @@ final class StoredOriginsTest {
     RunRecord record =
         RunRecord.ofEvents(OPTIONS, List.of(), List.of(), List.of(), Optional.empty())
             .withOrigins(ORIGINS, Map.of("n0", List.of(THREAD)));
-    new RunReport("title", "command", true, SeedRun.check(record, _ -> {}))
+    new RunReport("title", "command", true, CheckedRun.check(record, _ -> {}))
         .write(RunFolder.at(folder));
   }
 
   @Test
   void origins_are_read_back_with_their_source_text() throws IOException {
-    RunRecord read = FinishedRun.read(folder).record(OPTIONS);
+    RunRecord read = StoredRun.read(folder).record(OPTIONS);
 
     assertThat(read.origins()).isEqualTo(ORIGINS);
     assertThat(read.blockedThreads().get("n0")).containsExactly(THREAD);
@@ -54,7 +54,7 @@ final class StoredOriginsTest {
   @Test
   void a_run_of_a_release_without_origins_keeps_its_blocked_threads() throws IOException {
     Files.delete(folder.resolve("origins.json"));
-    FinishedRun run = FinishedRun.read(folder);
+    StoredRun run = StoredRun.read(folder);
     for (String key : List.of("origins", "origin", "races", "clockTickNanos")) {
       ((ObjectNode) run.results().path(StoredRecords.KEY).findParent(key)).remove(key);
     }

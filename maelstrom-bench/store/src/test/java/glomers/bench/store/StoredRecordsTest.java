@@ -10,10 +10,10 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.runner.SeedOutcome;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.RunSummary;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -176,19 +176,19 @@ final class StoredRecordsTest {
       Set<String> findings = new TreeSet<>();
       for (int round = 0; round < 2 + Seeds.times(30); round++) {
         TestOptions options = options(round, random);
-        SeedRun live =
-            SeedRun.of(
-                new SeedTest(options, broadcast(bug), List.of()),
+        CheckedRun live =
+            CheckedRun.of(
+                new RunSpec(options, broadcast(bug), List.of()),
                 Repetition.ALWAYS,
-                SeedRun.Detail.FULL,
+                CheckedRun.Detail.FULL,
                 RunObserver.NONE);
         new RunReport("title", "command", true, live).write(RunFolder.at(folder));
-        FinishedRun files = FinishedRun.read(folder);
-        SeedRun stored = SeedRun.check(files.record(files.options().orElseThrow()), _ -> {});
+        StoredRun files = StoredRun.read(folder);
+        CheckedRun stored = CheckedRun.check(files.record(files.options().orElseThrow()), _ -> {});
 
         assertThat(stored.record()).as("%s with %s", bug, options).isEqualTo(live.record());
         assertThat(stored.verdict()).as("%s with %s", bug, options).isEqualTo(live.verdict());
-        assertThat(SeedOutcome.of(stored)).isEqualTo(SeedOutcome.of(live));
+        assertThat(RunSummary.of(stored)).isEqualTo(RunSummary.of(live));
         findings.addAll(findings(live));
         live.record().faults().forEach(event -> faults.add(event.kind()));
       }
@@ -197,10 +197,10 @@ final class StoredRecordsTest {
     assertThat(faults).containsExactly(NemesisKind.values());
   }
 
-  private static List<String> findings(SeedRun run) {
+  private static List<String> findings(CheckedRun run) {
     return Stream.of(
             Stream.of(run.verdict().validity().label()),
-            SeedOutcome.of(run).findings().stream(),
+            RunSummary.of(run).findings().stream(),
             run.verdict().warnings().keySet().stream(),
             run.verdict().diagnostics().stream()
                 .map(diagnostic -> PlainText.label(diagnostic.kind())))

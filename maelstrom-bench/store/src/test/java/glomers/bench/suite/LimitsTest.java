@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import glomers.bench.verdict.RunMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class LimitsTest {
          "workload":{"stable-latencies":{"0":0,"0.5":204,"1":376}}}\
         """);
 
-    assertThat(FinishedRun.metrics(folder))
+    assertThat(StoredRun.metrics(folder))
         .isEqualTo(
             new RunMetrics(
                 true,
@@ -71,8 +71,7 @@ class LimitsTest {
          :valid? true}\
         """);
 
-    assertThat(FinishedRun.metrics(folder))
-        .isEqualTo(metrics(2.297931, 327, OptionalDouble.of(867)));
+    assertThat(StoredRun.metrics(folder)).isEqualTo(metrics(2.297931, 327, OptionalDouble.of(867)));
   }
 
   @Test
@@ -101,7 +100,7 @@ class LimitsTest {
 
   @Test
   void a_folder_without_results_is_rejected() {
-    assertThatThrownBy(() -> FinishedRun.metrics(folder))
+    assertThatThrownBy(() -> StoredRun.metrics(folder))
         .hasMessageContaining("is not the folder of a finished run");
   }
 
@@ -111,7 +110,7 @@ class LimitsTest {
     for (String name : List.of("results.edn", "results.json")) {
       Files.writeString(folder.resolve(name), text);
 
-      assertThatThrownBy(() -> FinishedRun.metrics(folder))
+      assertThatThrownBy(() -> StoredRun.metrics(folder))
           .isInstanceOf(IOException.class)
           .hasMessageContaining(name + " is corrupt or incomplete. Run the test again");
     }
@@ -121,6 +120,6 @@ class LimitsTest {
   void excessively_nested_results_are_reported_as_corrupt() throws IOException {
     Files.writeString(folder.resolve("results.edn"), "[".repeat(1_000_000));
 
-    assertThatThrownBy(() -> FinishedRun.metrics(folder)).hasMessageContaining("is corrupt");
+    assertThatThrownBy(() -> StoredRun.metrics(folder)).hasMessageContaining("is corrupt");
   }
 }

@@ -29,7 +29,7 @@ final class DependencyCycles {
   private final Predicate<String> isWanted;
   private final Graph all;
   private final List<Edge> onCycles;
-  private final Explainer explainer;
+  private final CycleExplainer explainer;
 
   /** The anomalies that were reported for each component of the whole graph. */
   private final Map<Integer, List<String>> reported = new HashMap<>();
@@ -42,7 +42,7 @@ final class DependencyCycles {
     this.isWanted = isWanted;
     all = new Graph(history.size(), edges);
     onCycles = edges.stream().filter(all::isOnCycle).toList();
-    explainer = new Explainer(history, all);
+    explainer = new CycleExplainer(history, all);
   }
 
   void find() {

@@ -113,7 +113,7 @@ record SerialOrders(TxnHistory history, List<Edge> dependencies, Findings findin
       List<Edge> cycle = graph.shortCycle(nodes);
       boolean isStrict = model == ConsistencyModel.STRICT_SERIALIZABLE;
       String type = isStrict ? cycleType(cycle) + "-realtime" : "not-" + model.modelName();
-      findings.add(type, () -> new Explainer(history, graph).cycle(type, cycle));
+      findings.add(type, () -> new CycleExplainer(history, graph).cycle(type, cycle));
     }
   }
 

@@ -84,7 +84,7 @@ final class Visibility {
         String name = cycle.stream().anyMatch(Edge::isInferred) ? anomaly : "G1c-process";
         // Skip cycles that have only wr edges, because DependencyCycles reports them.
         if (cycle.stream().anyMatch(edge -> edge.kind() != Kind.WR)) {
-          findings.add(name, () -> new Explainer(history, graph).cycle(name, cycle));
+          findings.add(name, () -> new CycleExplainer(history, graph).cycle(name, cycle));
         }
       }
       onReportedCycles.addAll(nodes);
@@ -167,7 +167,8 @@ final class Visibility {
                 reason == null
                     ? causality.shortestPath(written.writer, reader.id, edge -> true)
                     : List.of(reason);
-            return new Explainer(history, causality).missedWrite(anomaly, reasons, written, read);
+            return new CycleExplainer(history, causality)
+                .missedWrite(anomaly, reasons, written, read);
           });
     }
   }

@@ -12,18 +12,18 @@ import glomers.bench.explain.SlowestValue;
 import glomers.bench.history.Operation;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.runner.Finished;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Ruling;
+import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
+import glomers.bench.runner.ScheduledRun;
 import glomers.bench.runner.Series;
 import glomers.bench.runner.Tally;
-import glomers.bench.runner.Trial;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
@@ -57,14 +57,14 @@ final class ChallengeRun implements Runner.Listener {
   private final Supplier<FailureOutput> output;
   private final boolean printsStages;
 
-  private Finished last;
+  private RunAttempt last;
   private RunMetrics metrics = RunMetrics.NONE;
 
   private List<Series> stages;
   private StageProgress progress;
   private int validInStage;
   private boolean hasEndedUnavailable;
-  private Result result;
+  private CombinedResult result;
 
   /**
    * Creates the check.
@@ -86,7 +86,7 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   /** Performs the stages in order, and stops at the first run that does not pass. */
-  Result perform(List<Series> all, Policy policy) {
+  CombinedResult perform(List<Series> all, Policy policy) {
     stages = all;
     begin(all.getFirst());
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
@@ -103,32 +103,32 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   @Override
-  public RunObserver observe(Trial trial) {
-    return new LogPrinter(terminal, flags, "seed " + trial.test().options().seed() + ": ");
+  public RunObserver observe(ScheduledRun scheduled) {
+    return new LogPrinter(terminal, flags, "seed " + scheduled.spec().options().seed() + ": ");
   }
 
   @Override
-  public void overruled(Finished run, Ruling ruling) {
+  public void overruled(RunAttempt run, Ruling ruling) {
     // The next runtime announces a refusal.
-    if (!run.attempt().mayBeDueToRefusal()) {
+    if (!run.mayBeDueToRefusal()) {
       output.get().showOverruled(run, ruling);
     }
   }
 
   @Override
-  public void finished(Finished run) {
+  public void finished(RunAttempt run) {
     last = run;
     hasEndedUnavailable |= run.run().filter(ChallengeRun::endsUnavailable).isPresent();
-    Series stage = run.trial().series();
+    Series stage = run.scheduled().series();
     if (!stage.isExploratory()
-        && (run.trial().index() == 0
+        && (run.scheduled().index() == 0
             || run.preventsPass() && !stage.limits().equals(Limits.NONE))) {
-      metrics = run.outcome().metrics();
+      metrics = run.summary().metrics();
     }
-    if (run.outcome().isValid()) {
+    if (run.summary().isValid()) {
       validInStage++;
     }
-    int done = run.trial().index() + 1;
+    int done = run.scheduled().index() + 1;
     progress.update(format("%d of %d done", done, stage.size()));
     if (done == stage.size() || run.preventsPass()) {
       progress.close();
@@ -139,7 +139,7 @@ final class ChallengeRun implements Runner.Listener {
     }
   }
 
-  private static boolean endsUnavailable(SeedRun run) {
+  private static boolean endsUnavailable(CheckedRun run) {
     Map<String, Integer> lastTimeouts = new HashMap<>();
     for (Operation operation : run.record().history()) {
       if (operation.errorKind() != Operation.ErrorKind.NO_ANSWER) {
@@ -162,7 +162,7 @@ final class ChallengeRun implements Runner.Listener {
   List<String> exceededLimits() {
     Limits limits = challenge.limits();
     List<String> lines = new ArrayList<>();
-    if (last.outcome().isEndedOverLimit() || !limits.ofMessages().areKept(metrics)) {
+    if (last.summary().isEndedOverLimit() || !limits.ofMessages().areKept(metrics)) {
       OriginReplay.ofBeginning(lastTest()).map(BusiestSender::lines).ifPresent(lines::addAll);
     }
     if (!limits.ofLatency().areKept(metrics)) {
@@ -173,14 +173,15 @@ final class ChallengeRun implements Runner.Listener {
 
   private void printStage(Series stage, int done) {
     if (printsStages) {
-      boolean hasUndecidedReplays = last.trial().test().plan().isPresent() && validInStage < done;
+      boolean hasUndecidedReplays =
+          last.scheduled().spec().plan().isPresent() && validInStage < done;
       String undecided =
           hasUndecidedReplays ? format(", %d without a verdict", done - validInStage) : "";
       terminal.println(
           format(
               "  %-13s %s, %s in %.1f s",
               stage.name(),
-              !last.preventsPass() || last.outcome().isValid() && validInStage == done
+              !last.preventsPass() || last.summary().isValid() && validInStage == done
                   ? format("%d of %d valid", validInStage, stage.size()) + undecided
                   : format("stopped at run %d of %d", done, stage.size()),
               isSimulated() ? "simulated" : "as processes",
@@ -191,12 +192,12 @@ final class ChallengeRun implements Runner.Listener {
   }
 
   /** Returns the test of the last run, whose program has the runtime that the check ended with. */
-  SeedTest lastTest() {
-    return last.trial().test();
+  RunSpec lastTest() {
+    return last.scheduled().spec();
   }
 
   boolean isSimulated() {
-    return last.trial().test().isSimulated();
+    return last.scheduled().spec().isSimulated();
   }
 
   /** Returns a line that qualifies a pass of processes. */
@@ -213,7 +214,7 @@ final class ChallengeRun implements Runner.Listener {
 
   /** Returns whether no run was invalid, but one exceeded the challenge's limits. */
   boolean isOverLimit() {
-    return last.outcome().isEndedOverLimit() || last.isOverLimit();
+    return last.summary().isEndedOverLimit() || last.isOverLimit();
   }
 
   /** Returns the metrics of the last scenario that ran; none if a quick run failed. */
@@ -223,7 +224,7 @@ final class ChallengeRun implements Runner.Listener {
 
   /** Returns a headline that states whether the solution passes or at which stage it fails. */
   String headline() {
-    if (last.outcome().isEndedOverLimit()) {
+    if (last.summary().isEndedOverLimit()) {
       return challenge.id() + " exceeds the course's limit on messages";
     }
     if (isOverLimit()) {
@@ -232,7 +233,7 @@ final class ChallengeRun implements Runner.Listener {
     String where =
         lastTest().plan().isPresent()
             ? "the replay of an earlier failure"
-            : last.trial().series().isExploratory() ? "a quick run" : "the course's scenario";
+            : last.scheduled().series().isExploratory() ? "a quick run" : "the course's scenario";
     int valid = result.tally().valid();
     int retries = result.repeatedAttempts().size();
     return switch (result.validity()) {
@@ -256,7 +257,7 @@ final class ChallengeRun implements Runner.Listener {
    * pass. After a quick run, it also returns a line if the scenario could not be tried.
    */
   Optional<String> intermittence() {
-    Trial failed = last.trial();
+    ScheduledRun failed = last.scheduled();
     // The setup is the same in every run, and a run without a record was too slow to repeat.
     if (!result.validity().isFailure()
         || last.run().filter(run -> run.record().haveClientsBegun()).isEmpty()) {
@@ -265,11 +266,11 @@ final class ChallengeRun implements Runner.Listener {
     Optional<String> untried =
         Optional.of(
                 "  note          the course's own test has not been run, and may pass. To run it, add --no-quick")
-            .filter(_ -> failed.series().isExploratory() && failed.test().plan().isEmpty());
+            .filter(_ -> failed.series().isExploratory() && failed.spec().plan().isEmpty());
     if (!isSimulated() || last.run().filter(run -> run.record().isRunaway()).isPresent()) {
       return untried;
     }
-    SeedTest scenario =
+    RunSpec scenario =
         (failed.series().isExploratory() ? stages.getLast() : failed.series()).tests().apply(0);
     Series seeds =
         Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);

@@ -15,9 +15,9 @@ import glomers.bench.node.ProgramSource;
 import glomers.bench.node.RaceDetector;
 import glomers.bench.node.SourceFiles;
 import glomers.bench.recording.Origins;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
+import glomers.bench.run.RunSpec;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.StageProgress;
 import glomers.bench.terminal.Terminal;
@@ -48,7 +48,7 @@ final class RaceCheck {
    * @param quotesSource whether to quote both lines of the first race
    */
   static List<String> perform(
-      SeedTest test,
+      RunSpec test,
       NodeLauncher launcher,
       Optional<Supplier<BuiltProgram>> executable,
       Terminal terminal,
@@ -155,10 +155,10 @@ final class RaceCheck {
     private static final int MAX_MESSAGES = 1_200;
     private static final long MAX_NANOS = 3_000_000_000L;
 
-    private TestRun run;
+    private ActiveRun run;
 
     @Override
-    public void starts(TestRun started) {
+    public void starts(ActiveRun started) {
       run = started;
     }
 

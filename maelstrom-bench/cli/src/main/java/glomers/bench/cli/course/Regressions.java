@@ -13,11 +13,11 @@ import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.plan.Plan;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Series;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.SavedFailure;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
@@ -211,7 +211,8 @@ final class Regressions {
    *
    * @param isSearch whether to replay the failures of the search, which may have its own runtime
    */
-  Optional<Result> replay(ProgramSource source, boolean isSearch, Function<Series, Result> runner) {
+  Optional<CombinedResult> replay(
+      ProgramSource source, boolean isSearch, Function<Series, CombinedResult> runner) {
     List<Plan> plans = new ArrayList<>();
     for (Entry entry : entries) {
       for (Plan plan : entry.replays) {
@@ -224,23 +225,23 @@ final class Regressions {
     if (plans.isEmpty()) {
       return Optional.empty();
     }
-    Result result =
+    CombinedResult result =
         runner.apply(
             new Series(
                 "last failures",
                 plans.size(),
-                index -> SeedTest.of(plans.get(index), source),
+                index -> RunSpec.of(plans.get(index), source),
                 Limits.NONE,
                 true));
     return Optional.of(result).filter(_ -> result.validity().isFailure());
   }
 
   /** Returns a line that names the folders of a failed replay; empty for any other failure. */
-  Optional<String> originOf(Result.Failure failure) {
+  Optional<String> originOf(CombinedResult.Failure failure) {
     List<String> folders =
         entries.stream()
-            .filter(
-                entry -> failure.trial().test().plan().filter(entry.replays::contains).isPresent())
+            .filter(entry ->
+                failure.scheduled().spec().plan().filter(entry.replays::contains).isPresent())
             .map(entry -> entry.saved.folder().toString())
             .toList();
     return Optional.of(
@@ -274,19 +275,19 @@ final class Regressions {
   }
 
   private static boolean isSlow(Plan plan) {
-    return plan.clock() == Clock.REAL || plan.operations().size() > SeedRun.MAX_SHORT_OPERATIONS;
+    return plan.clock() == Clock.REAL || plan.operations().size() > CheckedRun.MAX_SHORT_OPERATIONS;
   }
 
   /**
    * Remembers a failure of a check, unless it is a replay, or every run would show it in its setup.
    */
-  void remember(Path folder, Result.Failure failure) {
-    if (failure.outcome().validity().isFailure()
-        && failure.trial().test().plan().isEmpty()
+  void remember(Path folder, CombinedResult.Failure failure) {
+    if (failure.summary().validity().isFailure()
+        && failure.scheduled().spec().plan().isEmpty()
         && failure.run().orElseThrow().record().haveClientsBegun()) {
       remember(
           folder,
-          failure.trial().series().isExploratory()
+          failure.scheduled().series().isExploratory()
               ? SavedFailure.Stage.QUICK_RUNS
               : SavedFailure.Stage.SCENARIO);
     }

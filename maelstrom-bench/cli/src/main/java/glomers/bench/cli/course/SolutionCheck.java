@@ -35,12 +35,12 @@ import glomers.bench.project.ProjectException;
 import glomers.bench.project.Runtimes;
 import glomers.bench.project.Target;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Series;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.SavedFailure;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.swarm.SwarmSchedule;
@@ -100,7 +100,7 @@ final class SolutionCheck {
     }
 
     /** Starts the program, and returns a result if one of its saved failures still fails. */
-    Optional<Result> replayFailures(ChallengeRun run, boolean isSearch) {
+    Optional<CombinedResult> replayFailures(ChallengeRun run, boolean isSearch) {
       return regressions.replay(
           runtimes.start(), isSearch, replays -> run.perform(List.of(replays), policy()));
     }
@@ -143,7 +143,7 @@ final class SolutionCheck {
     announce(challenge, choice);
     Solution solution = prepare(challenge, choice);
     ChallengeRun run = newRun(challenge, solution, true);
-    Result result = check(challenge, solution, run);
+    CombinedResult result = check(challenge, solution, run);
     String rules =
         solution.given.get(RULES).equals(Optional.of(RuleSet.ALL))
             ? "all rules"
@@ -156,7 +156,7 @@ final class SolutionCheck {
             rules,
             secondsSince(startNanos)));
     if (!result.failures().isEmpty()) {
-      Result.Failure failure = result.failures().getFirst();
+      CombinedResult.Failure failure = result.failures().getFirst();
       explain(challenge, failure, solution, run);
       if (failure.run().isEmpty()) { // there is no trace, and an earlier run may show the cause
         result.tally().notes().forEach(terminal::println);
@@ -192,12 +192,12 @@ final class SolutionCheck {
       ChallengeRun run,
       boolean quotesSource) {
     if (!command.noQuick) {
-      SeedTest last = run.lastTest();
+      RunSpec last = run.lastTest();
       TestOptions options =
           TestFlags.resolve(challenge.raceRun(solution.given), true)
               .withSeed(last.options().seed());
       RaceCheck.perform(
-              new SeedTest(options, last.program(), last.arguments()),
+              new RunSpec(options, last.program(), last.arguments()),
               solution.runtimes.launcher(),
               choice.program().withRaceDetector(builder),
               terminal,
@@ -207,10 +207,10 @@ final class SolutionCheck {
   }
 
   private void explain(
-      Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
-    terminal.println("  run           " + RunFiles.title(failure.trial().test().options()));
+      Challenge challenge, CombinedResult.Failure failure, Solution solution, ChallengeRun run) {
+    terminal.println("  run           " + RunFiles.title(failure.scheduled().spec().options()));
     if (run.isOverLimit()) { // the run has no anomaly to shrink
-      terminal.println("  - " + failure.outcome().reason());
+      terminal.println("  - " + failure.summary().reason());
       // Only a check ends a simulation that can no longer meet its limit.
       explainLimits(run, command.commandWith(challenge.id(), "--no-quick"));
     } else {
@@ -228,17 +228,18 @@ final class SolutionCheck {
     terminal.println("  reproduce     " + reproduction);
   }
 
-  private void explainStricter(Challenge challenge, Result.Failure failure, Solution solution) {
+  private void explainStricter(
+      Challenge challenge, CombinedResult.Failure failure, Solution solution) {
     terminal.println(
         format(
             "  stricter      the course's rules do not count the following failure (%s). To count it and save its report, run: %s",
-            failure.outcome().findings().iterator().next(),
+            failure.summary().findings().iterator().next(),
             command.commandWith(challenge.id(), "--rules", "all")));
     output(solution).explainStricter(failure);
   }
 
   private List<String> remarks(
-      Challenge challenge, Result.Failure failure, Solution solution, ChallengeRun run) {
+      Challenge challenge, CombinedResult.Failure failure, Solution solution, ChallengeRun run) {
     List<String> remarks = new ArrayList<>();
     solution.regressions.originOf(failure).ifPresent(remarks::add);
     run.intermittence().ifPresent(remarks::add);
@@ -248,13 +249,17 @@ final class SolutionCheck {
               + command.commandAsProcesses(challenge.id()));
     }
     if (solution.runtimes.arguments().isEmpty()
-        && failure.run().map(SeedRun::record).filter(SolutionCheck::mayNeedArguments).isPresent()) {
+        && failure
+            .run()
+            .map(CheckedRun::record)
+            .filter(SolutionCheck::mayNeedArguments)
+            .isPresent()) {
       remarks.add(
           "  If the program needs arguments, add them after --, and record them with --save.");
     }
     failure
         .run()
-        .map(SeedRun::record)
+        .map(CheckedRun::record)
         .filter(record -> record.failure().isPresent())
         .flatMap(record -> MissingModule.remedy(record.logs().lines()))
         .ifPresent(remedy -> remarks.add("  " + remedy));
@@ -278,7 +283,7 @@ final class SolutionCheck {
     return new FailureOutput(terminal, solution.tested(), solution.flags.store());
   }
 
-  private String nextSteps(Challenge challenge, ChallengeRun run, Result result) {
+  private String nextSteps(Challenge challenge, ChallengeRun run, CombinedResult result) {
     if (run.hasEndedUnavailable()) {
       return "requests still failed at the end of a run, so fix that first. To check by the stricter rules, run: "
           + command.commandWith(challenge.id(), "--rules", "all");
@@ -311,9 +316,9 @@ final class SolutionCheck {
             "Searching with %s, by %s rules",
             challenge.searchSummary(), isStrict ? "our stricter" : "Maelstrom's"));
     ChallengeRun run = newRun(challenge, solution, true);
-    if (solution.replayFailures(run, true).orElse(null) instanceof Result result) {
+    if (solution.replayFailures(run, true).orElse(null) instanceof CombinedResult result) {
       terminal.println(result.validity().word(terminal.hasColor()) + "  " + run.headline());
-      Result.Failure failure = result.failures().getFirst();
+      CombinedResult.Failure failure = result.failures().getFirst();
       output(solution)
           .explain(
               failure, 1, () -> solution.regressions.originOf(failure).stream().toList(), _ -> {});
@@ -384,7 +389,7 @@ final class SolutionCheck {
     announce(challenge, choice);
     Solution solution;
     ChallengeRun run;
-    Result result;
+    CombinedResult result;
     try {
       solution = prepare(challenge, choice);
       run = newRun(challenge, solution, false);
@@ -407,12 +412,12 @@ final class SolutionCheck {
     if (result.failures().isEmpty()) {
       result.tally().warnings().forEach(terminal::println);
     }
-    for (Result.Failure failure : result.failures()) {
+    for (CombinedResult.Failure failure : result.failures()) {
       String reason =
           failure
               .run()
               .flatMap(failed -> failed.verdict().reasons().stream().findFirst())
-              .orElse(failure.outcome().reason());
+              .orElse(failure.summary().reason());
       terminal.println("  - " + reason.lines().findFirst().orElse(""));
       failure.exceptionsLine(false).ifPresent(terminal::println);
       solution.regressions.originOf(failure).ifPresent(terminal::println);
@@ -432,9 +437,9 @@ final class SolutionCheck {
       }
     }
     if (result.failures().isEmpty()
-        && result.stricterFailure().orElse(null) instanceof Result.Failure stricter) {
+        && result.stricterFailure().orElse(null) instanceof CombinedResult.Failure stricter) {
       terminal.println(
-          "  stricter      " + stricter.outcome().reason().lines().findFirst().orElse(""));
+          "  stricter      " + stricter.summary().reason().lines().findFirst().orElse(""));
       verdict += run.isOverLimit() ? "" : ", but not by our rules";
     } else if (result.validity() == Validity.VALID && result.tally().mayFailOnMaelstrom()) {
       verdict += ", but may fail on Maelstrom";
@@ -528,21 +533,21 @@ final class SolutionCheck {
     }
   }
 
-  private Result check(Challenge challenge, Solution solution, ChallengeRun run) {
+  private CombinedResult check(Challenge challenge, Solution solution, ChallengeRun run) {
     return solution
         .replayFailures(run, false)
         .orElseGet(() -> performStages(challenge, solution, run));
   }
 
-  private Result performStages(Challenge challenge, Solution solution, ChallengeRun run) {
+  private CombinedResult performStages(Challenge challenge, Solution solution, ChallengeRun run) {
     ProgramSource program = solution.runtimes.program();
     TestFlags flags = solution.flags;
     Settings given =
         challenge.withClock(solution.given.withDefault(RULES, RuleSet.MAELSTROM), program.clock());
     long seed = flags.seed == null ? FIRST_SEED : flags.seed;
-    Function<Settings, SeedTest> test =
+    Function<Settings, RunSpec> test =
         settings ->
-            new SeedTest(
+            new RunSpec(
                 TestFlags.resolve(settings, program.clock() == Clock.VIRTUAL).withSeed(seed),
                 program,
                 solution.runtimes.arguments());
@@ -561,7 +566,7 @@ final class SolutionCheck {
           program.clock() == Clock.VIRTUAL
               ? challenge.quickRunsOfSimulation(given)
               : challenge.quickRunsOfProcesses(given);
-      List<SeedTest> quick = settings.stream().map(test).toList();
+      List<RunSpec> quick = settings.stream().map(test).toList();
       stages.addFirst(
           new Series(
               "quick runs",

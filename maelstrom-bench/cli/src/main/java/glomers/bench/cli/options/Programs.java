@@ -6,7 +6,7 @@ import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlanFile;
 import glomers.bench.plan.PlanFormatException;
 import glomers.bench.project.Runtimes;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
@@ -36,7 +36,7 @@ public final class Programs {
   }
 
   /** Returns the test that replays a plan, in virtual or real time as the plan specifies. */
-  public static SeedTest replay(Plan plan, Path bin, NodeOptions node) {
+  public static RunSpec replay(Plan plan, Path bin, NodeOptions node) {
     Runtimes runtimes =
         runtimes(
             bin,
@@ -44,7 +44,7 @@ public final class Programs {
             node,
             plan.clock() == Clock.VIRTUAL ? Runtimes.Mode.SIMULATION : Runtimes.Mode.PROCESSES);
     runtimes.restrictTo(plan);
-    return SeedTest.of(plan, runtimes.start());
+    return RunSpec.of(plan, runtimes.start());
   }
 
   public static Runtimes simulators(Path bin, List<String> arguments, NodeOptions node) {

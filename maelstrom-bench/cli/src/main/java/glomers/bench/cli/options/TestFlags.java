@@ -20,7 +20,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.project.NamedFile;
 import glomers.bench.project.Runtimes;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Policy;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
@@ -190,7 +190,7 @@ public final class TestFlags {
   }
 
   /** Returns the program as the user named it, with the options that select its current runtime. */
-  public Function<SeedTest, TestedProgram> program(Runtimes runtimes) {
+  public Function<RunSpec, TestedProgram> program(Runtimes runtimes) {
     return test -> new TestedProgram(bin, runtimes.launcher(test.program()).options());
   }
 

@@ -6,7 +6,7 @@ import static glomers.bench.options.Setting.WORKLOAD;
 import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.options.Settings;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Limits;
 import glomers.bench.terminal.CommandText;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public record TestedProgram(Path bin, NodeOptions node) {
   }
 
   /** Returns the {@code test} command of a run, with additional options. */
-  public String testCommand(SeedTest test, String... more) {
+  public String testCommand(RunSpec test, String... more) {
     Stream<String> mode = Stream.of("--simulate").filter(_ -> test.isSimulated());
     Stream<String> seed = Stream.of(SEED.name(), "" + test.options().seed());
     List<String> rest = Stream.of(mode, seed, Stream.of(more)).flatMap(words -> words).toList();
@@ -44,7 +44,7 @@ public record TestedProgram(Path bin, NodeOptions node) {
   }
 
   /** Returns the {@code test} command of a run that must also meet limits. */
-  public String testCommand(SeedTest test, Limits limits, String... more) {
+  public String testCommand(RunSpec test, Limits limits, String... more) {
     return testCommand(
         test, Stream.concat(limits.words().stream(), Stream.of(more)).toArray(String[]::new));
   }

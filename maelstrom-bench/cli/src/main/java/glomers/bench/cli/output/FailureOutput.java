@@ -10,11 +10,11 @@ import glomers.bench.node.LoggedExceptions;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.page.PageWriter;
 import glomers.bench.project.NamedFile;
-import glomers.bench.run.SeedTest;
-import glomers.bench.runner.Finished;
-import glomers.bench.runner.Result;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Ruling;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.runner.RunAttempt;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.store.RunFolder;
@@ -58,18 +58,19 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    * @param onSaved receives the run's folder before the run is shrunk
    */
   public void explain(
-      Result.Failure failure,
+      CombinedResult.Failure failure,
       int linesAbove,
       Supplier<List<String>> remarks,
       Consumer<Path> onSaved) {
     Future<?> reason = showReasonSoon(failure);
     Optional<Path> folder = save(failure);
     folder.ifPresent(onSaved);
-    explain(failure, folder, command(failure.trial().test(), folder), linesAbove, remarks, reason);
+    explain(
+        failure, folder, command(failure.scheduled().spec(), folder), linesAbove, remarks, reason);
   }
 
   /** Returns the command that reproduces a run. A seed does not reproduce the replay of a plan. */
-  private String command(SeedTest test, Optional<Path> folder) {
+  private String command(RunSpec test, Optional<Path> folder) {
     return folder
         .filter(_ -> test.plan().isPresent())
         .map(path -> program.replayCommand("test", path.resolve(RunFolder.PLAN).toString()))
@@ -77,7 +78,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   /** Prints what the checkers found, unless the result is cancelled because the trace is ready. */
-  private Future<?> showReasonSoon(Result.Failure failure) {
+  private Future<?> showReasonSoon(CombinedResult.Failure failure) {
     Optional<String> reason =
         failure.reasonBeforeShrinking().map(text -> UserText.cut(text, MAX_REASON_CHARS));
     return CompletableFuture.runAsync(
@@ -91,7 +92,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    * @param command the command that reproduces the original run
    */
   public void explain(
-      Result.Failure failure,
+      CombinedResult.Failure failure,
       Optional<Path> folder,
       String command,
       int linesAbove,
@@ -100,13 +101,13 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   private void explain(
-      Result.Failure failure,
+      CombinedResult.Failure failure,
       Optional<Path> folder,
       String command,
       int linesAbove,
       Supplier<List<String>> remarks,
       Future<?> reason) {
-    if (failure.canShrink() && !failure.trial().test().isSimulated()) {
+    if (failure.canShrink() && !failure.scheduled().spec().isSimulated()) {
       terminal.progress(
           "  shrinking with processes, which can take over a minute; --no-shrink skips it");
     }
@@ -130,11 +131,11 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     int headlines = (runaway.isPresent() ? 1 : 0) + (shrunk.isPresent() ? 1 : 0);
     int room = Summary.MAX_LINES - linesAbove - headlines - closing.size();
     findings(failure, shrunk, room).forEach(terminal::println);
-    exceededGuarantees(failure.trial().test()).forEach(terminal::println);
+    exceededGuarantees(failure.scheduled().spec()).forEach(terminal::println);
     closing.forEach(terminal::println);
   }
 
-  private List<String> exceededGuarantees(SeedTest test) {
+  private List<String> exceededGuarantees(RunSpec test) {
     Optional<ProgramSource> declaring =
         test.isSimulated()
             ? Optional.of(test.program())
@@ -151,30 +152,30 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
    * Explains a run that broke only a stricter rule. The run does not fail the check, so it is not
    * saved, and is not worth the time that shrinking a long run or processes takes.
    */
-  public void explainStricter(Result.Failure failure) {
-    if (failure.outcome().details().orElseThrow().requests().operations() > MAX_SHORT_OPERATIONS) {
-      terminal.println("  - " + failure.outcome().reason());
+  public void explainStricter(CombinedResult.Failure failure) {
+    if (failure.summary().details().orElseThrow().requests().operations() > MAX_SHORT_OPERATIONS) {
+      terminal.println("  - " + failure.summary().reason());
       return;
     }
     Optional<Shrunk> shrunk =
-        failure.trial().test().isSimulated() ? shrink(failure) : Optional.empty();
+        failure.scheduled().spec().isSimulated() ? shrink(failure) : Optional.empty();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     findings(failure, shrunk, Summary.MAX_FINDING_LINES).forEach(terminal::println);
   }
 
   private static List<String> findings(
-      Result.Failure failure, Optional<Shrunk> shrunk, int maxLines) {
+      CombinedResult.Failure failure, Optional<Shrunk> shrunk, int maxLines) {
     return shrunk
         .map(Shrunk::run)
         .or(failure::run)
         .map(run ->
             Summary.findings(
                 run.verdict().withoutWarning(LoggedExceptions.WARNING), run.record(), maxLines))
-        .orElse(List.of("  - " + failure.outcome().reason()));
+        .orElse(List.of("  - " + failure.summary().reason()));
   }
 
   /** Returns the loop or the growth of a run, to show it at once, because shrinking it is slow. */
-  private static Optional<String> runaway(Result.Failure failure) {
+  private static Optional<String> runaway(CombinedResult.Failure failure) {
     return failure
         .run()
         .filter(_ -> failure.canShrink())
@@ -190,36 +191,38 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   }
 
   /** Saves the files of a failed run, and returns their folder; empty if nothing was saved. */
-  public Optional<Path> save(Result.Failure failure) {
-    return store.flatMap(_ -> failure.run()).flatMap(run -> save(failure.trial().test(), run, ""));
+  public Optional<Path> save(CombinedResult.Failure failure) {
+    return store
+        .flatMap(_ -> failure.run())
+        .flatMap(run -> save(failure.scheduled().spec(), run, ""));
   }
 
   /**
    * Prints an attempt whose outcome does not count. An attempt with processes is also saved,
    * because its seed does not reproduce it.
    */
-  public void showOverruled(Finished attempt, Ruling ruling) {
-    SeedTest test = attempt.trial().test();
+  public void showOverruled(RunAttempt attempt, Ruling ruling) {
+    RunSpec test = attempt.scheduled().spec();
     String label =
         switch (ruling) {
-          case Ruling.RepeatAlone _ -> "retry alone";
-          case Ruling.NextRuntime _ -> "retry";
+          case Ruling.Repeat.ALONE -> "retry alone";
+          case Ruling.Repeat.ON_NEXT_RUNTIME -> "retry";
           case Ruling.Accept _ -> "not counted";
         };
     terminal.println(
         PlainText.format(
-            "  %-13s %s, %s", label, attempt.trial().series().name(), attempt.attempt().summary()));
+            "  %-13s %s, %s", label, attempt.scheduled().series().name(), attempt.describe()));
     attempt
         .run()
         .filter(_ -> store.isPresent() && !test.isSimulated())
-        .map(SeedRun::record)
+        .map(CheckedRun::record)
         .map(record -> record.withPlan(record.plan().orElseGet(test::toPlan)))
-        .flatMap(record -> save(test, SeedRun.check(record, _ -> {}), RunFiles.NOT_COUNTED))
+        .flatMap(record -> save(test, CheckedRun.check(record, _ -> {}), RunFiles.NOT_COUNTED))
         .ifPresent(
             folder -> terminal.println("  its report    " + folder.resolve(PageWriter.NAME)));
   }
 
-  private Optional<Path> save(SeedTest test, SeedRun run, String titleSuffix) {
+  private Optional<Path> save(RunSpec test, CheckedRun run, String titleSuffix) {
     try {
       Path folder = RunFolder.create(store.orElseThrow(), run.options().workload()).path();
       RunFiles.keep(
@@ -239,7 +242,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
   /**
    * Shrinks a stored run, and explains the result. Returns false if the failure cannot be shrunk.
    */
-  public boolean shrinkStored(Result.Failure failure, Path folder) {
+  public boolean shrinkStored(CombinedResult.Failure failure, Path folder) {
     Optional<Shrunk> shrunk = shrink(failure);
     shrunk.ifPresent(small -> {
       small.text().forEach(terminal::println);
@@ -248,7 +251,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     return shrunk.isPresent();
   }
 
-  private Optional<Shrunk> shrink(Result.Failure failure) {
+  private Optional<Shrunk> shrink(CombinedResult.Failure failure) {
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
       return failure.shrink(progress());
     }

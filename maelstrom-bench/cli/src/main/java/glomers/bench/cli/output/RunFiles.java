@@ -7,10 +7,10 @@ import glomers.bench.junit.RunArchive;
 import glomers.bench.options.TestOptions;
 import glomers.bench.page.PageWriter;
 import glomers.bench.plan.Plan;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
+import glomers.bench.store.StoredRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class RunFiles implements RunArchive {
   public RunFiles() {}
 
   @Override
-  public Path keep(Path folder, String command, SeedRun run, Plan plan, List<String> takenAway)
+  public Path keep(Path folder, String command, CheckedRun run, Plan plan, List<String> takenAway)
       throws IOException {
     TestOptions options = run.options();
     // The title of a shrunk run omits the time limit and the rate, which no longer apply.
@@ -52,7 +52,7 @@ public final class RunFiles implements RunArchive {
 
   /** Saves a run under the given title, and returns the path of its report. */
   static Path keep(
-      Path folder, String title, String command, SeedRun run, Plan plan, List<String> takenAway)
+      Path folder, String title, String command, CheckedRun run, Plan plan, List<String> takenAway)
       throws IOException {
     boolean isSimulated = plan.clock() == Clock.VIRTUAL;
     var report = new RunReport(title, command, isSimulated, run, Optional.of(plan), takenAway);
@@ -69,8 +69,8 @@ public final class RunFiles implements RunArchive {
    * Writes all files of a checked run. A bug in the report writer becomes an {@link IOException},
    * so that the caller can still print the verdict.
    */
-  public static FinishedRun write(RunReport report, RunFolder folder) throws IOException {
-    FinishedRun run = report.write(folder);
+  public static StoredRun write(RunReport report, RunFolder folder) throws IOException {
+    StoredRun run = report.write(folder);
     try {
       PageWriter.write(run, OptionalDouble.empty());
       return run;

@@ -3,13 +3,13 @@ package glomers.bench.cli.output;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
-import glomers.bench.runner.Finished;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
-import glomers.bench.runner.Trial;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.runner.ScheduledRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.UnfinishedRun;
 import glomers.bench.terminal.Terminal;
@@ -32,8 +32,8 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
   private final Optional<RunFolder> folder;
   private final long showNanos;
   private Consumer<String> analysis;
-  private TestRun run;
-  private Finished finished;
+  private ActiveRun run;
+  private RunAttempt finished;
   private boolean hasShownProgress;
   private long shownNanos = System.nanoTime();
 
@@ -46,22 +46,22 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
   }
 
   @Override
-  public RunObserver observe(Trial trial) {
+  public RunObserver observe(ScheduledRun scheduled) {
     return this;
   }
 
   @Override
-  public void finished(Finished done) {
+  public void finished(RunAttempt done) {
     finished = done;
   }
 
   /** Returns the test on the runtime that decided it. Call it when the run has ended. */
-  public SeedTest lastTest() {
-    return finished.trial().test();
+  public RunSpec lastTest() {
+    return finished.scheduled().spec();
   }
 
   /** Returns the run. Call it when the run has ended. */
-  public SeedRun lastRun() {
+  public CheckedRun lastRun() {
     return finished.run().orElseThrow();
   }
 
@@ -84,7 +84,7 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
   }
 
   @Override
-  public void starts(TestRun run) {
+  public void starts(ActiveRun run) {
     this.run = run;
     if (!isSimulated) {
       run.loop().after(showNanos, this::tick);

@@ -12,9 +12,9 @@ import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.project.Runtimes;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Search;
 import glomers.bench.swarm.Probe;
@@ -128,7 +128,8 @@ public record SearchRun(
                   () -> output.seconds() - startSeconds);
           return new Search(current, probe, schedule, firstSeed, maxSeeds, seedSeconds);
         };
-    Result result = output.record(sharding.results(), () -> Runner.search(search, policy, output));
+    CombinedResult result =
+        output.record(sharding.results(), () -> Runner.search(search, policy, output));
     output.printFailures(result.validity());
     if (printsCoverage) {
       output.results.coverage().forEach(terminal::println);

@@ -3,11 +3,11 @@ package glomers.bench.cli.output;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
-import glomers.bench.runner.Finished;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Ruling;
+import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Shard;
 import glomers.bench.seed.SeedPool;
@@ -50,7 +50,7 @@ public final class SweepOutput implements Runner.Listener {
   private static final int LINES_ABOVE_EXPLANATION = 5;
 
   /** One test of the sweep: how the results file identifies it, and its program. */
-  private record Subject(SeedLine.Test line, Function<SeedTest, TestedProgram> program) {}
+  private record Subject(SeedLine.Test line, Function<RunSpec, TestedProgram> program) {}
 
   public final SweepResults results = new SweepResults();
 
@@ -81,7 +81,7 @@ public final class SweepOutput implements Runner.Listener {
    * @param size its number of seeds in all shards together; 0 if it has a time limit instead
    */
   public SeedLine.Test expect(
-      String series, int size, Limits limits, Function<SeedTest, TestedProgram> program) {
+      String series, int size, Limits limits, Function<RunSpec, TestedProgram> program) {
     var line = new SeedLine.Test(name, series, subjects.size(), size, limits);
     subjects.put(series, new Subject(line, program));
     return line;
@@ -120,7 +120,7 @@ public final class SweepOutput implements Runner.Listener {
    * Calls the runner, which must report to this listener, and keeps the results file open
    * meanwhile.
    */
-  public Result record(Optional<Path> path, Supplier<Result> runner) {
+  public CombinedResult record(Optional<Path> path, Supplier<CombinedResult> runner) {
     try (Writer _ = open(path);
         var _ = ShutdownHook.of(() -> printFailures(Validity.INVALID))) {
       return runner.get();
@@ -142,33 +142,34 @@ public final class SweepOutput implements Runner.Listener {
 
   /** Names the test that a simulator has refused, because the refusal names only its program. */
   @Override
-  public void overruled(Finished attempt, Ruling ruling) {
-    if (ruling instanceof Ruling.NextRuntime && subjects.size() > 1) {
+  public void overruled(RunAttempt attempt, Ruling ruling) {
+    if (ruling == Ruling.Repeat.ON_NEXT_RUNTIME && subjects.size() > 1) {
       terminal.println(
           "  refused       "
-              + attempt.trial().series().name()
+              + attempt.scheduled().series().name()
               + ", seed "
-              + attempt.outcome().seed());
+              + attempt.summary().seed());
     }
   }
 
   @Override
-  public void finished(Finished run) {
-    Subject subject = subjects.get(run.trial().series().name());
-    SeedTest test = run.trial().test();
-    String command = subject.program.apply(test).testCommand(test, run.trial().series().limits());
+  public void finished(RunAttempt run) {
+    Subject subject = subjects.get(run.scheduled().series().name());
+    RunSpec test = run.scheduled().spec();
+    String command =
+        subject.program.apply(test).testCommand(test, run.scheduled().series().limits());
     var line =
         new SeedLine(
             subject.line,
-            run.trial().index(),
-            run.outcome(),
+            run.scheduled().index(),
+            run.summary(),
             run.seconds(),
             run.features(),
             command,
             run.coverage());
     results.add(line);
     seeds++;
-    deepSeeds += isDeep.test(run.outcome().seed()) ? 1 : 0;
+    deepSeeds += isDeep.test(run.summary().seed()) ? 1 : 0;
     failures += run.preventsPass() ? 1 : 0;
     if (terminal.isInteractive()) {
       terminal.progress(
@@ -194,7 +195,7 @@ public final class SweepOutput implements Runner.Listener {
    * @param otherRules a second rule set, whose count is shown but does not affect the verdict
    * @param diagnostic text to print after the counts
    */
-  public void printVerdict(Result result, Optional<RuleSet> otherRules, String diagnostic) {
+  public void printVerdict(CombinedResult result, Optional<RuleSet> otherRules, String diagnostic) {
     String suffix = String.format(Locale.ROOT, "%s, in %.1f s", diagnostic, seconds());
     results
         .verdict(result.validity(), result.tally(), otherRules, suffix, terminal.hasColor())
@@ -206,12 +207,15 @@ public final class SweepOutput implements Runner.Listener {
    *
    * @return the folders of the failures that were saved
    */
-  public List<Path> explain(Result result, Optional<Path> store) {
+  public List<Path> explain(CombinedResult result, Optional<Path> store) {
     List<Path> folders = new ArrayList<>();
-    List<Result.Failure> shrinkable =
-        result.failures().stream().filter(Result.Failure::canShrink).limit(MAX_SHRUNK).toList();
-    for (Result.Failure failure : shrinkable) {
-      long seed = failure.outcome().seed();
+    List<CombinedResult.Failure> shrinkable =
+        result.failures().stream()
+            .filter(CombinedResult.Failure::canShrink)
+            .limit(MAX_SHRUNK)
+            .toList();
+    for (CombinedResult.Failure failure : shrinkable) {
+      long seed = failure.summary().seed();
       if (result.isShrinkTimeUp()) {
         terminal.println(
             String.format(
@@ -229,7 +233,10 @@ public final class SweepOutput implements Runner.Listener {
               RunReport.nodes(run.options().nodes()),
               PlainText.count(run.history().size(), "operation")));
       TestedProgram program =
-          subjects.get(failure.trial().series().name()).program.apply(failure.trial().test());
+          subjects
+              .get(failure.scheduled().series().name())
+              .program
+              .apply(failure.scheduled().spec());
       new FailureOutput(terminal, program, store)
           .explain(failure, LINES_ABOVE_EXPLANATION, List::of, folders::add);
     }

@@ -12,16 +12,16 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.LogSink;
 import glomers.bench.node.Watchdog;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
-import glomers.bench.runner.Finished;
+import glomers.bench.run.RunSpec;
 import glomers.bench.runner.Policy;
+import glomers.bench.runner.RunAttempt;
 import glomers.bench.runner.Runner;
+import glomers.bench.runner.ScheduledRun;
 import glomers.bench.runner.Series;
-import glomers.bench.runner.Trial;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.seed.SeedRun;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.Terminal;
 import glomers.bench.terminal.UsageException;
@@ -64,7 +64,7 @@ final class Replay implements RunObserver, Runner.Listener {
   private final long untilNanos;
   private final boolean isDebugging;
   private final Deque<String> events = new ArrayDeque<>();
-  private TestRun run;
+  private ActiveRun run;
   private RunRecord ended;
 
   /** The lines about the chosen moment. They are discarded if another runtime repeats the run. */
@@ -85,7 +85,7 @@ final class Replay implements RunObserver, Runner.Listener {
    * @param arguments the bench's command line, for restarting the bench with the debug agent
    */
   static int run(
-      SeedTest test, Policy policy, Options options, Terminal terminal, List<String> arguments)
+      RunSpec test, Policy policy, Options options, Terminal terminal, List<String> arguments)
       throws IOException {
     require(test.isSimulated(), "--until and --debug need a simulated run. Add --simulate.");
     require(
@@ -104,7 +104,7 @@ final class Replay implements RunObserver, Runner.Listener {
     if (!Watchdog.isDebugged()) {
       return restartWithAgent(options.debugPort, terminal, arguments);
     }
-    SeedRun whole = SeedRun.of(test, Repetition.NEVER, SeedRun.Detail.FULL, replay);
+    CheckedRun whole = CheckedRun.of(test, Repetition.NEVER, CheckedRun.Detail.FULL, replay);
     replay.conclude(whole.record());
     Summary.lines(
             RunFiles.title(test.options()), whole.verdict(), whole.record(), terminal.hasColor())
@@ -145,7 +145,7 @@ final class Replay implements RunObserver, Runner.Listener {
   }
 
   @Override
-  public RunObserver observe(Trial trial) {
+  public RunObserver observe(ScheduledRun scheduled) {
     events.clear();
     screen.clear();
     originNanos = -1;
@@ -154,13 +154,13 @@ final class Replay implements RunObserver, Runner.Listener {
   }
 
   @Override
-  public void finished(Finished done) {
+  public void finished(RunAttempt done) {
     screen.forEach(terminal::println);
     ended = done.run().orElseThrow().record();
   }
 
   @Override
-  public void starts(TestRun started) {
+  public void starts(ActiveRun started) {
     run = started;
     if (isDebugging && untilNanos == 0) { // stop early, so that breakpoints in constructors are hit
       hasReachedMoment = true;
@@ -210,8 +210,8 @@ final class Replay implements RunObserver, Runner.Listener {
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
     if (fate != Fate.PENDING && isRecording()) {
-      String outcome = fate == Fate.DELIVERED ? "" : "(" + PlainText.label(fate) + ") ";
-      record(packet.src() + " → " + packet.dest() + "  " + outcome + packet.body());
+      String summary = fate == Fate.DELIVERED ? "" : "(" + PlainText.label(fate) + ") ";
+      record(packet.src() + " → " + packet.dest() + "  " + summary + packet.body());
     }
   }
 

@@ -8,9 +8,9 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestedProgram;
 import glomers.bench.cli.output.FailureOutput;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.shrink.Shrinker;
@@ -51,7 +51,7 @@ public final class ShrinkCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     requirePositive("--shrink-seconds", shrinkSeconds);
-    SeedTest test =
+    RunSpec test =
         Programs.replay(
             Programs.plan(folder.resolve(RunFolder.PLAN), session.errors()::println),
             bin,
@@ -60,7 +60,7 @@ public final class ShrinkCommand extends Subcommand {
     Policy policy =
         Policy.CHECK.shrinkingFor(OptionalInt.of(shrinkSeconds == null ? usual : shrinkSeconds));
     int tries = test.isSimulated() ? 1 : Shrinker.REAL_TIME_TRIES;
-    Result result;
+    CombinedResult result;
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
       result =
           Runner.run(

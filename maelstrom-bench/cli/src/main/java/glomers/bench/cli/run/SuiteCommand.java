@@ -16,13 +16,13 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Runtimes;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
-import glomers.bench.store.FinishedRun;
+import glomers.bench.store.StoredRun;
 import glomers.bench.suite.Scenario;
 import glomers.bench.suite.SuiteTable;
 import glomers.bench.terminal.CommandText;
@@ -137,7 +137,7 @@ public final class SuiteCommand extends Subcommand {
             .limitedTo(sweeping.shard(true)); // all shards default to seed 1
     output.announce(all.size() + " scenarios", firstSeed, seeds, policy.shard());
     for (Series series : all) {
-      SeedTest test = series.tests().apply(0);
+      RunSpec test = series.tests().apply(0);
       test.program()
           .diagnostic()
           .ifPresent(text -> print("In scenario %s: %s", series.name(), text));
@@ -150,7 +150,8 @@ public final class SuiteCommand extends Subcommand {
                   "%s has the same options as %s, so each seed is simulated once for both",
                   series.name(), first.name()));
     }
-    Result result = output.record(sweeping.results(), () -> Runner.run(all, policy, output));
+    CombinedResult result =
+        output.record(sweeping.results(), () -> Runner.run(all, policy, output));
     double seconds = output.seconds();
     output.printFailures(result.validity());
     printTable(output.results.rows());
@@ -164,8 +165,8 @@ public final class SuiteCommand extends Subcommand {
 
   private record Subject(
       Scenario scenario, TestFlags flags, TestOptions options, Runtimes runtimes) {
-    SeedTest test() {
-      return new SeedTest(options, runtimes.program(), flags.arguments);
+    RunSpec test() {
+      return new RunSpec(options, runtimes.program(), flags.arguments);
     }
   }
 
@@ -213,7 +214,7 @@ public final class SuiteCommand extends Subcommand {
       Optional<Path> folder = target(latest).filter(after -> !before.equals(Optional.of(after)));
       if (folder.isPresent()) {
         try {
-          metrics = FinishedRun.metrics(folder.get());
+          metrics = StoredRun.metrics(folder.get());
           if (!limits.equals(Limits.NONE)) {
             LimitsCommand.noteOnPage(folder.get(), limits);
           }

@@ -29,14 +29,14 @@ import glomers.bench.page.PageWriter;
 import glomers.bench.plan.Plan;
 import glomers.bench.project.Runtimes;
 import glomers.bench.recording.HistoryWriter;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Ruling;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.terminal.CommandText;
@@ -82,7 +82,7 @@ public final class TestCommand extends Subcommand {
       require(flags.bin != null, "--plan needs --bin, the node's program.");
       Plan stored = Programs.plan(flags.plan, session.errors()::println);
       Plan plan = flags.arguments.isEmpty() ? stored : stored.withArguments(flags.arguments);
-      SeedTest test = Programs.replay(plan, flags.bin, flags.nodeOptions());
+      RunSpec test = Programs.replay(plan, flags.bin, flags.nodeOptions());
       return replaying.areGiven()
           ? Replay.run(test, Policy.CHECK, replaying, terminal, session.arguments())
           : run(test, Policy.INSPECT, _ -> new TestedProgram(flags.bin, flags.nodeOptions()))
@@ -105,10 +105,10 @@ public final class TestCommand extends Subcommand {
           "--until and --debug replay a single run. Select it with --seed or --plan, and leave out --runs.");
     }
     Runtimes runtimes = flags.runtimes();
-    return perform(new SeedTest(options, runtimes.start(), flags.arguments), runtimes);
+    return perform(new RunSpec(options, runtimes.start(), flags.arguments), runtimes);
   }
 
-  private int perform(SeedTest first, Runtimes runtimes) throws IOException {
+  private int perform(RunSpec first, Runtimes runtimes) throws IOException {
     if (replaying.areGiven()) {
       return Replay.run(
           first, Policy.CHECK.fallingBackTo(runtimes), replaying, terminal, session.arguments());
@@ -119,13 +119,13 @@ public final class TestCommand extends Subcommand {
     }
     Validity validity = Validity.VALID;
     for (int i = 0; i < flags.testCount && validity == Validity.VALID; i++) {
-      SeedTest test = first.withSeed(first.options().seed() + i).withProgram(runtimes.program());
+      RunSpec test = first.withSeed(first.options().seed() + i).withProgram(runtimes.program());
       validity = run(test, Policy.INSPECT.fallingBackTo(runtimes), flags.program(runtimes));
     }
     return validity.exitStatus();
   }
 
-  private int sweep(SeedTest test, Runtimes runtimes) {
+  private int sweep(RunSpec test, Runtimes runtimes) {
     TestedProgram program = flags.program(runtimes).apply(test);
     TestOptions options = test.options();
     // A shard must report all of its seeds.
@@ -142,7 +142,7 @@ public final class TestCommand extends Subcommand {
     test.program().diagnostic().ifPresent(this::print);
     output.announce(options.workload(), options.seed(), flags.runs, policy.shard());
     Series series = Series.ofSeeds(options.workload(), test, flags.runs, limiting.limits());
-    Result result =
+    CombinedResult result =
         output.record(sweeping.results(), () -> Runner.run(List.of(series), policy, output));
     output.printFailures(result.validity());
     if (!sweeping.areGiven() && output.results.missing() > 0) {
@@ -179,7 +179,7 @@ public final class TestCommand extends Subcommand {
   }
 
   /** Performs a single run, prints its verdict, saves its files, and shrinks it if it failed. */
-  private Validity run(SeedTest test, Policy policy, Function<SeedTest, TestedProgram> programs)
+  private Validity run(RunSpec test, Policy policy, Function<RunSpec, TestedProgram> programs)
       throws IOException {
     TestOptions options = test.options();
     boolean isSimulated = test.isSimulated();
@@ -195,7 +195,7 @@ public final class TestCommand extends Subcommand {
         print("Cannot write the run's files while it is running: " + e);
       }
     }
-    Result result;
+    CombinedResult result;
     // If the bench is interrupted, kill the nodes. Paused nodes would otherwise never exit.
     try (var _ = ShutdownHook.of(ShutdownHook::killDescendants)) {
       result =
@@ -204,11 +204,11 @@ public final class TestCommand extends Subcommand {
     watch.close();
     TestedProgram program = programs.apply(watch.lastTest());
     String command = command(test, program);
-    Optional<Result.Failure> failure = result.failures().stream().findFirst();
-    SeedRun run =
+    Optional<CombinedResult.Failure> failure = result.failures().stream().findFirst();
+    CheckedRun run =
         failure
             .filter(_ -> folder.isPresent())
-            .flatMap(Result.Failure::run)
+            .flatMap(CombinedResult.Failure::run)
             .orElseGet(watch::lastRun);
     RunVerdict verdict = run.verdict();
     Optional<Plan> plan = failure.flatMap(_ -> run.record().plan());
@@ -258,7 +258,7 @@ public final class TestCommand extends Subcommand {
    * Prints the verdict and the metrics of a run without a trace, and returns its verdict under the
    * limits.
    */
-  private Validity summarize(String title, SeedRun run, Validity ofCheckers) {
+  private Validity summarize(String title, CheckedRun run, Validity ofCheckers) {
     RunVerdict verdict = run.verdict().withoutWarning(LoggedExceptions.WARNING);
     RunMetrics metrics = RunMetrics.of(ofCheckers == Validity.VALID, verdict.results());
     Limits limits = limiting.limits();
@@ -284,7 +284,7 @@ public final class TestCommand extends Subcommand {
     return validity;
   }
 
-  private String command(SeedTest test, TestedProgram program) {
+  private String command(RunSpec test, TestedProgram program) {
     return flags.plan == null
         ? program.testCommand(test, limiting.limits())
         : CommandText.of(session.arguments());

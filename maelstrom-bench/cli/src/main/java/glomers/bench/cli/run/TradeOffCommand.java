@@ -10,11 +10,11 @@ import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.node.LoadedProgram;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Runtimes;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.suite.SeedLine;
@@ -81,12 +81,13 @@ public final class TradeOffCommand extends Subcommand {
     List<SeedLine.Test> keys = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
       Runtimes runtimes = variants.get(i);
-      var test = new SeedTest(options, runtimes.program(), runtimes.arguments());
+      var test = new RunSpec(options, runtimes.program(), runtimes.arguments());
       series.add(Series.ofSeeds(option + " " + values.get(i), test, runs, Limits.NONE));
       keys.add(output.expect(series.getLast().name(), runs, Limits.NONE, flags.program(runtimes)));
     }
     Policy policy = Policy.SWEEP.fallingBackTo(one -> variants.get(series.indexOf(one)));
-    Result result = output.record(Optional.empty(), () -> Runner.run(series, policy, output));
+    CombinedResult result =
+        output.record(Optional.empty(), () -> Runner.run(series, policy, output));
 
     List<RunMetrics> all =
         keys.stream().flatMap(key -> output.results.metrics(key).stream()).toList();

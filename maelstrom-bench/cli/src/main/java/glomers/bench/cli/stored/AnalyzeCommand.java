@@ -12,8 +12,8 @@ import glomers.bench.launch.LaunchException;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.StoredRun;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
@@ -58,9 +58,9 @@ public final class AnalyzeCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     Path folder = test.matches("-?\\d{1,9}") ? numbered(Integer.parseInt(test)) : named();
-    FinishedRun run;
+    StoredRun run;
     try {
-      run = FinishedRun.read(folder, givenOptions);
+      run = StoredRun.read(folder, givenOptions);
     } catch (IOException | IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
@@ -100,7 +100,7 @@ public final class AnalyzeCommand extends Subcommand {
   }
 
   /** Returns the options of Maelstrom's run, or asks for them, because they decide the verdict. */
-  private TestOptions optionsOfMaelstrom(FinishedRun run) throws IOException {
+  private TestOptions optionsOfMaelstrom(StoredRun run) throws IOException {
     try {
       Settings settings = settingsOfCommand(run);
       if (givenOptions.isEmpty()) {
@@ -125,7 +125,7 @@ public final class AnalyzeCommand extends Subcommand {
   }
 
   /** Returns the options of the bench's run. Older versions recorded only its command line. */
-  private Optional<TestOptions> optionsOfBench(FinishedRun run) {
+  private Optional<TestOptions> optionsOfBench(StoredRun run) {
     try {
       long seed = run.results().path("seed").asLong(0);
       return run.options()
@@ -135,7 +135,7 @@ public final class AnalyzeCommand extends Subcommand {
     }
   }
 
-  private Settings settingsOfCommand(FinishedRun run) {
+  private Settings settingsOfCommand(StoredRun run) {
     List<String> words =
         ShellWords.split(run.results().path("command").asString(""), ShellWords.Syntax.SHELL)
             .stream()
@@ -147,7 +147,7 @@ public final class AnalyzeCommand extends Subcommand {
   }
 
   /** Checks the history of an old run, which recorded only its workload and consistency models. */
-  private static int checkHistory(FinishedRun run, CheckCommand check) throws IOException {
+  private static int checkHistory(StoredRun run, CheckCommand check) throws IOException {
     JsonNode options = run.results().path("options");
     List<String> models =
         options.path("consistency-models").valueStream().map(JsonNode::asString).toList();

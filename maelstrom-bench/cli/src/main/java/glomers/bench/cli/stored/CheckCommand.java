@@ -26,7 +26,7 @@ import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
 import glomers.bench.page.PageWriter;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.terminal.CommandText;
@@ -106,7 +106,7 @@ public final class CheckCommand extends Subcommand {
       throws IOException {
     RunRecord ruled =
         rules.map(record.options().demands()::withRules).map(record::demanding).orElse(record);
-    SeedRun run = SeedRun.check(ruled, terminal.analysis(record.history().size(), false));
+    CheckedRun run = CheckedRun.check(ruled, terminal.analysis(record.history().size(), false));
     String tested = run.options().workload();
     String title =
         format(

@@ -8,8 +8,8 @@ import glomers.bench.cli.options.Subcommand;
 import glomers.bench.page.PageWriter;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Ruling;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.StoredRun;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
@@ -43,7 +43,7 @@ public final class LimitsCommand extends Subcommand {
         "Specify at least one limit: --messages-per-operation, --median-millis or --max-millis.");
     require(Files.isDirectory(folder), "There is no folder " + folder + ". Run a test first.");
     try {
-      RunMetrics metrics = FinishedRun.metrics(folder);
+      RunMetrics metrics = StoredRun.metrics(folder);
       limits.compare(metrics).forEach(line -> print(line.toString()));
       if (!metrics.isValid()) {
         print("The run is not valid.");
@@ -66,7 +66,7 @@ public final class LimitsCommand extends Subcommand {
     String sentence = "Cannot add the limits to the run's report: ";
     try {
       new RunFolder(folder).writeLimits(limits);
-      PageWriter.write(FinishedRun.read(folder), OptionalDouble.empty());
+      PageWriter.write(StoredRun.read(folder), OptionalDouble.empty());
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(sentence + e.getMessage());

@@ -17,7 +17,7 @@ import glomers.bench.play.PlayApp.Playable;
 import glomers.bench.play.PlayServer;
 import glomers.bench.project.NamedFile;
 import glomers.bench.project.Runtimes;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.UsageException;
@@ -141,7 +141,7 @@ public final class PlayCommand extends Subcommand {
         (played, run) -> keep(tested.get(), played, run));
   }
 
-  private Map<String, String> keep(TestedProgram program, Plan played, SeedRun run) {
+  private Map<String, String> keep(TestedProgram program, Plan played, CheckedRun run) {
     try {
       RunFolder folder = RunFolder.create(store, played.options().workload());
       String saved = folder.path().resolve(RunFolder.PLAN).toString();

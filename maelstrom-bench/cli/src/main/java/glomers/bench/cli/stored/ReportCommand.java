@@ -7,9 +7,9 @@ import glomers.bench.cli.options.Subcommand;
 import glomers.bench.explain.Trace;
 import glomers.bench.page.Overview;
 import glomers.bench.page.PageWriter;
-import glomers.bench.store.FinishedRun;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
+import glomers.bench.store.StoredRun;
 import glomers.bench.store.UnfinishedRun;
 import glomers.bench.terminal.UsageException;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class ReportCommand extends Subcommand {
     require(Files.isDirectory(folder), "There is no folder " + folder + ". Run a test first.");
     try {
       UnfinishedRun.finish(new RunFolder(folder), count -> terminal.analysis(count, false));
-      FinishedRun run = FinishedRun.read(folder);
+      StoredRun run = StoredRun.read(folder);
       String sentence = Overview.of(run).sentence();
       print(sentence);
       run.diagnostics().stream()

@@ -10,10 +10,10 @@ import glomers.bench.launch.NodeOptions;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
-import glomers.bench.run.SeedTest;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
 import glomers.bench.runner.Limits;
 import glomers.bench.runner.Policy;
-import glomers.bench.runner.Result;
 import glomers.bench.runner.Runner;
 import glomers.bench.runner.Series;
 import glomers.bench.store.SavedFailure;
@@ -135,8 +135,8 @@ final class RegressionsTest {
 
   private static Validity checkAndSave(Challenge challenge, ProgramSource node, Path store) {
     List<Settings> quick = challenge.quickRunsOfSimulation(GIVEN);
-    Function<Settings, SeedTest> test =
-        settings -> new SeedTest(settings.toOptions(), node, List.of());
+    Function<Settings, RunSpec> test =
+        settings -> new RunSpec(settings.toOptions(), node, List.of());
     List<Series> stages =
         List.of(
             new Series(
@@ -147,9 +147,9 @@ final class RegressionsTest {
                 true),
             Series.of(
                 test.apply(challenge.hardest().overriddenBy(GIVEN).with(Setting.TIME_LIMIT, 6))));
-    Result result = Runner.run(stages, POLICY, Runner.Listener.NONE);
+    CombinedResult result = Runner.run(stages, POLICY, Runner.Listener.NONE);
     if (result.validity().isFailure()) {
-      Result.Failure failure = result.failures().getFirst();
+      CombinedResult.Failure failure = result.failures().getFirst();
       new FailureOutput(
               SILENT, new TestedProgram(PROGRAM, NodeOptions.DEFAULTS), Optional.of(store))
           .explain(
@@ -164,6 +164,6 @@ final class RegressionsTest {
   private static Optional<String> failureOfReplay(Regressions regressions, ProgramSource node) {
     return regressions
         .replay(node, false, replays -> Runner.run(List.of(replays), POLICY, Runner.Listener.NONE))
-        .map(result -> result.failures().getFirst().outcome().reason());
+        .map(result -> result.failures().getFirst().summary().reason());
   }
 }

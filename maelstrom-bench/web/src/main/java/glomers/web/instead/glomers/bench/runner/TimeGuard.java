@@ -1,7 +1,7 @@
 package glomers.web.instead.glomers.bench.runner;
 
-import glomers.bench.runner.Finished;
-import glomers.bench.runner.Trial;
+import glomers.bench.runner.RunAttempt;
+import glomers.bench.runner.ScheduledRun;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -11,8 +11,11 @@ import java.util.function.Supplier;
 final class TimeGuard {
   private TimeGuard() {}
 
-  static Optional<Finished> perform(
-      Trial trial, Supplier<Finished> run, IntSupplier limitSeconds, BooleanSupplier isAbandoned) {
+  static Optional<RunAttempt> perform(
+      ScheduledRun scheduled,
+      Supplier<RunAttempt> run,
+      IntSupplier limitSeconds,
+      BooleanSupplier isAbandoned) {
     return Optional.of(run.get());
   }
 }

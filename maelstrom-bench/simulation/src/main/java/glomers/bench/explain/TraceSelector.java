@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * anomaly, the {@link Provenance} of their data, and the faults at that time. A tiny run also has
  * all its other events as background.
  */
-public final class Tracer {
+public final class TraceSelector {
 
   /** An anomaly's description names at most this many operations. */
   static final int MAX_REQUIRED_OPERATIONS = 4;
@@ -49,7 +49,7 @@ public final class Tracer {
   private static final int MAX_FAULTS = 6;
   private static final int MAX_NEAR_GAP = 5;
 
-  private final RecordedRun run;
+  private final RecordQueries run;
   private final Anomaly anomaly;
   private final Subjects subjects;
   private final TraceBuilder builder;
@@ -60,7 +60,7 @@ public final class Tracer {
   /** When the anomaly had occurred. Later events cannot have caused it. */
   private final long endNanos;
 
-  private Tracer(Anomaly anomaly, RecordedRun run) {
+  private TraceSelector(Anomaly anomaly, RecordQueries run) {
     this.run = run;
     this.anomaly = anomaly;
     this.subjects = Subjects.of(anomaly);
@@ -88,7 +88,7 @@ public final class Tracer {
                     AnomalyType.ours("none"),
                     record.failure().map(RunRecord.Failure::sentence).orElse(""),
                     List.of()));
-    return new Tracer(anomaly, new RecordedRun(record)).build(verdict.evidence());
+    return new TraceSelector(anomaly, new RecordQueries(record)).build(verdict.evidence());
   }
 
   /**
@@ -96,14 +96,14 @@ public final class Tracer {
    * explanations, and only the first few of each type have lines.
    */
   public static List<Trace> ofAnomalies(RunVerdict verdict, RunRecord record) {
-    RecordedRun run = new RecordedRun(record);
+    RecordQueries run = new RecordQueries(record);
     Map<AnomalyType, Integer> counts = new HashMap<>();
     List<Trace> traces = new ArrayList<>();
     for (Anomaly anomaly : verdict.anomalies()) {
       Evidence evidence = traces.isEmpty() ? verdict.evidence() : Evidence.NONE;
       traces.add(
           counts.merge(anomaly.kind(), 1, Integer::sum) <= MAX_OF_A_TYPE
-              ? new Tracer(anomaly, run).build(evidence)
+              ? new TraceSelector(anomaly, run).build(evidence)
               : Trace.empty(anomaly));
     }
     return traces;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-final class TracerTest {
+final class TraceSelectorTest {
 
   private static Scenes lostBroadcast() {
     return new Scenes()

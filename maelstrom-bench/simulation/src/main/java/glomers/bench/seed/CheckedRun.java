@@ -4,17 +4,17 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.explain.Explainer;
 import glomers.bench.explain.Trace;
-import glomers.bench.explain.Tracer;
+import glomers.bench.explain.TraceSelector;
 import glomers.bench.network.MessageJournal;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.Guest;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.run.ActiveRun;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunObserver;
-import glomers.bench.run.SeedTest;
-import glomers.bench.run.TestRun;
+import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.SmallMachine;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  *
  * @param verdict the verdict that {@link RunChecker} computed from the record
  */
-public record SeedRun(RunRecord record, RunVerdict verdict) {
+public record CheckedRun(RunRecord record, RunVerdict verdict) {
 
   /** How many message events of an expensive run are simulated again to check determinism. */
   private static final int REPEATED_EVENTS = 200;
@@ -41,8 +41,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
    *
    * @param progress receives each checker's name when it starts
    */
-  public static SeedRun check(RunRecord record, Consumer<String> progress) {
-    return new SeedRun(
+  public static CheckedRun check(RunRecord record, Consumer<String> progress) {
+    return new CheckedRun(
         record, Explainer.explained(RunChecker.check(record, false, progress), record));
   }
 
@@ -61,20 +61,20 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
   }
 
   /** Runs and checks a test with all metrics, and repeats it if the policy requires. */
-  public static SeedRun of(SeedTest test, Repetition repetition) {
-    return of(test, repetition, Detail.METRICS, RunObserver.NONE);
+  public static CheckedRun of(RunSpec spec, Repetition repetition) {
+    return of(spec, repetition, Detail.METRICS, RunObserver.NONE);
   }
 
   /** Runs a test once, and keeps its messages and its plan, which reports and the shrinker need. */
-  public static SeedRun recorded(SeedTest test) {
+  public static CheckedRun recorded(RunSpec spec) {
     return check(
-        OriginReplay.addOrigins(test.record(RunObserver.NONE, new MessageJournal()), test),
+        OriginReplay.addOrigins(spec.record(RunObserver.NONE, new MessageJournal()), spec),
         _ -> {});
   }
 
   /** Returns this failed run of a test, explained anew with the origins that a replay records. */
-  public SeedRun withOrigins(SeedTest test) {
-    RunRecord located = OriginReplay.addOrigins(record, test);
+  public CheckedRun withOrigins(RunSpec spec) {
+    RunRecord located = OriginReplay.addOrigins(record, spec);
     return located == record ? this : check(located, _ -> {});
   }
 
@@ -82,56 +82,56 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
    * Simulates a failed test again with its messages and its plan, and explains it. If the replay
    * differs, it explains nothing: the result is then the original run, marked as not repeatable.
    */
-  public static SeedRun replayed(SeedTest test, RunRecord original) {
-    RunRecord replay = test.record(RunObserver.NONE, new MessageJournal());
+  public static CheckedRun replayed(RunSpec spec, RunRecord original) {
+    RunRecord replay = spec.record(RunObserver.NONE, new MessageJournal());
     Optional<Difference> difference = Difference.between(original, replay);
     if (difference.isEmpty() && original.isRepeatable()) {
       return check(replay, _ -> {});
     }
     RunRecord marked =
         original.isRepeatable()
-            ? original.with(difference.orElseThrow().toViolation(test.program()))
+            ? original.with(difference.orElseThrow().toViolation(spec.program()))
             : original;
     RunRecord planned = marked.withPlan(original.plan().or(replay::plan).orElseThrow());
     return planned.messages().isEmpty()
-        ? new SeedRun(planned, RunChecker.check(planned))
+        ? new CheckedRun(planned, RunChecker.check(planned))
         : check(planned, _ -> {});
   }
 
   /** Runs and checks a test. The observer is not notified during the determinism check. */
-  public static SeedRun of(
-      SeedTest test, Repetition repetition, Detail detail, RunObserver observer) {
+  public static CheckedRun of(
+      RunSpec spec, Repetition repetition, Detail detail, RunObserver observer) {
     boolean isBrief = detail == Detail.BRIEF;
 
     // Recording a short run of a script costs less than simulating it again after a failure.
     boolean isRecorded =
         detail == Detail.METRICS
-            && test.plan().isEmpty()
-            && test.program().program().isEmpty()
-            && isShort(test.options());
+            && spec.plan().isEmpty()
+            && spec.program().program().isEmpty()
+            && isShort(spec.options());
     MessageJournal messages =
         isRecorded
                 || detail == Detail.FULL
-                || !test.isSimulated()
-                || test.program().isCostlyToSimulate()
+                || !spec.isSimulated()
+                || spec.program().isCostlyToSimulate()
             ? new MessageJournal()
             : new MessageJournal(0);
-    RunRecord record = isRecorded ? test.record(observer, messages) : test.run(observer, messages);
+    RunRecord record = isRecorded ? spec.record(observer, messages) : spec.run(observer, messages);
     int operations = record.history().size();
     RunVerdict verdict =
         RunChecker.check(record, isBrief, checker -> observer.checks(checker, operations));
     if (repetition.isDue(verdict, messages)
-        && repeatUnlessCancelled(test, record, messages).orElse(null)
+        && repeatUnlessCancelled(spec, record, messages).orElse(null)
             instanceof Difference difference) {
-      record = record.with(difference.toViolation(test.program()));
+      record = record.with(difference.toViolation(spec.program()));
       verdict = RunChecker.check(record, isBrief, _ -> {});
     }
     if (record.isRunaway() && record.messages().isEmpty() && record.isRepeatable()) {
       // Run the test again with its messages recorded, which are needed to explain a message storm.
-      return replayed(test, record);
+      return replayed(spec, record);
     }
     boolean isExplained = detail == Detail.FULL || record.isRunaway();
-    return new SeedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
+    return new CheckedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);
   }
 
   private static boolean isShort(TestOptions options) {
@@ -140,9 +140,9 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
 
   /** Checks that a run is reproducible. If the check is cancelled, the run keeps its verdict. */
   private static Optional<Difference> repeatUnlessCancelled(
-      SeedTest test, RunRecord first, MessageJournal firstMessages) {
+      RunSpec spec, RunRecord first, MessageJournal firstMessages) {
     try {
-      return repeat(test, first, firstMessages);
+      return repeat(spec, first, firstMessages);
     } catch (CancellationException e) {
       return Optional.empty();
     }
@@ -150,13 +150,13 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
 
   /** Simulates the test again with freshly loaded classes; empty if both runs are identical. */
   private static Optional<Difference> repeat(
-      SeedTest test, RunRecord first, MessageJournal firstMessages) {
-    if (test.program().isCostlyToSimulate()) {
-      requireSameStart(test, firstMessages);
+      RunSpec spec, RunRecord first, MessageJournal firstMessages) {
+    if (spec.program().isCostlyToSimulate()) {
+      requireSameStart(spec, firstMessages);
       return Optional.empty();
     }
     MessageJournal secondMessages = new MessageJournal();
-    RunRecord second = test.withFreshClasses().run(secondMessages::saw);
+    RunRecord second = spec.withFreshClasses().run(secondMessages::saw);
     Optional<Difference> difference =
         Difference.between(first, firstMessages, second, secondMessages);
     if (difference.isEmpty()) {
@@ -166,7 +166,7 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     // The first run may have kept only a hash of its messages. Record a third run, and compare it
     // with the second to find the difference.
     MessageJournal thirdMessages = new MessageJournal();
-    RunRecord third = test.run(thirdMessages::saw);
+    RunRecord third = spec.run(thirdMessages::saw);
     return Difference.between(third, thirdMessages, second, secondMessages).or(() -> difference);
   }
 
@@ -175,14 +175,14 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
    * program from the outside, so two runs can differ only because of an uncontrolled input.
    * Programs typically read such inputs at startup.
    */
-  private static void requireSameStart(SeedTest test, MessageJournal first) {
+  private static void requireSameStart(RunSpec spec, MessageJournal first) {
     MessageJournal second = new MessageJournal();
-    test.run(
+    spec.run(
         new RunObserver() {
           private EventLoop loop;
 
           @Override
-          public void starts(TestRun run) {
+          public void starts(ActiveRun run) {
             loop = run.loop();
           }
 
@@ -197,8 +197,8 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
     if (IntStream.range(0, REPEATED_EVENTS)
         .anyMatch(index -> !first.event(index).equals(second.event(index)))) {
       throw new Guest.Unsupported(
-          "Two runs of seed " + test.options().seed() + " differ",
-          test.program().uncontrolledInputs().orElse(""));
+          "Two runs of seed " + spec.options().seed() + " differ",
+          spec.program().uncontrolledInputs().orElse(""));
     }
   }
 
@@ -209,6 +209,6 @@ public record SeedRun(RunRecord record, RunVerdict verdict) {
 
   /** Returns the trace of a failed run. */
   public Trace trace() {
-    return Tracer.of(verdict, record);
+    return TraceSelector.of(verdict, record);
   }
 }

@@ -43,9 +43,9 @@ import java.util.stream.Stream;
  * One run of a test on one event loop, from starting the nodes to stopping them. It is independent
  * of the loop's clock and of how the nodes are implemented.
  */
-public final class TestRun {
+public final class ActiveRun {
 
-  final SeedTest test;
+  final RunSpec spec;
   final TestOptions options;
   final RunObserver observer;
   final Chance chance;
@@ -95,28 +95,28 @@ public final class TestRun {
    *
    * @param isRecorded whether all random decisions are recorded
    */
-  TestRun(SeedTest test, boolean isRecorded, RunObserver observer, MessageJournal journal) {
-    this.test = test;
-    this.options = test.options();
+  ActiveRun(RunSpec spec, boolean isRecorded, RunObserver observer, MessageJournal journal) {
+    this.spec = spec;
+    this.options = spec.options();
     this.observer = observer;
     this.journal = journal;
     this.chance = new Chance(options.seed());
     this.isRecorded = isRecorded;
-    Optional<Plan> plan = test.plan();
+    Optional<Plan> plan = spec.plan();
     Decisions source = plan.map(Plan::toDecisions).orElseGet(() -> Decisions.drawnFrom(chance));
     this.decisions = isRecorded ? Plan.recording(source, decided) : source;
     this.endNanos =
         plan.map(Plan::endNanos)
             .orElse(TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds()));
 
-    this.loop = test.program().newLoop();
+    this.loop = spec.program().newLoop();
     this.network =
         new Network(
             loop,
             options.nodes(),
             options.adversity().latency(),
             plan.isPresent() ? LinkFaults.AS_PLANNED : options.adversity().linkFaults(),
-            test.isSimulated(),
+            spec.isSimulated(),
             decisions);
     if (plan.filter(Plan::hasAdaptiveDrops).isPresent()) {
       network.attributeLossesToPartitions();
@@ -126,7 +126,7 @@ public final class TestRun {
         plan.stream()
             .flatMap(one -> one.named(Set.of(Decisions.Kind.LAG)).stream())
             .anyMatch(name -> name.subject().equals("seq-kv"));
-    Services.attachAll(network, decisions, !test.isSimulated() && !hasJointLags);
+    Services.attachAll(network, decisions, !spec.isSimulated() && !hasJointLags);
     this.workload = Workloads.create(options);
     network.observe(observer);
     network.observe(journal);
@@ -155,7 +155,7 @@ public final class TestRun {
         open.forEach((index, operation) -> operations.set(index, operation.get()));
       }
       // A traced JVM runs on to print its threads, and those decisions are no part of the plan.
-      plan = isRecorded ? Optional.of(plan()) : test.plan();
+      plan = isRecorded ? Optional.of(plan()) : spec.plan();
       exceptions = cluster.ask(ServerNode::exception);
       blockedThreads =
           origins.isPresent() || mayBeDeadlocked()
@@ -200,7 +200,7 @@ public final class TestRun {
   private Origins quote(OriginLog log, Map<String, List<BlockedThread>> blockedThreads) {
     Stream<Origin> waits =
         blockedThreads.values().stream().flatMap(List::stream).map(BlockedThread::origin);
-    return Origins.quoting(log, waits, test.program()::sourceLines);
+    return Origins.quoting(log, waits, spec.program()::sourceLines);
   }
 
   private static OptionalDouble higher(OptionalDouble one, OptionalDouble other) {
@@ -243,7 +243,7 @@ public final class TestRun {
     budget = new WorkBudget(this);
     network.observe(budget);
     clients.start();
-    test.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), this::startRandomFaults);
+    spec.plan().ifPresentOrElse(plan -> nemesis.start(plan.faults()), this::startRandomFaults);
     options
         .adversity()
         .nemesisEndSeconds()
@@ -372,22 +372,22 @@ public final class TestRun {
   /** Returns all decisions of the run as a plan. */
   private Plan plan() {
     return new Plan(
-            test.program().clock(),
+            spec.program().clock(),
             options,
-            test.arguments(),
-            test.nodesByClient(),
+            spec.arguments(),
+            spec.nodesByClient(),
             clients.asked,
             nemesis.spans(),
             new TreeMap<>(decided),
             endNanos,
             ending())
-        .markedFor(test.program());
+        .markedFor(spec.program());
   }
 
   private Plan.Ending ending() {
     return isFinalPhaseSkipped
         ? Plan.Ending.MAIN_PHASE
-        : test.plan().map(Plan::ending).orElse(Plan.Ending.PROBES);
+        : spec.plan().map(Plan::ending).orElse(Plan.Ending.PROBES);
   }
 
   private boolean hasFinalPhase() {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Queries over what a run recorded. Messages are parsed once, when they are first needed. */
-final class RecordedRun {
+final class RecordQueries {
 
   /** The shortest timeout that any client uses. */
   private static final long MIN_TIMEOUT_NANOS = 1_000_000_000;
@@ -44,7 +44,7 @@ final class RecordedRun {
   private Handlers handlers;
   private SendSites sendSites;
 
-  RecordedRun(RunRecord result) {
+  RecordQueries(RunRecord result) {
     this.result = result;
   }
 
@@ -404,7 +404,9 @@ final class RecordedRun {
   }
 
   private static Stream<JsonNode> scalars(JsonNode json) {
-    return json.isContainer() ? json.valueStream().flatMap(RecordedRun::scalars) : Stream.of(json);
+    return json.isContainer()
+        ? json.valueStream().flatMap(RecordQueries::scalars)
+        : Stream.of(json);
   }
 
   /** Returns whether a node was down or paused at any time within an interval. */

@@ -10,7 +10,7 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.node.LoggedExceptions;
-import glomers.bench.seed.SeedRun;
+import glomers.bench.seed.CheckedRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;
 import glomers.bench.verdict.Diagnostic;
@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The compact result of a {@link SeedRun}, small enough to keep for thousands of seeds. It contains
- * everything that a {@link Tally} needs.
+ * The compact result of a {@link CheckedRun}, small enough to keep for thousands of seeds. It
+ * contains everything that a {@link Tally} needs.
  *
  * @param validity the verdict under the deciding rule set
  * @param isValidByOtherRules whether the run is valid under the other rule set
@@ -35,7 +35,7 @@ import java.util.Set;
  * @param reason the first reason for the failure; empty if the run passed
  * @param details empty if the seed did not finish, or if an earlier release wrote the outcome
  */
-public record SeedOutcome(
+public record RunSummary(
     long seed,
     @JsonProperty("verdict") Validity validity,
     @JsonProperty("validByOtherRules") boolean isValidByOtherRules,
@@ -80,7 +80,7 @@ public record SeedOutcome(
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<CheckedModels> models,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LoggedExceptions> exceptions) {
 
-    private static Details of(SeedRun run) {
+    private static Details of(CheckedRun run) {
       List<Operation> history = run.record().checkedHistory();
       return new Details(
           HarshCondition.in(run.record()).stream().map(HarshCondition::name).toList(),
@@ -110,7 +110,7 @@ public record SeedOutcome(
   }
 
   /** Summarizes a checked run. */
-  public static SeedOutcome of(SeedRun run) {
+  public static RunSummary of(CheckedRun run) {
     RunVerdict verdict = run.verdict();
     RuleSet others = verdict.rules() == RuleSet.ALL ? RuleSet.MAELSTROM : RuleSet.ALL;
     Set<String> findings = new LinkedHashSet<>();
@@ -128,7 +128,7 @@ public record SeedOutcome(
     }
     Optional<String> firstReason =
         verdict.reasons().stream().findFirst().filter(_ -> verdict.validity() != Validity.VALID);
-    return new SeedOutcome(
+    return new RunSummary(
         run.options().seed(),
         verdict.validity(),
         verdict.validity(others) == Validity.VALID,
@@ -144,41 +144,36 @@ public record SeedOutcome(
    * @param finding the type of the problem, such as a timeout
    * @param reason a sentence that describes the problem
    */
-  public static SeedOutcome unfinished(long seed, String finding, String reason) {
-    return new SeedOutcome(
-        seed,
-        Validity.UNKNOWN,
-        false,
-        Set.of(finding),
-        PlainText.line(reason),
-        RunMetrics.NONE,
-        Optional.empty());
+  public static RunSummary unfinished(long seed, String finding, String reason) {
+    return withoutDetails(seed, Validity.UNKNOWN, finding, reason);
   }
 
   /**
    * Summarizes a run that its {@link SimulationBudget} aborted. Such a run fails only if it had a
    * wrong reply, or could no longer meet its limit.
    */
-  static SeedOutcome ofTruncated(SeedRun run, boolean isOverLimit) {
+  static RunSummary ofTruncated(CheckedRun run, boolean isOverLimit) {
     long seed = run.options().seed();
     String reason = run.record().failure().orElseThrow().sentence();
     return WrongReplies.beforeAbort(run.record(), run.verdict().anomalies(), run.verdict().rules())
         .map(anomaly ->
-            invalid(
+            withoutDetails(
                 seed,
+                Validity.INVALID,
                 anomaly.type(),
                 anomaly.reason()
                     + ". The simulation was too long to finish; for its trace, add --simulate"))
         .orElseGet(() ->
             isOverLimit
-                ? invalid(seed, OVER_LIMIT, reason)
+                ? withoutDetails(seed, Validity.INVALID, OVER_LIMIT, reason)
                 : unfinished(seed, NOT_SIMULATED, reason));
   }
 
-  private static SeedOutcome invalid(long seed, String finding, String reason) {
-    return new SeedOutcome(
+  private static RunSummary withoutDetails(
+      long seed, Validity validity, String finding, String reason) {
+    return new RunSummary(
         seed,
-        Validity.INVALID,
+        validity,
         false,
         Set.of(finding),
         PlainText.line(reason),
@@ -231,10 +226,10 @@ public record SeedOutcome(
    * Returns a copy without the given condition. Call it when a replay has shown that the failure
    * also occurs without the condition.
    */
-  public SeedOutcome without(HarshCondition condition) {
+  public RunSummary without(HarshCondition condition) {
     List<String> others =
         harshConditions().stream().filter(name -> !name.equals(condition.name())).toList();
-    return new SeedOutcome(
+    return new RunSummary(
         seed,
         validity,
         isValidByOtherRules,

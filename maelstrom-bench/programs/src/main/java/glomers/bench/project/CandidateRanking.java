@@ -14,15 +14,16 @@ import java.util.stream.Stream;
  *
  * @param tested the programs that each command may test
  */
-record Evidence(Path root, List<Candidate> candidates, Map<TestLine, List<Program>> tested) {
+record CandidateRanking(
+    Path root, List<Candidate> candidates, Map<TestLine, List<Program>> tested) {
 
   /** Matches the test commands of a repository to the candidates. */
-  static Evidence in(Path root, List<Candidate> found, List<TestLine> lines) {
+  static CandidateRanking in(Path root, List<Candidate> found, List<TestLine> lines) {
     List<Candidate> candidates = found.stream().filter(it -> !it.isBuildHelper()).toList();
     List<Program> programs = candidates.stream().map(Candidate::program).toList();
     Map<TestLine, List<Program>> tested = new LinkedHashMap<>();
     lines.forEach(line -> tested.put(line, line.programsAmong(programs, root)));
-    return new Evidence(root, candidates, tested);
+    return new CandidateRanking(root, candidates, tested);
   }
 
   /**

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a run recorded, and what the checkers found in it.
+ * Queries over what the checkers found in a failed run.
  *
  * @param anomalies the anomalies, starting with the one that decides the verdict
  */
-record FailedRun(RecordedRun recorded, List<Anomaly> anomalies) {
+record FailureQueries(RecordQueries recorded, List<Anomaly> anomalies) {
 
   /** The types of anomalies that do not concern any request. */
   private static final Set<String> WITHOUT_REQUESTS =

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param graph contains the cycles, and the edges from which other edges were inferred
  */
-record Explainer(TxnHistory history, Graph graph) {
+record CycleExplainer(TxnHistory history, Graph graph) {
   private static final int MAX_SHOWN = 8;
 
   /**

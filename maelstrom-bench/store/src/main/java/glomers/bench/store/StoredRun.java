@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param logs the nodes' STDERR with timestamps; empty for runs that did not record them
  * @param origins the code that sent the messages
  */
-public record FinishedRun(
+public record StoredRun(
     RunFolder folder,
     ObjectNode results,
     List<Operation> history,
@@ -49,7 +49,7 @@ public record FinishedRun(
   private static final String MAELSTROMS_VALID = "valid?";
 
   /** Creates a run without origins. */
-  public FinishedRun(
+  public StoredRun(
       RunFolder folder,
       ObjectNode results,
       List<Operation> history,
@@ -64,7 +64,7 @@ public record FinishedRun(
    *
    * @throws IOException if it has no readable run; the message says what to do
    */
-  public static FinishedRun read(Path folder) throws IOException {
+  public static StoredRun read(Path folder) throws IOException {
     return read(folder, List.of());
   }
 
@@ -73,7 +73,7 @@ public record FinishedRun(
    *
    * @param maelstromOptions the options with which Maelstrom ran; empty to read them from its log
    */
-  public static FinishedRun read(Path folder, List<String> maelstromOptions) throws IOException {
+  public static StoredRun read(Path folder, List<String> maelstromOptions) throws IOException {
     RunFolder files = new RunFolder(folder);
     ObjectNode results = results(folder);
     if (!files.hasResults()) {
@@ -82,7 +82,7 @@ public record FinishedRun(
     if (!results.path("verdicts").isObject()) {
       throw new IllegalArgumentException("it contains no verdicts; run the test again");
     }
-    return new FinishedRun(
+    return new StoredRun(
         files,
         results,
         files.history(),

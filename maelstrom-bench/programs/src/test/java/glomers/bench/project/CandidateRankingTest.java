@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a repository's own {@code maelstrom test} commands affect the choice of a program. */
 @Tag("integration")
-final class EvidenceTest {
+final class CandidateRankingTest {
 
   private static final String PARTITIONS = " --node-count 5 --time-limit 20 --nemesis partition\n";
 

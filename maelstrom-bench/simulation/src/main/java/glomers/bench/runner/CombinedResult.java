@@ -2,9 +2,9 @@ package glomers.bench.runner;
 
 import glomers.bench.node.LogLine;
 import glomers.bench.recording.RunRecord;
-import glomers.bench.run.SeedTest;
-import glomers.bench.seed.SeedRun;
-import glomers.bench.seed.SeedRun.Detail;
+import glomers.bench.run.RunSpec;
+import glomers.bench.seed.CheckedRun;
+import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.verdict.Validity;
@@ -14,24 +14,24 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The verdict of a {@link Runner}'s runs, and the runs that explain it. */
-public final class Result {
+public final class CombinedResult {
 
   private static final int MAX_QUICKLY_REPLAYED_MESSAGES = 5_000;
 
   private final Tally tally;
   private final List<RunAttempt> repeatedAttempts;
   private final List<Failure> failures;
-  private final Optional<Finished> stricterFailure;
+  private final Optional<RunAttempt> stricterFailure;
   private final Policy policy;
 
   /** When the first failure began to be shrunk. All failures share one time limit. */
   private OptionalLong shrinkStartNanos = OptionalLong.empty();
 
-  Result(
+  CombinedResult(
       Tally tally,
       List<RunAttempt> repeatedAttempts,
-      List<Finished> failures,
-      Optional<Finished> stricterFailure,
+      List<RunAttempt> failures,
+      Optional<RunAttempt> stricterFailure,
       Policy policy) {
     this.tally = tally;
     this.repeatedAttempts = repeatedAttempts;
@@ -66,7 +66,7 @@ public final class Result {
    * does not affect the verdict.
    */
   public Optional<Failure> stricterFailure() {
-    return stricterFailure.map(Finished::underAllRules).map(Failure::new);
+    return stricterFailure.map(RunAttempt::underAllRules).map(Failure::new);
   }
 
   /** Returns whether the time for shrinking has been used up. */
@@ -78,26 +78,26 @@ public final class Result {
 
   /** A run that is not valid. It is explained and shrunk on demand, after the verdict is known. */
   public final class Failure {
-    private final Finished finished;
-    private Optional<SeedRun> explained = Optional.empty();
+    private final RunAttempt finished;
+    private Optional<CheckedRun> explained = Optional.empty();
 
-    private Failure(Finished finished) {
+    private Failure(RunAttempt finished) {
       this.finished = finished;
     }
 
-    public Trial trial() {
-      return finished.trial();
+    public ScheduledRun scheduled() {
+      return finished.scheduled();
     }
 
-    public SeedOutcome outcome() {
-      return finished.outcome();
+    public RunSummary summary() {
+      return finished.summary();
     }
 
     /**
      * Returns the run with its messages, its plan and its explanation; empty if the bench could not
      * finish the run. If a replay differs, the original run is returned.
      */
-    public Optional<SeedRun> run() {
+    public Optional<CheckedRun> run() {
       explained = explained.or(() -> finished.run().map(this::explain).map(this::locate));
       return explained;
     }
@@ -109,7 +109,7 @@ public final class Result {
      * @param isShrunk whether the line appears below a shrunk version of this run
      */
     public Optional<String> exceptionsLine(boolean isShrunk) {
-      Optional<RunRecord> record = finished.run().map(SeedRun::record);
+      Optional<RunRecord> record = finished.run().map(CheckedRun::record);
       String ended = record.flatMap(RunRecord::failure).map(RunRecord.Failure::ended).orElse("");
       return record
           .flatMap(run -> run.logs().exceptions())
@@ -125,10 +125,10 @@ public final class Result {
       return finished
           .run()
           .filter(run -> shrinkSeconds().isPresent() && run.verdict().hasSymptom())
-          .map(SeedRun::record)
+          .map(CheckedRun::record)
           .filter(record -> record.haveClientsBegun() && !record.isRunaway())
           .map(record ->
-              outcome().reason().lines().findFirst().orElse("")
+              summary().reason().lines().findFirst().orElse("")
                   + lastLogLine(record).map(" Its last log line: "::concat).orElse(""));
     }
 
@@ -141,17 +141,17 @@ public final class Result {
     }
 
     private OptionalInt shrinkSeconds() {
-      return policy.shrinkSeconds().apply(trial().test().program().clock());
+      return policy.shrinkSeconds().apply(scheduled().spec().program().clock());
     }
 
     /** Adds the source lines, unless that is slow and the shrunk run will have them. */
-    private SeedRun locate(SeedRun run) {
+    private CheckedRun locate(CheckedRun run) {
       RunRecord record = run.record();
       boolean willShrink = shrinkSeconds().isPresent() && record.haveClientsBegun();
       return !record.isRepeatable()
               || willShrink && record.messages().size() > MAX_QUICKLY_REPLAYED_MESSAGES
           ? run
-          : run.withOrigins(trial().test());
+          : run.withOrigins(scheduled().spec());
     }
 
     /**
@@ -160,23 +160,23 @@ public final class Result {
      */
     private boolean needsReplay(RunRecord record) {
       boolean isCheap =
-          !trial().test().program().isCostlyToSimulate()
+          !scheduled().spec().program().isCostlyToSimulate()
               || shrinkSeconds().isPresent()
-                  && record.history().size() <= SeedRun.MAX_SHORT_OPERATIONS;
+                  && record.history().size() <= CheckedRun.MAX_SHORT_OPERATIONS;
       return record.messages().isEmpty()
           || isCheap && policy.detail() == Detail.METRICS && !record.isRunaway();
     }
 
-    private SeedRun explain(SeedRun run) {
-      SeedTest test = trial().test();
+    private CheckedRun explain(CheckedRun run) {
+      RunSpec spec = scheduled().spec();
       RunRecord record = run.record();
-      if (test.isSimulated() && needsReplay(record)) {
-        return SeedRun.replayed(test, record);
+      if (spec.isSimulated() && needsReplay(record)) {
+        return CheckedRun.replayed(spec, record);
       }
-      RunRecord planned = record.withPlan(record.plan().orElseGet(test::toPlan));
+      RunRecord planned = record.withPlan(record.plan().orElseGet(spec::toPlan));
       return policy.detail() == Detail.FULL
-          ? new SeedRun(planned, run.verdict())
-          : SeedRun.check(planned, _ -> {});
+          ? new CheckedRun(planned, run.verdict())
+          : CheckedRun.check(planned, _ -> {});
     }
 
     /**
@@ -188,7 +188,7 @@ public final class Result {
           && finished
               .run()
               .filter(run -> run.verdict().hasSymptom())
-              .map(SeedRun::record)
+              .map(CheckedRun::record)
               .filter(run -> run.isRepeatable() && run.haveClientsBegun())
               .isPresent()
           && run().orElseThrow().record().isRepeatable();
@@ -199,10 +199,10 @@ public final class Result {
       if (!canShrink()) {
         return Optional.empty();
       }
-      SeedRun failed = run().orElseThrow();
+      CheckedRun failed = run().orElseThrow();
       shrinkStartNanos = OptionalLong.of(shrinkStartNanos.orElse(System.nanoTime()));
       return Shrinker.shrink(
-          trial().test().program(),
+          scheduled().spec().program(),
           failed,
           shrinkStartNanos.getAsLong(),
           shrinkSeconds().getAsInt(),

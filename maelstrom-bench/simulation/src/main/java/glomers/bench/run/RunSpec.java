@@ -13,48 +13,48 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The inputs that determine a run. On virtual time, the same test always produces the same run.
- * Thread-safe.
+ * The inputs that determine a run. Jepsen calls them a test. On virtual time, the same inputs
+ * always produce the same run. Thread-safe.
  *
  * @param options what to test, its seed included
  * @param program the program under test
  * @param arguments the nodes' command line
  * @param plan the plan to follow; if empty, decisions are sampled from the options' seed
  */
-public record SeedTest(
+public record RunSpec(
     TestOptions options, ProgramSource program, List<String> arguments, Optional<Plan> plan) {
 
   /** Creates a test whose decisions are random. */
-  public SeedTest(TestOptions options, ProgramSource program, List<String> arguments) {
+  public RunSpec(TestOptions options, ProgramSource program, List<String> arguments) {
     this(options, program, arguments, Optional.empty());
   }
 
   /** Creates a test that follows a plan. */
-  public static SeedTest of(Plan plan, ProgramSource program) {
-    return new SeedTest(plan.options(), program, plan.arguments(), Optional.of(plan));
+  public static RunSpec of(Plan plan, ProgramSource program) {
+    return new RunSpec(plan.options(), program, plan.arguments(), Optional.of(plan));
   }
 
-  public SeedTest withSeed(long seed) {
-    return new SeedTest(options.withSeed(seed), program, arguments);
+  public RunSpec withSeed(long seed) {
+    return new RunSpec(options.withSeed(seed), program, arguments);
   }
 
   /** Returns a copy that executes identically but has different checks. */
-  public SeedTest demanding(Demands demands) {
-    return new SeedTest(options.withDemands(demands), program, arguments, plan);
+  public RunSpec demanding(Demands demands) {
+    return new RunSpec(options.withDemands(demands), program, arguments, plan);
   }
 
   /** Returns whether both tests produce the same run, and differ at most in their checks. */
-  public boolean runsLike(SeedTest other) {
+  public boolean runsLike(RunSpec other) {
     Demands others = other.options.demands();
     return demanding(others).equals(other) && options.demands().rules() == others.rules();
   }
 
-  public SeedTest withProgram(ProgramSource other) {
-    return new SeedTest(options, other, arguments, plan);
+  public RunSpec withProgram(ProgramSource other) {
+    return new RunSpec(options, other, arguments, plan);
   }
 
   /** Returns a copy with freshly loaded classes, as after a restart of the bench. */
-  public SeedTest withFreshClasses() {
+  public RunSpec withFreshClasses() {
     return withProgram(program.withFreshClasses());
   }
 
@@ -82,7 +82,7 @@ public record SeedTest(
   /** Runs the test to completion, and keeps as many messages as fit in the journal. */
   public RunRecord run(RunObserver observer, MessageJournal journal) {
     boolean isRecorded = plan.isEmpty() && (!isSimulated() || program.isCostlyToSimulate());
-    return new TestRun(this, isRecorded, observer, journal).execute();
+    return new ActiveRun(this, isRecorded, observer, journal).execute();
   }
 
   /**
@@ -90,7 +90,7 @@ public record SeedTest(
    * only the parts that took effect.
    */
   public RunRecord record(RunObserver observer, MessageJournal journal) {
-    return new TestRun(this, true, observer, journal).execute();
+    return new ActiveRun(this, true, observer, journal).execute();
   }
 
   /** Returns the test's plan. If the test has none, this runs the test to record one. */
