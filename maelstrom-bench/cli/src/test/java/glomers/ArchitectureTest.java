@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,14 @@ class ArchitectureTest {
           List.of("client", "node", "options"),
           List.of("network"),
           List.of("engine", "flag"));
+
+  /** The package {@code node} and its subpackages, in the same order. */
+  private static final List<List<String>> NODE_LAYERS =
+      List.of(
+          List.of("node.jvm", "node.process"),
+          List.of("node"),
+          List.of("node.log"),
+          List.of("node.origin"));
 
   private record BenchModule(List<String> packages, List<String> dependencies) {}
 
@@ -183,17 +192,22 @@ class ArchitectureTest {
 
   @Test
   void each_package_of_the_simulation_uses_only_the_layers_below_it() {
-    for (int index = 0; index < LAYERS.size(); index++) {
-      for (String name : LAYERS.get(index)) {
+    checkLayers(LAYERS, name -> below("bench." + name));
+    checkLayers(NODE_LAYERS, name -> "glomers.bench." + name);
+  }
+
+  private static void checkLayers(List<List<String>> layers, UnaryOperator<String> pattern) {
+    for (int index = 0; index < layers.size(); index++) {
+      for (String name : layers.get(index)) {
         String[] forbidden =
-            LAYERS.subList(0, index + 1).stream()
+            layers.subList(0, index + 1).stream()
                 .flatMap(List::stream)
                 .filter(not(name::equals))
-                .map(other -> below("bench." + other))
+                .map(pattern)
                 .toArray(String[]::new);
         noClasses()
             .that()
-            .resideInAPackage(below("bench." + name))
+            .resideInAPackage(pattern.apply(name))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(forbidden)

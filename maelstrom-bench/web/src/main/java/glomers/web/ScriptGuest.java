@@ -2,12 +2,12 @@ package glomers.web;
 
 import glomers.bench.json.Json;
 import glomers.bench.node.Guest;
-import glomers.bench.node.Origin;
-import glomers.bench.node.OutputLines;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.StreamGuest;
 import glomers.bench.node.WorkLimit;
+import glomers.bench.node.log.OutputLines;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.play.Inspector;
 import glomers.core.log.RaftView;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package glomers.bench.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import glomers.bench.node.jvm.LoadedProgram;
 import glomers.broadcast.BroadcastProgram;
 import glomers.counter.CounterProgram;
 import glomers.echo.EchoProgram;

@@ -1,7 +1,7 @@
 package glomers.bench.launch;
 
 import glomers.bench.lockstep.GoBuild;
-import glomers.bench.node.ProgramFile;
+import glomers.bench.node.process.ProgramFile;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -10,8 +10,9 @@ import glomers.bench.launch.BuiltProgram.WebAssembly;
 import glomers.bench.lockstep.GoBuild;
 import glomers.bench.lockstep.LockstepGoProgram;
 import glomers.bench.node.Guest;
-import glomers.bench.node.LoadedProgram;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.jvm.LoadedProgram;
+import glomers.bench.node.process.ProcessProgram;
 import glomers.bench.program.Launch;
 import glomers.bench.wasm.WasmProgram;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public record NodeLauncher(BuiltProgram program, List<String> arguments, NodeOpt
 
   /** Returns nodes that run as processes. The program must have been built for that. */
   public ProgramSource processes() {
-    return ProgramSource.ofProcesses(program.process().orElseThrow().words());
+    return ProcessProgram.of(program.process().orElseThrow().words());
   }
 
   /**

@@ -6,7 +6,7 @@ import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.BuiltProgram;
 import glomers.bench.launch.BuiltProgram.InProcess;
 import glomers.bench.launch.TemporaryFolder;
-import glomers.bench.node.LoadedProgram;
+import glomers.bench.node.jvm.LoadedProgram;
 import glomers.bench.program.Launch;
 import glomers.core.node.NodeProgram;
 import java.io.File;

@@ -1,6 +1,6 @@
 package glomers.bench.project;
 
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

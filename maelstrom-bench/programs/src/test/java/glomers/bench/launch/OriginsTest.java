@@ -8,7 +8,7 @@ import glomers.bench.explain.SendSites;
 import glomers.bench.explain.Summary;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.MessageJournal;
-import glomers.bench.node.Origin;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.options.Settings;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.TestPrograms;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.TestResult;
 import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.NamedPrograms;
-import glomers.bench.node.LoadedProgram;
+import glomers.bench.node.jvm.LoadedProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -11,7 +11,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.runner.Metric;
 import glomers.bench.store.StoredRun;
 import glomers.bench.text.UserText;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.LogLine;
-import glomers.bench.node.Origin;
+import glomers.bench.node.log.LogLine;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.recording.Origins;
 import glomers.bench.serve.StoreServer;
 import glomers.bench.store.StoredRun;

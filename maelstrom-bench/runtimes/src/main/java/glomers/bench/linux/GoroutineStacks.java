@@ -1,6 +1,6 @@
 package glomers.bench.linux;
 
-import glomers.bench.node.BlockedThread;
+import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.program.StackFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;

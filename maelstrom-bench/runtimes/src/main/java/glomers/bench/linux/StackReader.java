@@ -1,6 +1,6 @@
 package glomers.bench.linux;
 
-import glomers.bench.node.BlockedThread;
+import glomers.bench.node.origin.BlockedThread;
 import java.util.List;
 
 /** Finds out where the threads of a program are blocked. Implementations are thread-safe. */

@@ -1,7 +1,7 @@
 package glomers.bench.linux;
 
 import glomers.bench.linux.Kernel.Pipe;
-import glomers.bench.node.OutputLines;
+import glomers.bench.node.log.OutputLines;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;

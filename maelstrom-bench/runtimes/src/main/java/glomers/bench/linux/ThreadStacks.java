@@ -1,7 +1,7 @@
 package glomers.bench.linux;
 
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.BlockedThread.Reason;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.BlockedThread.Reason;
 import glomers.bench.program.StackFrame;
 import glomers.bench.program.StackFrame.Blocker;
 import java.io.IOException;

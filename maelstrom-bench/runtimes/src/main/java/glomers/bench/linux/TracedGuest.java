@@ -1,8 +1,8 @@
 package glomers.bench.linux;
 
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.JvmThreadDump;
 import glomers.bench.node.StreamGuest;
+import glomers.bench.node.log.JvmThreadDump;
+import glomers.bench.node.origin.BlockedThread;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

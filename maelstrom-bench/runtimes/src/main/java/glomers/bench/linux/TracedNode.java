@@ -2,7 +2,7 @@ package glomers.bench.linux;
 
 import glomers.bench.linux.Descriptor.Kind;
 import glomers.bench.node.Guest;
-import glomers.bench.node.OutputLines;
+import glomers.bench.node.log.OutputLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package glomers.bench.lockstep;
 
 import glomers.bench.linux.PreemptionPolicy;
-import glomers.bench.node.DataRace;
 import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.RaceDetector;
-import glomers.bench.node.RaceFinder;
 import glomers.bench.node.ServerNode;
-import glomers.bench.node.SourceFiles;
+import glomers.bench.node.log.DataRace;
+import glomers.bench.node.log.RaceFinder;
+import glomers.bench.node.origin.SourceFiles;
 import glomers.bench.plan.Plan;
 import glomers.bench.program.Launch;
 import java.io.IOException;

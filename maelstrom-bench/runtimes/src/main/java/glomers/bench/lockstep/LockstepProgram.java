@@ -4,7 +4,7 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.NodeFiles;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.node.ServerNode;
-import glomers.bench.node.SourceFiles;
+import glomers.bench.node.origin.SourceFiles;
 import glomers.bench.program.Launch;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package glomers.bench.lockstep;
 
 import glomers.bench.network.Packet;
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.Origin;
-import glomers.bench.node.Origin.Frame;
-import glomers.bench.node.OriginLog;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.Origin.Frame;
+import glomers.bench.node.origin.OriginLog;
 import glomers.bench.program.StackFrame;
 import java.util.ArrayList;
 import java.util.HashMap;

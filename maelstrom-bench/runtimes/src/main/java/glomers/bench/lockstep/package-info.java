@@ -82,7 +82,7 @@
  *
  * <p>A <em>task</em> is a thread of control, such as a goroutine or a callback, and has a number.
  * The nodes only report what their tasks do; {@code TaskTracker} derives each {@link
- * glomers.bench.node.Origin} from that. Tabs separate the fields of an event:
+ * glomers.bench.node.origin.Origin} from that. Tabs separate the fields of an event:
  *
  * <ul>
  *   <li>{@code parse TASK ID}: The task has passed the message with this ID to the standard JSON

@@ -1,8 +1,8 @@
 package glomers.bench.program;
 
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.BlockedThread.Reason;
-import glomers.bench.node.Origin;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.BlockedThread.Reason;
+import glomers.bench.node.origin.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

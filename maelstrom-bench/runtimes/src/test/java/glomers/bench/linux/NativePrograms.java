@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.node.LogSink;
+import glomers.bench.node.log.LogSink;
 import glomers.bench.options.TestOptions;
 import glomers.bench.program.HostTools;
 import glomers.bench.program.Launch;

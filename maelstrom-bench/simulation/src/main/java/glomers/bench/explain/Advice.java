@@ -1,7 +1,7 @@
 package glomers.bench.explain;
 
 import glomers.bench.history.Operation;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;

@@ -2,8 +2,8 @@ package glomers.bench.explain;
 
 import static java.util.function.Predicate.not;
 
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.Origin;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.recording.Origins;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;

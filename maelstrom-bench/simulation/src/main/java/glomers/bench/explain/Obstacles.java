@@ -2,7 +2,7 @@ package glomers.bench.explain;
 
 import static glomers.bench.text.PlainText.format;
 
-import glomers.bench.node.BlockedThread;
+import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;

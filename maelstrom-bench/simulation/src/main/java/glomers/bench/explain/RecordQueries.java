@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.toSet;
 
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
-import glomers.bench.node.LogLine;
-import glomers.bench.node.Origin;
+import glomers.bench.node.log.LogLine;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.Event;

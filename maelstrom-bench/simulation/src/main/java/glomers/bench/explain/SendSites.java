@@ -4,8 +4,8 @@ import static java.util.function.Predicate.not;
 
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.Origin;
-import glomers.bench.node.Origin.Frame;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.Origin.Frame;
 import glomers.bench.recording.Origins;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import glomers.bench.checker.SetChecker;
 import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
-import glomers.bench.node.BlockedThread;
+import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.OriginReplay;
 import glomers.bench.run.RunSpec;

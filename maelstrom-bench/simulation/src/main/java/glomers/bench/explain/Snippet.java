@@ -3,7 +3,7 @@ package glomers.bench.explain;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.json.JsonSummary;
-import glomers.bench.node.Origin;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.recording.Origins;
 import glomers.bench.text.PlainText;
 import java.util.ArrayList;

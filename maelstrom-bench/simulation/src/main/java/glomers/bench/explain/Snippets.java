@@ -4,9 +4,9 @@ import static glomers.bench.text.PlainText.format;
 import static java.util.stream.Collectors.joining;
 
 import glomers.bench.engine.Decisions;
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.Origin;
-import glomers.bench.node.OriginLog;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.OriginLog;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.recording.Origins;
 import glomers.bench.verdict.Explanation;

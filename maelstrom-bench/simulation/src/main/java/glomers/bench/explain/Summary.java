@@ -8,7 +8,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.txn.TxnTable;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Services;
-import glomers.bench.node.DataRace;
+import glomers.bench.node.log.DataRace;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;

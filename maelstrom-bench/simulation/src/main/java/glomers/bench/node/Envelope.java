@@ -1,5 +1,6 @@
 package glomers.bench.node;
 
+import glomers.bench.node.log.OutputLines;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;

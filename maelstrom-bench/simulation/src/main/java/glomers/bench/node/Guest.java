@@ -3,6 +3,8 @@ package glomers.bench.node;
 import glomers.bench.engine.Decisions;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Packet;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,18 +97,18 @@ public interface Guest {
      * @param advice sentences that say what the program should do instead, without the last full
      *     stop
      */
-    Breakdown(String what, String advice) {
+    public Breakdown(String what, String advice) {
       super(what);
       this.advice = advice;
     }
 
     /** Creates an error that carries a refusal through the program's own exception handlers. */
-    Breakdown(Unsupported refusal) {
+    public Breakdown(Unsupported refusal) {
       super(refusal.reason(), refusal);
       this.advice = "";
     }
 
-    Optional<String> advice() {
+    public Optional<String> advice() {
       return advice.isEmpty() ? Optional.empty() : Optional.of(advice);
     }
   }

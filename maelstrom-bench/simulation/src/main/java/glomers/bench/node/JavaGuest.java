@@ -1,6 +1,8 @@
 package glomers.bench.node;
 
 import glomers.bench.network.Packet;
+import glomers.bench.node.origin.JavaOrigins;
+import glomers.bench.node.origin.Origin;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
@@ -48,7 +50,7 @@ public class JavaGuest implements Guest, Platform {
     host.runTimers();
   }
 
-  void deliver(Packet packet) {
+  protected void deliver(Packet packet) {
     if (origins != null) {
       origins.receives(packet, host.node().isPresent());
     }
@@ -65,7 +67,7 @@ public class JavaGuest implements Guest, Platform {
     return host.nextTimerNanos();
   }
 
-  Optional<OpenRequest> currentRequest() {
+  protected Optional<OpenRequest> currentRequest() {
     return host.currentRequest();
   }
 
@@ -103,7 +105,7 @@ public class JavaGuest implements Guest, Platform {
     send(message.src(), message.dest(), encoded.toByteArray(), origin);
   }
 
-  void send(String src, String dest, byte[] json, Origin origin) {
+  protected void send(String src, String dest, byte[] json, Origin origin) {
     world.send(src, dest, json, origin);
   }
 
@@ -125,5 +127,10 @@ public class JavaGuest implements Guest, Platform {
   @Override
   public void log(String line) {
     world.log(line);
+  }
+
+  /** Returns whether, in a process, another thread would be running beside the handler. */
+  protected boolean hasDueBackgroundTask() {
+    return false;
   }
 }

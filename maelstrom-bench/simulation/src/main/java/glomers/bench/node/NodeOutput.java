@@ -1,11 +1,21 @@
 package glomers.bench.node;
 
-import static glomers.bench.node.OutputLines.MAX_LINE_BYTES;
+import static glomers.bench.node.log.OutputLines.MAX_LINE_BYTES;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Network;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
+import glomers.bench.node.log.DataRace;
+import glomers.bench.node.log.ExceptionFinder;
+import glomers.bench.node.log.Invariants;
+import glomers.bench.node.log.LogRecorder;
+import glomers.bench.node.log.LogSink;
+import glomers.bench.node.log.LoggedExceptions;
+import glomers.bench.node.log.OutputLines;
+import glomers.bench.node.log.RaceFinder;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.OriginLog;
 import glomers.bench.text.Seconds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,10 +31,13 @@ import java.util.function.Supplier;
  */
 public final class NodeOutput {
 
+  /** How long a complete message may lack its newline, which some libraries write separately. */
+  public static final long NEWLINE_GRACE_NANOS = 3_000_000_000L;
+
   private static final int MAX_SHOWN_CHARS = 500;
 
   private final String name;
-  final EventLoop loop;
+  public final EventLoop loop;
   private final Network network;
   private final LogSink log;
   private final ExceptionFinder exceptions = new ExceptionFinder();
@@ -109,7 +122,7 @@ public final class NodeOutput {
    *
    * @param logged the line as it should appear in the log
    */
-  void log(String line, String logged) {
+  public void log(String line, String logged) {
     for (String part : line.split("\n")) { // a Java node logs a whole stack trace at once
       exceptions.look(part);
     }
@@ -157,7 +170,7 @@ public final class NodeOutput {
   }
 
   /** Reports that the node has died or did not start. */
-  void crashed(String sentence) {
+  public void crashed(String sentence) {
     listener.failed(true, sentence);
   }
 
@@ -242,7 +255,7 @@ public final class NodeOutput {
   }
 
   /** Returns whether an unterminated line contains a complete message. Thread-safe. */
-  static boolean holdsMessage(byte[] line) {
+  public static boolean holdsMessage(byte[] line) {
     return line.length > 0 && line[line.length - 1] == '}' && flaw(line).isEmpty();
   }
 

@@ -121,13 +121,13 @@ public interface ProgramSource {
     return OptionalLong.empty();
   }
 
-  /** Returns whether the nodes can record the {@link Origin} of their messages. */
+  /** Returns whether the nodes can record the {@code Origin} of their messages. */
   default boolean recordsOrigins() {
     return false;
   }
 
   /**
-   * Returns the lines of a file that an {@link Origin} names; nothing if they are not available.
+   * Returns the lines of a file that an {@code Origin} names; nothing if they are not available.
    */
   default List<String> sourceLines(String file) {
     return List.of();
@@ -152,14 +152,5 @@ public interface ProgramSource {
         return Optional.of(program);
       }
     };
-  }
-
-  /**
-   * Returns a source that runs each node as a process.
-   *
-   * @param program the command, which must start with an absolute path
-   */
-  static ProgramSource ofProcesses(List<String> program) {
-    return new ProcessProgram(program, ProcessProgram.sharedDirectory());
   }
 }

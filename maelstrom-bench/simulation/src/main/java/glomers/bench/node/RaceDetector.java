@@ -1,5 +1,6 @@
 package glomers.bench.node;
 
+import glomers.bench.node.log.DataRace;
 import java.util.List;
 import java.util.function.Function;
 

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  *
  * @param nodes the number of nodes that share the machine; 0 for instant reactions
  */
-public record ReactionTime(int nodes) {
+record ReactionTime(int nodes) {
 
   /** A process that was active this recently is still running. */
   private static final long AWAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);

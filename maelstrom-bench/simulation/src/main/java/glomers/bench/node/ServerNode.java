@@ -6,6 +6,7 @@ import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Network.Receiver;
 import glomers.bench.network.Packet;
+import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.text.PlainText;
 import glomers.core.node.Context;
 import glomers.core.node.RequestFailed;

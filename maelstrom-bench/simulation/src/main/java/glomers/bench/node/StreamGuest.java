@@ -1,6 +1,8 @@
 package glomers.bench.node;
 
 import glomers.bench.network.Packet;
+import glomers.bench.node.log.OutputLines;
+import glomers.bench.node.origin.Origin;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -89,7 +91,7 @@ public abstract class StreamGuest implements Guest {
         return;
       }
       openLine = output.lineCount();
-      newlineDueNanos = world.nanoTime() + NewlineWatch.GRACE_NANOS;
+      newlineDueNanos = world.nanoTime() + NodeOutput.NEWLINE_GRACE_NANOS;
     }
     if (world.nanoTime() >= newlineDueNanos || wantsInput && wakeUpNanos == Long.MAX_VALUE) {
       newlineDueNanos = Long.MAX_VALUE;

@@ -12,12 +12,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stops a Java node without stopping the bench, when the node hangs or {@link GuestSystem} refuses
- * one of its calls. A hang is measured in the thread's processor time plus its sleeping time, so a
- * busy machine cannot make a healthy node appear to hang. Each thread that runs nodes has its own
+ * Stops a Java node without stopping the bench, when the node hangs or the simulator refuses one of
+ * its calls. A hang is measured in the thread's processor time plus its sleeping time, so a busy
+ * machine cannot make a healthy node appear to hang. Each thread that runs nodes has its own
  * watchdog.
  */
 public final class Watchdog {
+
+  public static final String INSTEAD_OF_WAITING =
+      "A node has one thread, so no message or timer is handled until the handler returns."
+          + " Instead of waiting, continue in the callback of context.call or context.after";
+
+  public static final String INSTEAD_OF_THREADS =
+      "use context.after for delayed or periodic work, and context.call for concurrent requests";
 
   /** The limit for one step of a node. A normal step takes a fraction of a millisecond. */
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -77,17 +84,17 @@ public final class Watchdog {
             return null;
           });
     } catch (Breakdown end) {
-      if (guest instanceof LoadedGuest java && java.hasDueBackgroundTask()) {
+      if (guest instanceof JavaGuest java && java.hasDueBackgroundTask()) {
         throw Guest.Unsupported.withRemedy(
             "A node " + end.getMessage() + ", but may have been waiting for another thread",
-            GuestSystem.INSTEAD_OF_THREADS);
+            INSTEAD_OF_THREADS);
       }
       throw end;
     }
   }
 
   /** Runs a Java program's {@code main} or static initializer while the program is being loaded. */
-  static <T, X extends Exception> T runWhileLoading(CallableOp<T, X> code) throws X {
+  public static <T, X extends Exception> T runWhileLoading(CallableOp<T, X> code) throws X {
     return supervise(Thread.currentThread(), true, code);
   }
 
@@ -121,7 +128,7 @@ public final class Watchdog {
    * Stops the node that runs on this thread, and returns the error for the caller to throw. The
    * node is stopped even if it catches that error.
    */
-  static Breakdown stop(Breakdown why) {
+  public static Breakdown stop(Breakdown why) {
     return OF_THREAD.get().stopped(why);
   }
 
@@ -137,8 +144,7 @@ public final class Watchdog {
             .map(frame -> " in " + frame)
             .reduce((inner, outer) -> isBlocked() ? inner : outer);
     return new Breakdown(
-        "hung" + place.orElse("") + " and was stopped",
-        isJavaNode ? GuestSystem.INSTEAD_OF_WAITING : "");
+        "hung" + place.orElse("") + " and was stopped", isJavaNode ? INSTEAD_OF_WAITING : "");
   }
 
   /** Returns whether a Java node waits at one line. In a loop, the innermost line would vary. */

@@ -1,5 +1,2 @@
-/**
- * Hosts the nodes under test: their life cycle, output and disks. Java nodes and real processes are
- * implemented here, and other runtimes in {@code maelstrom-runtimes}.
- */
+/** A node's life in the cluster: its starts, pauses and kills, its messages, clocks and disk. */
 package glomers.bench.node;

@@ -7,7 +7,7 @@ import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;

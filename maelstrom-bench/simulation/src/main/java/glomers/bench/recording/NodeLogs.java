@@ -1,12 +1,12 @@
 package glomers.bench.recording;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import glomers.bench.node.DataRace;
-import glomers.bench.node.Invariants;
-import glomers.bench.node.LogLine;
-import glomers.bench.node.LogRecorder;
-import glomers.bench.node.LoggedExceptions;
 import glomers.bench.node.NodeOutput;
+import glomers.bench.node.log.DataRace;
+import glomers.bench.node.log.Invariants;
+import glomers.bench.node.log.LogLine;
+import glomers.bench.node.log.LogRecorder;
+import glomers.bench.node.log.LoggedExceptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

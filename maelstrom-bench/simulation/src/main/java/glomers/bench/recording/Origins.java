@@ -1,9 +1,9 @@
 package glomers.bench.recording;
 
 import glomers.bench.json.JsonSummary;
-import glomers.bench.node.Origin;
-import glomers.bench.node.Origin.Frame;
-import glomers.bench.node.OriginLog;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.Origin.Frame;
+import glomers.bench.node.origin.OriginLog;
 import glomers.bench.text.PlainText;
 import java.util.HashMap;
 import java.util.List;

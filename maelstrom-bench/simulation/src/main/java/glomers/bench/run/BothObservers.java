@@ -4,7 +4,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.node.LogSink;
+import glomers.bench.node.log.LogSink;
 
 /** Notifies two observers in order; see {@link RunObserver#and}. */
 record BothObservers(RunObserver first, RunObserver second) implements RunObserver {

@@ -3,7 +3,7 @@ package glomers.bench.run;
 import glomers.bench.history.Operation;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Network;
-import glomers.bench.node.LogSink;
+import glomers.bench.node.log.LogSink;
 
 /** Receives the events of a run as they happen, on the loop's thread. */
 @FunctionalInterface

@@ -1,6 +1,6 @@
 package glomers.bench.runner;
 
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;

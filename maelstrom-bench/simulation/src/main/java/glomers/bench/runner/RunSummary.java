@@ -9,7 +9,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.RuleSet;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.ErrorKind;
-import glomers.bench.node.LoggedExceptions;
+import glomers.bench.node.log.LoggedExceptions;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;

@@ -3,7 +3,7 @@ package glomers.bench.runner;
 import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.checker.RuleSet;
-import glomers.bench.node.LoggedExceptions;
+import glomers.bench.node.log.LoggedExceptions;
 import glomers.bench.runner.RunSummary.Requests;
 import glomers.bench.text.PlainText;
 import glomers.bench.verdict.CheckedModels;

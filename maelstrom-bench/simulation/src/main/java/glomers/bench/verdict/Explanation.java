@@ -1,6 +1,6 @@
 package glomers.bench.verdict;
 
-import glomers.bench.node.BlockedThread;
+import glomers.bench.node.origin.BlockedThread;
 import glomers.bench.plan.Plan;
 import glomers.bench.text.PlainText;
 import java.util.List;

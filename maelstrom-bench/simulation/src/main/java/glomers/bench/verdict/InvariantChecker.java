@@ -6,7 +6,7 @@ import glomers.bench.checker.Checker;
 import glomers.bench.checker.Verdict;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
-import glomers.bench.node.Invariants;
+import glomers.bench.node.log.Invariants;
 import glomers.bench.text.Seconds;
 import java.util.List;
 import java.util.Locale;

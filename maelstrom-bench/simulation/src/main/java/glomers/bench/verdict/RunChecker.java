@@ -31,7 +31,7 @@ import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.network.Traffic;
-import glomers.bench.node.DataRace;
+import glomers.bench.node.log.DataRace;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.Origin;
-import glomers.bench.node.Origin.Frame;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.Origin.Frame;
 import glomers.bench.recording.Origins;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,7 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.Load;

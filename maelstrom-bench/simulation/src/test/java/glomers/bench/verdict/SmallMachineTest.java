@@ -7,7 +7,7 @@ import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.network.Traffic;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.NodeLogs;
 import glomers.bench.recording.Origins;

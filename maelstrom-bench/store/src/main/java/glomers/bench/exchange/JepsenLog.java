@@ -1,6 +1,6 @@
 package glomers.bench.exchange;
 
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.UserText;
 import java.io.BufferedReader;

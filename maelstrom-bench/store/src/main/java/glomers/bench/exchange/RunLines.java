@@ -9,7 +9,7 @@ import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

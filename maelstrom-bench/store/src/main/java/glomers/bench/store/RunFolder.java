@@ -9,7 +9,7 @@ import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
-import glomers.bench.node.LogLine;
+import glomers.bench.node.log.LogLine;
 import glomers.bench.recording.HistoryWriter;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;

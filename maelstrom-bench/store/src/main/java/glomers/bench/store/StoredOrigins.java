@@ -1,7 +1,7 @@
 package glomers.bench.store;
 
-import glomers.bench.node.Origin;
-import glomers.bench.node.Origin.Frame;
+import glomers.bench.node.origin.Origin;
+import glomers.bench.node.origin.Origin.Frame;
 import glomers.bench.recording.Origins;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

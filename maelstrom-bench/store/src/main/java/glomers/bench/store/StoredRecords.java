@@ -5,7 +5,7 @@ import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.network.Traffic;
-import glomers.bench.node.Origin;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.options.StoredOptions;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.NodeLogs;

@@ -3,8 +3,8 @@ package glomers.bench.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.json.Json;
-import glomers.bench.node.BlockedThread;
-import glomers.bench.node.Origin;
+import glomers.bench.node.origin.BlockedThread;
+import glomers.bench.node.origin.Origin;
 import glomers.bench.options.TestOptions;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;

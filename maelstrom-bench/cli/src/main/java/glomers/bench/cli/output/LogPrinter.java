@@ -3,7 +3,7 @@ package glomers.bench.cli.output;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.node.LogSink;
+import glomers.bench.node.log.LogSink;
 import glomers.bench.run.RunObserver;
 import glomers.bench.terminal.Terminal;
 import java.nio.charset.StandardCharsets;

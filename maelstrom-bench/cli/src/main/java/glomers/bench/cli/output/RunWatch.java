@@ -2,7 +2,7 @@ package glomers.bench.cli.output;
 
 import glomers.bench.network.Packet;
 import glomers.bench.network.TracedMessage.Fate;
-import glomers.bench.node.LogSink;
+import glomers.bench.node.log.LogSink;
 import glomers.bench.run.ActiveRun;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;

@@ -13,7 +13,7 @@ import glomers.bench.cli.stored.LimitsCommand;
 import glomers.bench.flag.Flags;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.node.Guest;
-import glomers.bench.node.LoadedProgram;
+import glomers.bench.node.jvm.LoadedProgram;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Runtimes;
 import glomers.bench.run.RunSpec;

@@ -20,7 +20,7 @@ import glomers.bench.cli.output.SweepOutput;
 import glomers.bench.course.Course;
 import glomers.bench.engine.Clock;
 import glomers.bench.explain.Summary;
-import glomers.bench.node.LoggedExceptions;
+import glomers.bench.node.log.LoggedExceptions;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;

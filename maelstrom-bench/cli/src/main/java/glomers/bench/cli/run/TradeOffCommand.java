@@ -7,7 +7,7 @@ import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
 import glomers.bench.cli.output.SweepOutput;
-import glomers.bench.node.LoadedProgram;
+import glomers.bench.node.jvm.LoadedProgram;
 import glomers.bench.options.TestOptions;
 import glomers.bench.project.Runtimes;
 import glomers.bench.run.RunSpec;

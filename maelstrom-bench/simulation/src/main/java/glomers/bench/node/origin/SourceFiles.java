@@ -1,0 +1,69 @@
+package glomers.bench.node.origin;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Reads the source files of a program that is under test. */
+public final class SourceFiles {
+
+  private static final long MAX_BYTES = 2 << 20;
+  private static final List<String> JAVA_ROOTS =
+      List.of("", "src/main/java", "src/test/java", "src/main/kotlin");
+
+  private SourceFiles() {}
+
+  /**
+   * Returns a file's lines, or nothing if they may not be the lines that the nodes run.
+   *
+   * @param loadedMillis when the program was compiled or loaded, since 1970
+   */
+  public static List<String> read(String name, long loadedMillis) {
+    try {
+      Path file = Path.of(name);
+      if (!Files.isRegularFile(file)
+          || Files.size(file) > MAX_BYTES
+          || Files.getLastModifiedTime(file).toMillis() > loadedMillis) {
+        return List.of();
+      }
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+          .replace("\uFEFF", "")
+          .lines()
+          .toList();
+    } catch (IOException | InvalidPathException e) {
+      return List.of(); // a report then names the line without quoting it
+    }
+  }
+
+  /**
+   * Returns the lines of a Java source file. The bench keeps a file that it compiles beside its
+   * classes, and a project has the usual layout of Maven and Gradle.
+   *
+   * @param name the file's path below its source root
+   * @param classFile the location of one of the program's classes, in a folder or a jar
+   */
+  public static List<String> readJava(String name, URL classFile) {
+    try {
+      Path compiled = Path.of(URI.create(classFile.toString().replaceAll("^jar:|!/.*", "")));
+      long compiledMillis = Files.getLastModifiedTime(compiled).toMillis();
+      Stream<Path> candidates =
+          Stream.iterate(compiled.getParent(), Objects::nonNull, Path::getParent)
+              .flatMap(folder -> JAVA_ROOTS.stream().map(root -> folder.resolve(root, name)));
+      return candidates
+          .filter(Files::exists)
+          .findFirst()
+          .map(file -> read(file.toString(), compiledMillis))
+          .orElse(List.of());
+    } catch (IOException | IllegalArgumentException | FileSystemNotFoundException e) {
+      return List.of();
+    }
+  }
+}
