@@ -1,0 +1,233 @@
+package glomers.bench.cli.course;
+
+import static glomers.bench.options.Setting.RULES;
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.checker.RuleSet;
+import glomers.bench.cli.output.RunFiles;
+import glomers.bench.course.Challenge;
+import glomers.bench.explain.BusiestSender;
+import glomers.bench.explain.SlowestValue;
+import glomers.bench.network.Packet;
+import glomers.bench.node.log.LogLine;
+import glomers.bench.project.MissingModule;
+import glomers.bench.recording.RunRecord;
+import glomers.bench.run.OriginReplay;
+import glomers.bench.runner.CombinedResult;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.Metric;
+import glomers.bench.seed.CheckedRun;
+import glomers.bench.terminal.Terminal;
+import glomers.bench.verdict.RunMetrics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+
+/** Prints the outcome of a single challenge in full, with the explanation of a failure. */
+final class ChallengePrinter {
+
+  private static final Pattern USAGE =
+      Pattern.compile(
+          "\\b(usage|argv|args|subcommand)\\b|ArrayIndexOutOfBounds.* length 0",
+          Pattern.CASE_INSENSITIVE);
+
+  private final CourseCommand command;
+  private final Terminal terminal;
+  private final CheckOutcome outcome;
+  private final Solution solution;
+  private final Challenge challenge;
+
+  ChallengePrinter(CourseCommand command, Terminal terminal, CheckOutcome outcome) {
+    this.command = command;
+    this.terminal = terminal;
+    this.outcome = outcome;
+    this.solution = outcome.solution();
+    this.challenge = solution.challenge();
+  }
+
+  void print(double seconds) {
+    CombinedResult result = outcome.result();
+    String rules =
+        solution.given().get(RULES).equals(Optional.of(RuleSet.ALL))
+            ? "all rules"
+            : "the course's rules";
+    terminal.println(
+        format(
+            "%s  %s (%s, %.1f s)",
+            result.validity().word(terminal.hasColor()), outcome.headline(), rules, seconds));
+    if (!result.failures().isEmpty()) {
+      CombinedResult.Failure failure = result.failures().getFirst();
+      explain(failure);
+      if (failure.run().isEmpty()) { // there is no trace, and an earlier run may show the cause
+        result.tally().notes().forEach(terminal::println);
+        result.stricterFailure().ifPresent(this::explainStricter);
+      }
+      return;
+    }
+
+    outcome.weakEvidence().ifPresent(terminal::println);
+    result.tally().notes().forEach(terminal::println);
+    comparison().forEach(terminal::println);
+    if (outcome.isOverLimit()) {
+      explainLimits(solution.tested().testCommand(outcome.lastSpec(), challenge.limits()));
+    }
+    result.stricterFailure().ifPresent(this::explainStricter);
+  }
+
+  private void explain(CombinedResult.Failure failure) {
+    terminal.println("  run           " + RunFiles.title(failure.scheduled().spec().options()));
+    if (outcome.isOverLimit()) { // the run has no anomaly to shrink
+      terminal.println("  - " + failure.summary().reason());
+      // Only a check ends a simulation that can no longer meet its limit.
+      explainLimits(command.commandWith(challenge.id(), "--no-quick"));
+    } else {
+      solution
+          .output(terminal)
+          .explain(
+              failure,
+              2,
+              () -> remarks(failure),
+              folder -> solution.regressions().remember(folder, failure));
+    }
+  }
+
+  private void explainLimits(String reproduction) {
+    Limits limits = challenge.limits();
+    List<String> lines = new ArrayList<>();
+    if (outcome.last().summary().isEndedOverLimit()
+        || !limits.ofMessages().areKept(outcome.metrics())) {
+      OriginReplay.ofBeginning(outcome.lastSpec())
+          .map(BusiestSender::lines)
+          .ifPresent(lines::addAll);
+    }
+    if (!limits.ofLatency().areKept(outcome.metrics())) {
+      outcome
+          .last()
+          .run()
+          .ifPresent(run -> lines.addAll(SlowestValue.lines(run.record(), outcome.lastSpec())));
+    }
+    lines.forEach(terminal::println);
+    terminal.println("  reproduce     " + reproduction);
+  }
+
+  private void explainStricter(CombinedResult.Failure failure) {
+    terminal.println(
+        format(
+            "  stricter      the course's rules do not count the following failure (%s). To count it and save its report, run: %s",
+            failure.summary().findings().iterator().next(),
+            command.commandWith(challenge.id(), "--rules", "all")));
+    solution.output(terminal).explainStricter(failure);
+  }
+
+  private List<String> remarks(CombinedResult.Failure failure) {
+    List<String> remarks = new ArrayList<>();
+    solution.regressions().originOf(failure).ifPresent(remarks::add);
+    outcome.intermittence().ifPresent(remarks::add);
+    if (outcome.isOverBudget()) {
+      remarks.add(
+          "  next          the course may tolerate this. Processes have no budget: "
+              + command.commandAsProcesses(challenge.id()));
+    }
+    if (solution.runtimes().arguments().isEmpty()
+        && failure
+            .run()
+            .map(CheckedRun::record)
+            .filter(ChallengePrinter::mayNeedArguments)
+            .isPresent()) {
+      remarks.add(
+          "  If the program needs arguments, add them after --, and record them with --save.");
+    }
+    failure
+        .run()
+        .map(CheckedRun::record)
+        .filter(record -> record.failure().isPresent())
+        .flatMap(record -> MissingModule.remedy(record.logs().lines()))
+        .ifPresent(remedy -> remarks.add("  " + remedy));
+    return remarks;
+  }
+
+  /** Returns whether a node exited before its first message, silently or with a usage text. */
+  private static boolean mayNeedArguments(RunRecord record) {
+    List<LogLine> log = record.logs().lines();
+    return record.failure().filter(failure -> !failure.ended().isEmpty()).isPresent()
+        && record.messages().stream().allMatch(message -> Packet.isClient(message.src()))
+        && (log.isEmpty() || log.stream().anyMatch(line -> USAGE.matcher(line.text()).find()));
+  }
+
+  /** Suggests what to do after a pass. */
+  String nextSteps() {
+    if (outcome.hasEndedUnavailable()) {
+      return "requests still failed at the end of a run, so fix that first. To check by the stricter rules, run: "
+          + command.commandWith(challenge.id(), "--rules", "all");
+    }
+    if (outcome.result().tally().mayFailOnMaelstrom()) {
+      return "Maelstrom may fail this program, because it can stop reading a node's output, as described above. Fix that first, and then run: "
+          + command.commandWith(challenge.id());
+    }
+    String next =
+        challenge
+            .next()
+            .map(following -> format("challenge %s (%s)", following.id(), following.title()))
+            .orElse("you have finished the course");
+    return outcome.isSimulated()
+        ? next
+            + ". To search for races and other rare bugs first, run: "
+            + command.commandWith(challenge.id(), "--deep")
+        : next
+            + ". To try more runs first, run: "
+            + command.commandWith(challenge.id(), "--runs", "10");
+  }
+
+  /** Shows the solution's metrics beside the course's limits and our solution's metrics. */
+  private List<String> comparison() {
+    RunMetrics metrics = outcome.metrics();
+    Limits limits = challenge.limits();
+    List<Double> ours = challenge.ours();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "  messages      "
+            + Metric.MESSAGES.text(metrics.messagesPerOperation())
+            + " per operation"
+            + beside(
+                metrics.messagesPerOperation(),
+                limits.messagesPerOperation(),
+                format("%.2f", ours.get(0))));
+    if (limits.medianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s",
+              latency(metrics.medianMillis(), limits.medianMillis(), ours.get(1)),
+              latency(metrics.maxMillis(), limits.maxMillis(), ours.get(2))));
+    } else if (metrics.medianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s until a value is in every read (no limit)",
+              Metric.STABLE_MEDIAN.text(metrics.medianMillis()),
+              Metric.STABLE_MAXIMUM.text(metrics.maxMillis())));
+    } else if (metrics.operationMedianMillis().isPresent()) {
+      lines.add(
+          format(
+              "  latency       median %s, maximum %s per operation (no limit)",
+              Metric.MEDIAN.text(metrics.operationMedianMillis()),
+              Metric.MAXIMUM.text(metrics.operationMaxMillis())));
+    }
+    return lines;
+  }
+
+  private static String latency(OptionalDouble millis, OptionalDouble limit, double ours) {
+    String value = millis.isPresent() ? Metric.STABLE_MEDIAN.text(millis) : "not measured";
+    return value + beside(millis, limit, format("%,.0f", ours));
+  }
+
+  private static String beside(OptionalDouble value, OptionalDouble limit, String ours) {
+    if (limit.isEmpty()) {
+      return " (no limit; ours " + ours + ")";
+    }
+    boolean isKept = value.isPresent() && value.getAsDouble() < limit.getAsDouble();
+    return format(
+        " (%s %s; ours %s)",
+        isKept ? "limit" : "OVER the limit of", Limits.grouped(limit.getAsDouble()), ours);
+  }
+}

@@ -1,0 +1,139 @@
+package glomers.bench.cli.course;
+
+import static glomers.bench.text.PlainText.format;
+
+import glomers.bench.cli.output.RunWatch;
+import glomers.bench.run.RunSpec;
+import glomers.bench.runner.CombinedResult;
+import glomers.bench.runner.Limits;
+import glomers.bench.runner.RunAttempt;
+import glomers.bench.runner.Runner;
+import glomers.bench.runner.ScheduledRun;
+import glomers.bench.runner.Series;
+import glomers.bench.runner.Tally;
+import glomers.bench.text.PlainText;
+import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.RunMetrics;
+import glomers.bench.verdict.Validity;
+import java.util.Optional;
+
+/**
+ * What the check of one solution has found.
+ *
+ * @param result the verdict, and the failed runs
+ * @param last the run at which the check ended
+ * @param lastStage the course's scenario, unless the replay of a saved failure ended the check
+ * @param metrics the metrics of the last scenario that ran; none if a quick run failed
+ * @param hasEndedUnavailable whether a run ended with a node that no longer served its clients,
+ *     without a fault
+ */
+record CheckOutcome(
+    Solution solution,
+    CombinedResult result,
+    RunAttempt last,
+    Series lastStage,
+    RunMetrics metrics,
+    boolean hasEndedUnavailable) {
+
+  /** How many seeds of the scenario measure how often a failure occurs. */
+  private static final int FREQUENCY_SEEDS = 6;
+
+  /** The measurement ends after this time, or at the first seed that needs that much. */
+  private static final int FREQUENCY_SECONDS = 2;
+
+  /**
+   * Returns the inputs of the last run, whose program has the runtime that the check ended with.
+   */
+  RunSpec lastSpec() {
+    return last.scheduled().spec();
+  }
+
+  boolean isSimulated() {
+    return last.scheduled().spec().isSimulated();
+  }
+
+  /** Returns a line that qualifies a pass of processes. */
+  Optional<String> weakEvidence() {
+    return Optional.of(RunWatch.WEAK_EVIDENCE)
+        .filter(_ -> !isSimulated() && result.validity() == Validity.VALID);
+  }
+
+  /** Returns whether the check ended without a verdict at the simulation's budget of work. */
+  boolean isOverBudget() {
+    return result.validity() == Validity.UNKNOWN
+        && last.run().filter(run -> run.record().isRunaway()).isPresent();
+  }
+
+  /** Returns whether no run was invalid, but one exceeded the challenge's limits. */
+  boolean isOverLimit() {
+    return last.summary().isEndedOverLimit() || last.isOverLimit();
+  }
+
+  /** Returns a headline that states whether the solution passes or at which stage it fails. */
+  String headline() {
+    String id = solution.challenge().id();
+    if (last.summary().isEndedOverLimit()) {
+      return id + " exceeds the course's limit on messages";
+    }
+    if (isOverLimit()) {
+      return id + " is correct, but exceeds the course's limits";
+    }
+    String where =
+        lastSpec().plan().isPresent()
+            ? "the replay of an earlier failure"
+            : last.scheduled().series().isExploratory() ? "a quick run" : "the course's scenario";
+    int valid = result.tally().valid();
+    int retries = result.repeatedAttempts().size();
+    return switch (result.validity()) {
+      case VALID ->
+          id
+              + " passes "
+              + switch (valid) {
+                case 1 -> "its run";
+                case 2 -> "both runs";
+                default -> format("all %d runs", valid);
+              }
+              + (retries == 0 ? "" : ", after " + PlainText.count(retries, "repeated attempt"))
+              + (result.tally().mayFailOnMaelstrom() ? Diagnostic.MAELSTROM_MAY_FAIL : "");
+      case UNKNOWN -> id + " has no verdict in " + where;
+      case INVALID, CRASHED -> id + " fails in " + where;
+    };
+  }
+
+  /**
+   * Simulates a few more seeds of the scenario after a failure, and returns a line if some of them
+   * pass. After a quick run, it also returns a line if the scenario could not be tried.
+   */
+  Optional<String> intermittence() {
+    ScheduledRun failed = last.scheduled();
+    // The setup is the same in every run, and a run without a record was too slow to repeat.
+    if (!result.validity().isFailure()
+        || last.run().filter(run -> run.record().haveClientsBegun()).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> untried =
+        Optional.of(
+                "  note          the course's own test has not been run, and may pass. To run it, add --no-quick")
+            .filter(_ -> failed.series().isExploratory() && failed.spec().plan().isEmpty());
+    if (!isSimulated() || last.run().filter(run -> run.record().isRunaway()).isPresent()) {
+      return untried;
+    }
+    RunSpec scenario =
+        (failed.series().isExploratory() ? lastStage : failed.series()).tests().apply(0);
+    Series seeds =
+        Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
+    Tally tally = Runner.sample(seeds, FREQUENCY_SECONDS);
+    if (tally.valid() == 0) {
+      return untried.filter(_ -> tally.failed() == 0);
+    }
+    String sentence =
+        tally.failed() == 0
+            ? format(
+                "the course's own test passed %s, so Maelstrom may show this bug only rarely",
+                tally.valid() == 1 ? "once" : tally.valid() + " times")
+            : format(
+                "%d of %d runs of the course's own test failed, so Maelstrom shows this bug only intermittently",
+                tally.failed(), tally.failed() + tally.valid());
+    return Optional.of("  intermittent  " + sentence);
+  }
+}
