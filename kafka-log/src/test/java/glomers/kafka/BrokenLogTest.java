@@ -5,7 +5,6 @@ import static glomers.bench.junit.Seeds.exponential;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.core.log.CommittedOffsets;
 import glomers.core.message.KafkaVerbs.CommitOffsets;
@@ -33,10 +32,10 @@ import org.junit.jupiter.api.Test;
 final class BrokenLogTest {
 
   private static final TestOptions FLAGS =
-      TestOptions.defaults("kafka", 3).withLoad(new Load(6, 15, 200, 10));
+      TestOptions.defaults("kafka", 3).with("--concurrency 6 --time-limit 15 --rate 200");
 
   /** Enough clients that some poll a partitioned leader while others wait for it to commit. */
-  private static final Load CROWD = new Load(30, 60, 100, 10);
+  private static final String CROWD = "--concurrency 30 --time-limit 60 --rate 100 --recovery 10";
 
   private static final Seeds CALM = Seeds.of(FLAGS, 2).with(exponential(20), LinkFaults.NONE, 10);
   private static final Seeds RETRIED =
@@ -51,13 +50,13 @@ final class BrokenLogTest {
   /** With five nodes, a partitioned leader may still have a follower. */
   private static final Seeds FIVE_PARTITIONED =
       Seeds.of(TestOptions.defaults("kafka", 5), 24)
-          .with(new Load(30, 20, 100, 10))
+          .with("--concurrency 30 --time-limit 20 --rate 100 --recovery 10")
           .with(exponential(50), LinkFaults.NONE, 1, NemesisKind.PARTITION);
 
   /** Electing a leader that lacks a committed entry takes several rare coincidences in a row. */
   private static final Seeds KILLED_AND_PARTITIONED =
       Seeds.of(FLAGS, 6)
-          .with(new Load(6, 60, 50, 10))
+          .with("--concurrency 6 --time-limit 60 --rate 50 --recovery 10")
           .with(
               exponential(50),
               new LinkFaults(0.2, 0, 0),
@@ -86,7 +85,7 @@ final class BrokenLogTest {
     CALM.areValid(BrokenRule.KEEPS_LEADING.program());
     // The quorum check usually deposes the old leader first, so this takes many partitions.
     FIVE_PARTITIONED
-        .with(new Load(5, 120, 10, 10))
+        .with("--concurrency 5 --time-limit 120 --rate 10 --recovery 10")
         .show(Seeds.ENDED_ITSELF, BrokenRule.KEEPS_LEADING.program());
   }
 

@@ -11,7 +11,6 @@ import glomers.bench.network.LinkFaults;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.run.RunSpec;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
@@ -49,7 +48,7 @@ final class DiskTest {
     RunSpec test =
         new RunSpec(
             TestOptions.defaults("kafka", 3)
-                .withLoad(new Load(6, 6, 5, 1))
+                .with("--concurrency 6 --time-limit 6 --rate 5 --recovery 1")
                 .withAdversity(
                     new Adversity(latency, LinkFaults.NONE, Set.of(KILL), 0.5, OptionalInt.of(3))),
             ProgramSource.of(BrokenRule.FORGETS_ITS_VOTE.program()),

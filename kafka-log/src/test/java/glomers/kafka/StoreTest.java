@@ -5,7 +5,6 @@ import static glomers.bench.junit.Seeds.exponential;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.core.node.NodeProgram;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +17,8 @@ final class StoreTest {
   private static final NodeProgram<?, ?> STORE = ReplicatedStore.on(KafkaProgram.raft());
 
   private static final TestOptions FLAGS =
-      TestOptions.defaults("lin-kv", 3).withLoad(new Load(24, 60, 50, 1));
+      TestOptions.defaults("lin-kv", 3)
+          .with("--concurrency 24 --time-limit 60 --rate 50 --recovery 1");
 
   private static final Seeds CALM = Seeds.of(FLAGS, 2).with(exponential(20), LinkFaults.NONE, 10);
   private static final Seeds RETRIED = Seeds.of(FLAGS, 2).with(exponential(20), Seeds.LOSSY, 10);

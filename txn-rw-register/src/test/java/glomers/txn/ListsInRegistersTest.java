@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,8 @@ final class ListsInRegistersTest {
 
   private static Seeds trial(int nodes) {
     return Seeds.of(
-        TestOptions.defaults("txn-list-append", nodes).withLoad(new Load(2 * nodes, 10, 100, 10)),
+        TestOptions.defaults("txn-list-append", nodes)
+            .with("--concurrency 2n --time-limit 10 --rate 100"),
         2);
   }
 

@@ -5,7 +5,6 @@ import static glomers.bench.junit.Seeds.exponential;
 import glomers.bench.junit.Seeds;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.List;
 
@@ -32,14 +31,14 @@ final class Trials {
   private static Seeds trial(String model, int nodes, double rate) {
     TestOptions options =
         TestOptions.defaults("txn-rw-register", nodes)
-            .withLoad(new Load(2 * nodes, 5, rate, 10))
+            .with("--concurrency 2n --time-limit 5 --rate " + rate)
             .withConsistencyModels(List.of(model));
     return Seeds.of(options, 4).with(exponential(50), LinkFaults.NONE, 10);
   }
 
   /** Returns {@link #calm} with enough load that a request is always in progress. */
   static Seeds busy(String model) {
-    return calm(model).with(new Load(10, 5, 300, 10));
+    return calm(model).with("--concurrency 10 --time-limit 5 --rate 300 --recovery 10");
   }
 
   /** Returns {@link #calm} with partitions. */

@@ -59,11 +59,14 @@ final class Transcript implements ScriptGuest.Tap {
     Optional<TracedMessage> repeated =
         retry.map(RefusedRetry::request).or(() -> repeatedMessage(run));
     // Of a runaway, only the first lap is worth the cost of its call stacks.
-    long lastNanos = repeated.map(TracedMessage::sentNanos).orElse(0L) + record.beganNanos();
+    long lastNanos =
+        repeated.map(TracedMessage::sentNanos).orElse(0L) + record.timing().beganNanos();
     RunObserver cutoff = record.isRunaway() ? Cutoff.after(lastNanos) : RunObserver.NONE;
     var transcript =
         new Transcript(
-            record.failure().isPresent() ? Long.MAX_VALUE : record.beganNanos() + plan.endNanos());
+            record.failure().isPresent()
+                ? Long.MAX_VALUE
+                : record.timing().beganNanos() + plan.endNanos());
     RunSpec.of(plan, new ScriptGuest.Program(transcript, WorkLimit.NONE)).run(cutoff);
 
     List<String> all = transcript.lines;

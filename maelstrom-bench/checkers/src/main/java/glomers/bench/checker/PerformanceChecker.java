@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 
 /** Measures the latency of successful operations, overall and by function. Never fails a run. */
 public final class PerformanceChecker implements Checker {
@@ -15,27 +15,22 @@ public final class PerformanceChecker implements Checker {
 
   @Override
   public Verdict check(List<Operation> history) {
-    LongStream.Builder all = LongStream.builder();
-    Map<String, LongStream.Builder> byFunction = new TreeMap<>();
-    for (Operation operation : history) {
-      if (operation.isOk()) {
-        long micros = (operation.completedNanos() - operation.invokedNanos()) / 1_000;
-        byFunction.computeIfAbsent(operation.function(), _ -> LongStream.builder()).add(micros);
-        all.add(micros);
-      }
-    }
+    Map<String, List<Operation>> byFunction =
+        history.stream()
+            .filter(Operation::isOk)
+            .collect(Collectors.groupingBy(Operation::function, TreeMap::new, Collectors.toList()));
     Map<String, Object> metrics = new LinkedHashMap<>();
     if (!byFunction.isEmpty()) {
-      metrics.put("latency-millis", quantiles(all));
+      metrics.put("latency-millis", quantiles(history));
       Map<String, Object> each = new LinkedHashMap<>();
-      byFunction.forEach((function, micros) -> each.put(function, quantiles(micros)));
+      byFunction.forEach((function, operations) -> each.put(function, quantiles(operations)));
       metrics.put("latency-millis-by-function", each);
     }
     return Verdict.ofFigures(metrics);
   }
 
-  private static Map<String, Object> quantiles(LongStream.Builder micros) {
-    long[] sorted = micros.build().sorted().toArray();
+  private static Map<String, Object> quantiles(List<Operation> operations) {
+    long[] sorted = sortedMicros(operations);
     Map<String, Object> quantiles = new LinkedHashMap<>();
     quantiles.put("0.5", millis(sorted, 50));
     quantiles.put("0.95", millis(sorted, 95));
@@ -44,8 +39,17 @@ public final class PerformanceChecker implements Checker {
     return quantiles;
   }
 
+  /** Returns the latencies of the successful operations, in ascending order. */
+  public static long[] sortedMicros(List<Operation> operations) {
+    return operations.stream()
+        .filter(Operation::isOk)
+        .mapToLong(one -> (one.completedNanos() - one.invokedNanos()) / 1_000)
+        .sorted()
+        .toArray();
+  }
+
   /** Returns a latency percentile, rounded up. */
-  private static double millis(long[] sortedMicros, int percent) {
+  public static double millis(long[] sortedMicros, int percent) {
     long rank = ((long) sortedMicros.length * percent + 99) / 100;
     long micros = sortedMicros[(int) rank - 1];
     int droppedBits = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(micros) - SIGNIFICANT_BITS);

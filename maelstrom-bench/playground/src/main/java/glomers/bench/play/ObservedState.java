@@ -71,7 +71,7 @@ record ObservedState(
 
     Map<String, Map<String, String>> fields = new HashMap<>();
     Map<String, List<Stored>> logs = new HashMap<>();
-    long lookNanos = now.run().record().beganNanos() + now.nanos();
+    long lookNanos = now.run().record().timing().beganNanos() + now.nanos();
     Map<String, RaftView.State> raft = new TreeMap<>();
     Inspector look =
         (_, name, guest) -> {
@@ -127,7 +127,8 @@ record ObservedState(
   static long nextWordNanos(Game game, GameState now) {
     List<String> reachable =
         game.nodes().stream().filter(node -> !now.cut().contains(node)).toList();
-    Cutoff cutoff = Cutoff.atNextMessage(now.run().record().beganNanos() + now.nanos(), reachable);
+    Cutoff cutoff =
+        Cutoff.atNextMessage(now.run().record().timing().beganNanos() + now.nanos(), reachable);
     return words(GameState.sent(Game.run(still(now), game.program, cutoff)), now).values().stream()
         .filter(sent -> !now.cut().contains(sent.message().src()))
         .mapToLong(sent -> sent.message().sentNanos())

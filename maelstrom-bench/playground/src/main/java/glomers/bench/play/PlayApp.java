@@ -342,7 +342,7 @@ public final class PlayApp {
 
   /** Returns each node's reason for exiting, or another error that it reported. */
   private static Map<String, String> ends(RunRecord result) {
-    Map<String, String> ends = new HashMap<>(result.exceptions());
+    Map<String, String> ends = new HashMap<>(result.finalState().exceptions());
     result.failure().ifPresent(failure -> ends.put(failure.ended(), failure.sentence()));
     return ends;
   }

@@ -99,7 +99,7 @@ final class Replay {
     times.forEach(_ -> states.add(new TreeMap<>()));
     // A line has the time at which a node sent a message, so look just after that handler.
     List<Long> moments =
-        times.stream().map(nanos -> run.record().beganNanos() + nanos + 1).toList();
+        times.stream().map(nanos -> run.record().timing().beganNanos() + nanos + 1).toList();
     Inspector inspector =
         (step, node, guest) ->
             Inspector.raftState(guest).ifPresent(state -> states.get(step).put(node, state));
@@ -123,7 +123,7 @@ final class Replay {
         .filter(one -> trace.shows(one))
         .mapToLong(Operation::completedNanos)
         .max()
-        .orElse(record.elapsedNanos() - record.beganNanos());
+        .orElse(record.timing().endNanos());
   }
 
   View view() {

@@ -12,7 +12,6 @@ import glomers.bench.runner.Limits;
 import glomers.bench.runner.Metric;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
-import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import glomers.bench.workload.Workloads;
@@ -58,7 +57,7 @@ record StepReport(Map<Act, Boolean> survives, String limitsOfKills, List<Metric.
    * the measured value is meaningless if a value was lost.
    */
   private static List<Metric.Row> costs(RunVerdict verdict) {
-    List<Metric.Row> rows = Metric.rows(RunMetrics.of(true, verdict.results()), Limits.NONE);
+    List<Metric.Row> rows = Metric.rows(verdict.metrics(), Limits.NONE);
     if (verdict.validity() != Validity.VALID) {
       rows.replaceAll(row ->
           row.name().equals(Metric.STABLE_MEDIAN.title())

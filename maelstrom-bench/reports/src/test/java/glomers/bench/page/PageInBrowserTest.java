@@ -165,7 +165,13 @@ final class PageInBrowserTest {
     browser.open(
         PageWriter.write(
             new StoredRun(
-                run.folder(), run.results(), run.history(), run.faults(), run.messages(), logs),
+                run.folder(),
+                run.results(),
+                run.history(),
+                run.faults(),
+                run.messages(),
+                logs,
+                Origins.NONE),
             OptionalDouble.empty()));
 
     assertThat(evaluate("document.getElementById('code').textContent").asString())
@@ -423,7 +429,13 @@ final class PageInBrowserTest {
 
   private static StoredRun withLogs(StoredRun run, LogLine... lines) {
     return new StoredRun(
-        run.folder(), run.results(), run.history(), run.faults(), run.messages(), List.of(lines));
+        run.folder(),
+        run.results(),
+        run.history(),
+        run.faults(),
+        run.messages(),
+        List.of(lines),
+        Origins.NONE);
   }
 
   private static String timeline() {

@@ -16,6 +16,7 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.NemesisKind;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.runner.Limits;
 import glomers.bench.seed.CheckedRun;
@@ -23,6 +24,7 @@ import glomers.bench.store.RunFolder;
 import glomers.bench.store.RunReport;
 import glomers.bench.store.StoredRun;
 import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Evidence;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
@@ -88,11 +90,13 @@ final class Pages {
             List.of(new Diagnostic(Diagnostic.Kind.UNDECIDED, text)),
             anomalies,
             counts,
-            Map.of("net", Map.of("servers", Map.of("msgs-per-op", 1.5)), text, Map.of(text, text)));
+            Map.of("net", Map.of("servers", Map.of("msgs-per-op", 1.5)), text, Map.of(text, text)),
+            Evidence.NONE);
     CheckedRun run = new CheckedRun(result, verdict);
     String command = "maelstrom-bench test " + text;
     RunReport report = new RunReport(text, command, false, run, Optional.empty(), List.of(text));
-    return new StoredRun(files, report.toJson("", stories), history, faults, messages, List.of());
+    return new StoredRun(
+        files, report.toJson("", stories), history, faults, messages, List.of(), Origins.NONE);
   }
 
   /** Returns a run that consists only of the given operations. */

@@ -26,7 +26,7 @@ final class WasmProgramTest {
   @TempDir Path folder;
 
   private static TestOptions echo() {
-    return TestOptions.defaults("echo", 3).withLoad(new TestOptions.Load(6, 20, 50, 10));
+    return TestOptions.defaults("echo", 3).with("--concurrency 6 --time-limit 20 --rate 50");
   }
 
   private CheckedRun run(TestOptions options) {
@@ -63,7 +63,7 @@ final class WasmProgramTest {
                         2,
                         OptionalInt.of(2))));
     assertThat(run.record().failure()).isEmpty();
-    assertThat(run.record().memoryLosses()).isNotEmpty();
+    assertThat(run.record().timing().memoryLosses()).isNotEmpty();
     assertThat(run.record().isRepeatable()).isTrue();
     assertThat(run.record().history()).filteredOn(each -> each.isOk()).hasSizeGreaterThan(300);
   }

@@ -75,7 +75,7 @@ final class LogExcerpt {
             + explanations.stream().map(Explanation::sentence).toList()
             + failed.anomaly().map(Anomaly::description).orElse("");
 
-    return new TreeMap<>(run.exceptions())
+    return new TreeMap<>(run.finalState().exceptions())
         .entrySet().stream()
             .filter(exception -> !quoted.contains(exception.getValue()))
             .limit(1)

@@ -40,7 +40,8 @@ final class Obstacles {
    * @param isSilent whether the node has stopped sending entirely, which makes every wait a suspect
    */
   static Obstacles at(RecordQueries run, String node, boolean isSilent) {
-    List<BlockedThread> all = run.record().blockedThreads().getOrDefault(node, List.of());
+    List<BlockedThread> all =
+        run.record().finalState().blockedThreads().getOrDefault(node, List.of());
     Predicate<BlockedThread> owesReply =
         thread ->
             run.handlers()
@@ -67,7 +68,7 @@ final class Obstacles {
   static Optional<Explanation> stuckLock(RecordQueries run) {
     for (String node : run.record().options().nodes()) {
       List<BlockedThread> stuck =
-          run.record().blockedThreads().getOrDefault(node, List.of()).stream()
+          run.record().finalState().blockedThreads().getOrDefault(node, List.of()).stream()
               .filter(one -> one.reason().isLock())
               .filter(one ->
                   run.handlers()
@@ -89,7 +90,7 @@ final class Obstacles {
   Explanation explain(Topic topic, String sentence, List<Event> events) {
     List<String> lines = new ArrayList<>(List.of(sentence));
     List<Event> allEvents = new ArrayList<>(events);
-    Optional.ofNullable(run.record().exceptions().get(node))
+    Optional.ofNullable(run.record().finalState().exceptions().get(node))
         .ifPresent(exception -> lines.add("It logged an exception: " + exception));
     lines.addAll(BlockedThread.describe(threads));
     Optional<BlockedThread> first = mostTelling();

@@ -8,6 +8,7 @@ import glomers.bench.checker.Anomaly;
 import glomers.bench.history.Operation;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.recording.HistoryWriter;
 import glomers.bench.text.PlainText;
 import java.util.Comparator;
 import java.util.List;
@@ -126,7 +127,7 @@ final class OperationText {
       return answer;
     }
     String error = ", " + JsonSummary.cut(operation.error(), MAX_ERROR_CHARS);
-    if (operation.error().matches("(?s)its \\w+ request failed: .*")) {
+    if (HistoryWriter.hasFailedInLaterRequest(operation)) {
       return error; // it names the request that failed, which is not the operation's first
     }
     return switch (operation.errorKind()) {

@@ -177,7 +177,7 @@ final class RecordQueries {
    * events.
    */
   long endNanos() {
-    return result.elapsedNanos() - result.beganNanos();
+    return result.timing().endNanos();
   }
 
   /**

@@ -118,7 +118,7 @@ public final class SlowestValue {
             one.origin().input().equals(OptionalLong.of(hop.traced().id()))
                 && !one.location().isEmpty();
     List<BlockedThread> threads =
-        stopped.blockedThreads().getOrDefault(hop.dest(), List.of()).stream()
+        stopped.finalState().blockedThreads().getOrDefault(hop.dest(), List.of()).stream()
             .filter(isHandler.or(one -> !one.reason().isNormalWhenIdle()))
             .toList();
     return Stream.concat(

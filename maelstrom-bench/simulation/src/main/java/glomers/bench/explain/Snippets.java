@@ -86,7 +86,7 @@ final class Snippets {
             add(
                 origins.crashes().get(node),
                 node
-                    + (!run.record().exceptions().containsKey(node)
+                    + (!run.record().finalState().exceptions().containsKey(node)
                         ? " exited here"
                         : run.hasExited(node)
                             ? " failed here"

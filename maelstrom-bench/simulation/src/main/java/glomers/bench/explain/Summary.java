@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.joining;
 
 import glomers.bench.checker.Anomaly;
+import glomers.bench.checker.PerformanceChecker;
 import glomers.bench.checker.txn.TxnTable;
 import glomers.bench.history.Operation;
 import glomers.bench.network.Services;
@@ -56,7 +57,7 @@ public final class Summary {
     lines.add(verdictLine(title, verdict, color));
     lines.addAll(findings(verdict, record, MAX_FINDING_LINES));
     if (!verdict.hasSymptom()) {
-      lines.addAll(metrics(verdict.results()));
+      lines.addAll(metrics(verdict.metrics(), record));
     }
     return lines;
   }
@@ -208,23 +209,31 @@ public final class Summary {
             .collect(joining(", ", "  - Other anomalies, possibly with the same cause: ", "")));
   }
 
-  private static List<String> metrics(Map<String, Map<String, Object>> results) {
-    Map<String, Object> stats = results.get("stats");
-    if (stats.get("count").equals(0)) {
+  private static List<String> metrics(RunMetrics metrics, RunRecord record) {
+    List<Operation> history = record.checkedHistory();
+    if (history.isEmpty()) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
-    messages(results.get("net")).ifPresent(lines::add);
-    if (results.get("performance").get("latency-millis") instanceof Map<?, ?> quantiles) {
+    // An imported history has no messages.
+    if (record.network().all().sendCount() > 0 && metrics.messagesPerOperation().isPresent()) {
+      lines.add(
+          format(
+              "  messages      %.3f per operation (%,d between servers), %,.0f bytes",
+              metrics.messagesPerOperation().getAsDouble(),
+              record.network().servers().sendCount(),
+              metrics.bytesPerOperation().orElseThrow()));
+    }
+    long[] latencies = PerformanceChecker.sortedMicros(history);
+    if (latencies.length > 0) {
       lines.add(
           format(
               "  latency       median %.1f ms, 95 %% within %.1f, 99 %% within %.1f, maximum %.1f",
-              quantiles.get("0.5"),
-              quantiles.get("0.95"),
-              quantiles.get("0.99"),
-              quantiles.get("1")));
+              PerformanceChecker.millis(latencies, 50),
+              PerformanceChecker.millis(latencies, 95),
+              PerformanceChecker.millis(latencies, 99),
+              PerformanceChecker.millis(latencies, 100)));
     }
-    RunMetrics metrics = RunMetrics.of(true, results);
     if (metrics.medianMillis().isPresent() && metrics.maxMillis().isPresent()) {
       lines.add(
           format(
@@ -235,27 +244,10 @@ public final class Summary {
         format(
             "  availability  %.3f %% (%s: %,d ok, %,d failed, %,d unknown)",
             100 * metrics.okFraction().orElseThrow(),
-            PlainText.count((Integer) stats.get("count"), "operation"),
-            (Integer) stats.get("ok-count"),
-            (Integer) stats.get("fail-count"),
-            (Integer) stats.get("info-count")));
+            PlainText.count(history.size(), "operation"),
+            Operation.Outcome.OK.count(history),
+            Operation.Outcome.FAIL.count(history),
+            Operation.Outcome.INFO.count(history)));
     return lines;
-  }
-
-  /** Formats the message counts; empty for an imported history, which has none. */
-  private static Optional<String> messages(Map<String, Object> net) {
-    Map<?, ?> servers = (Map<?, ?>) net.get("servers");
-    if (net.get("all") instanceof Map<?, ?> all && all.get("send-count").equals(0L)
-        || !(servers.get("msgs-per-op") instanceof Number perOperation)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        format(
-            "  messages      %.3f per operation (%,d between servers), %s bytes",
-            perOperation.doubleValue(),
-            ((Number) servers.get("msg-count")).longValue(),
-            servers.get("bytes-per-op") instanceof Number bytes
-                ? format("%,.0f", bytes.doubleValue())
-                : "-"));
   }
 }

@@ -4,6 +4,7 @@ import glomers.bench.engine.Chance;
 import glomers.bench.engine.EventLoop;
 import glomers.bench.network.Network;
 import glomers.bench.network.Packet;
+import glomers.bench.network.Partition.Link;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
 import glomers.bench.options.TestOptions.NemesisKind;
@@ -43,8 +44,6 @@ final class FinalRestart {
 
   /** The time from which each link's messages may be delayed. */
   private final Map<Link, Long> startNanosByLink = new HashMap<>();
-
-  private record Link(String src, String dest) {}
 
   private FinalRestart(
       Adversity adversity,

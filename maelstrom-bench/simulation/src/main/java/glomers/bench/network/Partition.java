@@ -115,4 +115,7 @@ public record Partition(Map<String, Set<String>> unheard) {
                 : String.join(" ", members) + " receives from " + String.join(" ", heard)));
     return String.join(groups.size() > 2 ? ", " : " | ", parts);
   }
+
+  /** One direction of the connection between two nodes. */
+  public record Link(String src, String dest) {}
 }

@@ -120,4 +120,16 @@ public final class HistoryWriter {
       writeLine(json, out);
     }
   }
+
+  /**
+   * Begins the error of a request that is not its operation's first. A history has no field for
+   * that.
+   */
+  public static String laterRequestPrefix(String type) {
+    return "its " + type + " request failed: ";
+  }
+
+  public static boolean hasFailedInLaterRequest(Operation operation) {
+    return operation.error().matches("(?s)" + laterRequestPrefix("\\w+") + ".*");
+  }
 }

@@ -2,6 +2,7 @@ package glomers.bench.recording;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.bench.engine.MachineLoad;
 import glomers.bench.history.ConnectedPeriod;
 import glomers.bench.history.MemoryLoss;
@@ -36,23 +37,10 @@ import tools.jackson.databind.deser.std.NullifyingDeserializer;
  * @param history all operations, in the order of their invocations
  * @param messages the messages that were kept, in the order of sending
  * @param omittedMessages how many more were sent, and not kept
- * @param majorities when a majority of the nodes was up, recovered and connected
- * @param sides when the nodes of one side of a partition, or all nodes, were up and connected
- * @param waiting what each node was still waiting for after all faults were healed and the recovery
- *     time had passed, by node name
- * @param beganNanos when clients began, on the loop's clock, which is the origin of the history's
- *     times; the end of the run if they never began
- * @param elapsedNanos how long the run took on the loop's clock, including its setup
- * @param exceptions the first exception that each node logged, by node name
- * @param busyPart the processor utilization during the load or the final phase, whichever is
- *     higher, from 0 to 1; empty if it was not measured, as on virtual time
  * @param plan the run's decisions, if they were planned or recorded. Only {@link PlanFile} reads
  *     them
  * @param logs what the nodes wrote to STDERR
  * @param violations the violations that cannot be derived from the other components
- * @param blockedThreads the threads of each simulated node that were waiting when the run ended, by
- *     node name. They are recorded only if a request got no reply
- * @param unresolved the operation that a client retried without success until the recovery deadline
  * @param origins where the nodes sent their messages from. Only the replay of a failure records
  *     that
  */
@@ -62,22 +50,56 @@ public record RunRecord(
     List<FaultEvent> faults,
     List<TracedMessage> messages,
     long omittedMessages,
-    List<ConnectedPeriod> majorities,
-    List<ConnectedPeriod> sides,
-    List<MemoryLoss> memoryLosses,
-    Map<String, String> waiting,
     Traffic network,
+    @JsonUnwrapped Timing timing,
+    @JsonUnwrapped FinalState finalState,
     Optional<Failure> failure,
-    long beganNanos,
-    long elapsedNanos,
-    Map<String, String> exceptions,
-    OptionalDouble busyPart,
     @JsonDeserialize(contentUsing = NullifyingDeserializer.class) Optional<Plan> plan,
     NodeLogs logs,
     List<Violation> violations,
-    Map<String, List<BlockedThread>> blockedThreads,
-    Optional<Unresolved> unresolved,
     Origins origins) {
+
+  /**
+   * When the run's phases took place, and when its nodes were able to work.
+   *
+   * @param beganNanos when clients began, on the loop's clock, which is the origin of the history's
+   *     times; the end of the run if they never began
+   * @param elapsedNanos how long the run took on the loop's clock, including its setup
+   * @param busyPart the processor utilization during the load or the final phase, whichever is
+   *     higher, from 0 to 1; empty if it was not measured, as on virtual time
+   * @param majorities when a majority of the nodes was up, recovered and connected
+   * @param sides when the nodes of one side of a partition, or all nodes, were up and connected
+   */
+  public record Timing(
+      long beganNanos,
+      long elapsedNanos,
+      OptionalDouble busyPart,
+      List<ConnectedPeriod> majorities,
+      List<ConnectedPeriod> sides,
+      List<MemoryLoss> memoryLosses) {
+
+    /** Returns when the run ended, on the clock of its history. */
+    public long endNanos() {
+      return elapsedNanos - beganNanos;
+    }
+  }
+
+  /**
+   * The state of the nodes and the clients at the end of the run.
+   *
+   * @param waiting what each node was still waiting for after all faults were healed and the
+   *     recovery time had passed, by node name
+   * @param exceptions the first exception that each node logged, by node name
+   * @param blockedThreads the threads of each simulated node that were waiting when the run ended,
+   *     by node name. They are recorded only if a request got no reply
+   * @param unresolved the operation that a client retried without success until the recovery
+   *     deadline
+   */
+  public record FinalState(
+      Map<String, String> waiting,
+      Map<String, String> exceptions,
+      Map<String, List<BlockedThread>> blockedThreads,
+      Optional<Unresolved> unresolved) {}
 
   /**
    * Creates the record of a run of which only the events are known, such as an imported history.
@@ -106,21 +128,13 @@ public record RunRecord(
         faults,
         messages,
         0,
-        List.of(),
-        List.of(),
-        memoryLosses,
-        Map.of(),
         Traffic.NONE,
+        new Timing(0, endNanos, OptionalDouble.empty(), List.of(), List.of(), memoryLosses),
+        new FinalState(Map.of(), Map.of(), Map.of(), Optional.empty()),
         failure,
-        0,
-        endNanos,
-        Map.of(),
-        OptionalDouble.empty(),
         Optional.empty(),
         NodeLogs.NONE,
         List.of(),
-        Map.of(),
-        Optional.empty(),
         Origins.NONE);
   }
 
@@ -137,16 +151,10 @@ public record RunRecord(
         otherFaults,
         otherMessages,
         omittedMessages,
-        majorities,
-        sides,
-        memoryLosses,
-        waiting,
         network,
+        timing,
+        finalState,
         failure,
-        beganNanos,
-        elapsedNanos,
-        exceptions,
-        busyPart,
         otherPlan,
         new NodeLogs(
             otherLines,
@@ -156,8 +164,6 @@ public record RunRecord(
             logs.races(),
             logs.refusedCall()),
         violations,
-        blockedThreads,
-        unresolved,
         origins);
   }
 
@@ -170,21 +176,14 @@ public record RunRecord(
         faults,
         messages,
         omittedMessages,
-        majorities,
-        sides,
-        memoryLosses,
-        waiting,
         network,
+        timing,
+        new FinalState(
+            finalState.waiting, finalState.exceptions, otherThreads, finalState.unresolved),
         failure,
-        beganNanos,
-        elapsedNanos,
-        exceptions,
-        busyPart,
         plan,
         logs,
         violations,
-        otherThreads,
-        unresolved,
         otherOrigins);
   }
 
@@ -212,21 +211,13 @@ public record RunRecord(
         faults,
         messages,
         omittedMessages,
-        majorities,
-        sides,
-        memoryLosses,
-        waiting,
         network,
+        timing,
+        finalState,
         failure,
-        beganNanos,
-        elapsedNanos,
-        exceptions,
-        busyPart,
         otherPlan,
         logs,
         otherViolations,
-        blockedThreads,
-        unresolved,
         origins);
   }
 
@@ -240,7 +231,7 @@ public record RunRecord(
 
   /** Returns whether the processors were saturated, which can delay nodes that are processes. */
   public boolean wasMachineBusy() {
-    return busyPart.orElse(0) >= MachineLoad.BUSY;
+    return timing.busyPart.orElse(0) >= MachineLoad.BUSY;
   }
 
   /** Returns whether the run was aborted because its nodes exceeded the budget of work. */
@@ -258,7 +249,7 @@ public record RunRecord(
     if (!kind.converges() && kind != WorkloadKind.CUSTOM) {
       return history;
     }
-    int lastAttempt = unresolved.map(Unresolved::operation).orElse(-1);
+    int lastAttempt = finalState.unresolved.map(Unresolved::operation).orElse(-1);
     return history.stream().filter(one -> !one.isRecovery() || one.index() == lastAttempt).toList();
   }
 
@@ -321,7 +312,7 @@ public record RunRecord(
 
   /** Returns whether the setup was completed. */
   public boolean haveClientsBegun() {
-    return !history.isEmpty() || beganNanos < elapsedNanos;
+    return !history.isEmpty() || timing.endNanos() > 0;
   }
 
   /**

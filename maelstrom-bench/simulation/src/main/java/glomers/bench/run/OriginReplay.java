@@ -79,7 +79,7 @@ public final class OriginReplay implements RunObserver {
           ? record.withOrigins(
               replay.origins(),
               observer.stoppedAfter.isPresent()
-                  ? record.blockedThreads()
+                  ? record.finalState().blockedThreads()
                   : withoutIdleLoops(replay, spec))
           : record;
     } catch (Guest.Unsupported | CancellationException e) {
@@ -92,13 +92,14 @@ public final class OriginReplay implements RunObserver {
    * the first request. Such a thread is an input loop or a worker that has nothing to do.
    */
   private static Map<String, List<BlockedThread>> withoutIdleLoops(RunRecord replay, RunSpec spec) {
-    Map<String, List<BlockedThread>> blocked = new LinkedHashMap<>(replay.blockedThreads());
+    Map<String, List<BlockedThread>> blocked =
+        new LinkedHashMap<>(replay.finalState().blockedThreads());
     if (replay.haveClientsBegun()
         && blocked.values().stream()
             .flatMap(List::stream)
             .anyMatch(one -> one.reason().isNormalWhenIdle())) {
       until(spec, 0)
-          .map(RunRecord::blockedThreads)
+          .map(run -> run.finalState().blockedThreads())
           .orElse(Map.of())
           .forEach((node, idle) ->
               blocked.computeIfPresent(
@@ -172,7 +173,7 @@ public final class OriginReplay implements RunObserver {
     return record.messages().stream()
         .filter(one -> !one.isCopy())
         .limit(stoppedAfter.getAsLong())
-        .map(one -> (record.beganNanos() + one.sentNanos()) + " " + one.json().hashCode())
+        .map(one -> (record.timing().beganNanos() + one.sentNanos()) + " " + one.json().hashCode())
         .toList();
   }
 

@@ -11,6 +11,7 @@ import glomers.bench.history.Operation.ErrorKind;
 import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.plan.PlanFormatException;
+import glomers.bench.recording.HistoryWriter;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
@@ -184,7 +185,9 @@ final class Worker {
     @Override
     public void call(ObjectNode request, ReplyShape shape, Consumer<ObjectNode> onReply) {
       laterRequest =
-          requests++ == 0 ? "" : "its " + request.path("type").asString("") + " request failed: ";
+          requests++ == 0
+              ? ""
+              : HistoryWriter.laterRequestPrefix(request.path("type").asString(""));
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
       List<String> nodes = finalRound == 0 ? asked : List.of(node);
       rpc.call(nodes, request, patienceNanos, timeoutNanos, result -> take(result, shape, onReply));

@@ -135,7 +135,8 @@ public final class CombinedResult {
     private static Optional<String> lastLogLine(RunRecord record) {
       String ended = record.failure().map(RunRecord.Failure::ended).orElse("");
       return record.logs().lines().reversed().stream()
-          .filter(line -> line.node().equals(ended) && !record.exceptions().containsKey(ended))
+          .filter(line ->
+              line.node().equals(ended) && !record.finalState().exceptions().containsKey(ended))
           .findFirst()
           .map(LogLine::text);
     }

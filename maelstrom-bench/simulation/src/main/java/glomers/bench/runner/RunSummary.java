@@ -134,7 +134,7 @@ public record RunSummary(
         verdict.validity(others) == Validity.VALID,
         findings,
         firstReason.orElse(""),
-        RunMetrics.of(verdict.validity() == Validity.VALID, verdict.results()),
+        verdict.metrics(),
         Optional.of(Details.of(run)));
   }
 

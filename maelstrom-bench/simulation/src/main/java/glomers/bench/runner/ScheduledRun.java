@@ -105,7 +105,7 @@ public record ScheduledRun(Series series, int index, RunSpec spec) {
     return done.ofProcesses(
         this,
         stop.hasStopped() ? Ending.WRONG_REPLY : Ending.COMPLETE,
-        new RunAttempt.Load(run.record().busyPart().orElse(0), isSlow, competition));
+        new RunAttempt.Load(run.record().timing().busyPart().orElse(0), isSlow, competition));
   }
 
   /** Performs the run as one of many. If the bench itself fails, only this run has no verdict. */

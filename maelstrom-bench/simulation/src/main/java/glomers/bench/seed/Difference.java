@@ -81,7 +81,9 @@ public record Difference(String first, String second) {
   private static String totals(RunRecord run) {
     return format(
         "%,d messages and %,d broken invariants in %.9f s",
-        run.network().all().sendCount(), run.logs().conflicts().size(), run.elapsedNanos() / 1e9);
+        run.network().all().sendCount(),
+        run.logs().conflicts().size(),
+        run.timing().elapsedNanos() / 1e9);
   }
 
   private static String words(RunRecord run, MessageJournal messages, int place, int parting) {
@@ -99,7 +101,7 @@ public record Difference(String first, String second) {
           case GONE -> text + " arrived after " + dest + " had stopped";
         };
     // Print nanoseconds, because a node that reads a real clock may differ only slightly.
-    return format("%s at %.9f s", what, (event.endNanos() - run.beganNanos()) / 1e9);
+    return format("%s at %.9f s", what, (event.endNanos() - run.timing().beganNanos()) / 1e9);
   }
 
   private static Difference ofOperations(List<Operation> first, List<Operation> second) {

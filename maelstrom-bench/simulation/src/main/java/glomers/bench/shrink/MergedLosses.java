@@ -3,6 +3,7 @@ package glomers.bench.shrink;
 import glomers.bench.engine.Decisions.Kind;
 import glomers.bench.nemesis.FaultSpan;
 import glomers.bench.network.Partition;
+import glomers.bench.network.Partition.Link;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
@@ -27,8 +28,6 @@ record MergedLosses(FaultSpan partition, List<DecisionName> losses) {
 
   /** Fewer losses are easier to read as individual messages. */
   private static final int MIN_LOSSES = 3;
-
-  private record Link(String src, String dest) {}
 
   /**
    * A message between nodes, with the time at which the network checks it against the current
@@ -89,7 +88,7 @@ record MergedLosses(FaultSpan partition, List<DecisionName> losses) {
       if (nodes.contains(message.src()) && nodes.contains(message.dest())) {
         Link link = new Link(message.src(), message.dest());
         long number = counts.merge(link, message.isCopy() ? 0L : 1L, Long::sum) - 1;
-        String subject = link.src + ">" + link.dest;
+        String subject = link.src() + ">" + link.dest();
         long heldNanos =
             plan.decisions()
                 .getOrDefault(
@@ -114,7 +113,8 @@ record MergedLosses(FaultSpan partition, List<DecisionName> losses) {
           isLostByLink.entrySet().stream()
               .allMatch(each ->
                   each.getValue()
-                      == (side.contains(each.getKey().src) != side.contains(each.getKey().dest)));
+                      == (side.contains(each.getKey().src())
+                          != side.contains(each.getKey().dest())));
       if (fits) {
         return Partition.of(nodes, (one, other) -> side.contains(one) != side.contains(other));
       }
@@ -133,8 +133,8 @@ record MergedLosses(FaultSpan partition, List<DecisionName> losses) {
     for (int before = 0; before < side.size(); ) {
       before = side.size();
       isLostByLink.forEach((link, isLost) -> {
-        if (!isLost && (side.contains(link.src) || side.contains(link.dest))) {
-          Collections.addAll(side, link.src, link.dest);
+        if (!isLost && (side.contains(link.src()) || side.contains(link.dest()))) {
+          Collections.addAll(side, link.src(), link.dest());
         }
       });
     }

@@ -174,7 +174,7 @@ final class ProcessAttempts extends Attempts {
   /** Returns whether a round could end before the deadline. The first round is always tried. */
   boolean hasTimeForRound() {
     RunRecord record = best().record();
-    long waitNanos = isFirstRound ? 0 : record.elapsedNanos() - plan().endNanos();
+    long waitNanos = isFirstRound ? 0 : record.timing().elapsedNanos() - plan().endNanos();
     return !isTimeUp() && limit.deadlineNanos() - System.nanoTime() > waitNanos;
   }
 

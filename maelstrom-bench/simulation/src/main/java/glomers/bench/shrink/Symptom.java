@@ -68,7 +68,8 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
     if (run.failure().isPresent()) {
       // Ignore the numbers in an exception, such as indexes, lengths and addresses, which vary
       // between runs. Keep a wrong reply that precedes the abort.
-      return run.exceptions()
+      return run.finalState()
+              .exceptions()
               .getOrDefault(run.failure().get().ended(), "")
               .replaceAll("0x\\p{XDigit}+|\\d+", "")
           + Explainer.anomalyBeforeAbort(failed.verdict(), run).map(Anomaly::type).orElse("");
@@ -95,7 +96,7 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
       return OptionalLong.empty(); // a smaller run may need all of its time to exceed the budget
     }
     if (run.failure().isPresent()) {
-      return OptionalLong.of(run.elapsedNanos() - run.beganNanos());
+      return OptionalLong.of(run.timing().endNanos());
     }
     if (anomaly.type().equals("invariant") && !run.logs().conflicts().isEmpty()) {
       return OptionalLong.of(run.logs().conflicts().getFirst().second().timeNanos());

@@ -113,12 +113,14 @@ public final class RunChecker {
     check(
         "exceptions",
         new ExceptionChecker(
-            run.exceptions(), isQuiet, demands.exceptions() == TestOptions.Severity.WARN));
+            run.finalState().exceptions(),
+            isQuiet,
+            demands.exceptions() == TestOptions.Severity.WARN));
     if (!run.logs().conflicts().isEmpty()) {
       check("invariants", new InvariantChecker(run.logs().conflicts()));
     }
     check("stats", new StatisticsChecker(functionsThatMayAlwaysFail(), isMaelstroms));
-    if (run.unresolved().filter(RunRecord.Unresolved::hasEverSucceeded).isPresent()) {
+    if (run.finalState().unresolved().filter(RunRecord.Unresolved::hasEverSucceeded).isPresent()) {
       check("recovery", _ -> missedRecovery());
     } else if (options.load().recoveryDeadlineSeconds().isPresent()
         && workload.recoveryProbes(0).isEmpty()) {
@@ -128,19 +130,25 @@ public final class RunChecker {
     check("availability", new AvailabilityChecker(demands.okFraction(), isMaelstroms));
     if (!isBrief || demands.maxStallSeconds().isPresent()) {
       Set<String> mayStall = workload.functionsThatMayAlwaysFail();
-      check("stall", new StallChecker(run.majorities(), mayStall, demands.maxStallSeconds()));
+      check(
+          "stall",
+          new StallChecker(run.timing().majorities(), mayStall, demands.maxStallSeconds()));
     }
     check("format", new ReplyFormatChecker());
-    Deaths excuses = excuses(options, run.memoryLosses());
+    Deaths excuses = excuses(options, run.timing().memoryLosses());
     check("workload", isBrief ? workload.briefChecker(excuses) : workload.checker(excuses));
     if (isKnownToBeFaultFree()) {
       workload.faultFreeChecker().ifPresent(checker -> check("fault-free", checker));
     }
 
-    check("rest", new RestChecker(run.waiting()));
+    check("rest", new RestChecker(run.finalState().waiting()));
     demands.maxStaleSeconds().stream()
-        .mapToObj(
-            seconds -> new Freshness(run.sides(), run.majorities(), run.memoryLosses(), seconds))
+        .mapToObj(seconds ->
+            new Freshness(
+                run.timing().sides(),
+                run.timing().majorities(),
+                run.timing().memoryLosses(),
+                seconds))
         .flatMap(freshness -> workload.staleChecker(freshness).stream())
         .forEach(checker -> check("stale", checker));
     return summedUp(SmallMachine.diagnostic(options.nodes().size(), run));
@@ -174,14 +182,15 @@ public final class RunChecker {
       return workload.functionsThatMayAlwaysFail();
     }
     Set<String> functions = new HashSet<>(history.stream().map(Operation::function).toList());
-    run.unresolved()
+    run.finalState()
+        .unresolved()
         .filter(unresolved -> !unresolved.hasEverSucceeded())
         .ifPresent(_ -> functions.remove(lastAttempt().function()));
     return functions;
   }
 
   private Operation lastAttempt() {
-    int index = run.unresolved().orElseThrow().operation();
+    int index = run.finalState().unresolved().orElseThrow().operation();
     return history.stream().filter(one -> one.index() == index).findFirst().orElseThrow();
   }
 
@@ -331,7 +340,8 @@ public final class RunChecker {
         List.copyOf(diagnostics),
         anomalies,
         anomalyCounts,
-        results);
+        results,
+        Evidence.NONE);
   }
 
   /** Nondeterminism hinders debugging, but breaks no guarantee, so it is only a warning. */

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param anomalies the first few violations of each type. Errors that interrupted a request come
  *     first, then violations of Maelstrom's rules, then those of stricter rules
  * @param anomalyCounts the total of each type, including those not listed
- * @param results the metrics by checker, in the order to print
+ * @param results the output of each checker, as {@code results.json} stores it. Code reads it only
+ *     through {@link #metrics} and {@link CheckedModels}
  */
 public record RunVerdict(
     RuleSet rules,
@@ -34,17 +35,6 @@ public record RunVerdict(
 
   /** Later anomalies are usually consequences of the first, so they are only counted. */
   private static final int MAX_LISTED_ANOMALIES = 2;
-
-  /** Creates a verdict without evidence. */
-  public RunVerdict(
-      RuleSet rules,
-      Map<RuleSet, Validity> validities,
-      List<Diagnostic> diagnostics,
-      List<Anomaly> anomalies,
-      Map<String, Long> anomalyCounts,
-      Map<String, Map<String, Object>> results) {
-    this(rules, validities, diagnostics, anomalies, anomalyCounts, results, Evidence.NONE);
-  }
 
   public RunVerdict {
     anomalies =
@@ -65,6 +55,10 @@ public record RunVerdict(
   public RunVerdict with(Diagnostic last) {
     List<Diagnostic> all = Stream.concat(diagnostics.stream(), Stream.of(last)).toList();
     return new RunVerdict(rules, validities, all, anomalies, anomalyCounts, results, evidence);
+  }
+
+  public RunMetrics metrics() {
+    return RunMetrics.of(validity() == Validity.VALID, results);
   }
 
   /** Returns the verdict under the rule set that was selected for the run. */

@@ -65,8 +65,8 @@ public final class SmallMachine {
    * or if the measurements do not explain why they were.
    */
   static Optional<Diagnostic> diagnostic(int nodes, RunRecord run) {
-    double busyPart = run.busyPart().orElse(0);
-    double startSeconds = run.beganNanos() / 1e9;
+    double busyPart = run.timing().busyPart().orElse(0);
+    double startSeconds = run.timing().beganNanos() / 1e9;
     if (!run.wasMachineBusy()) {
       return Optional.empty();
     }

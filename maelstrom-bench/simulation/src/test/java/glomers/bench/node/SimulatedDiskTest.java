@@ -15,7 +15,6 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.origin.Origin;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
@@ -146,7 +145,9 @@ final class SimulatedDiskTest {
     Adversity adversity =
         new Adversity(Latency.NONE, LinkFaults.NONE, Set.of(nemeses), 1, OptionalInt.of(1));
     return new RunSpec(
-        TestOptions.defaults("g-set", 1).withLoad(new Load(5, 10, 50, 1)).withAdversity(adversity),
+        TestOptions.defaults("g-set", 1)
+            .with("--concurrency 5 --time-limit 10 --rate 50 --recovery 1")
+            .withAdversity(adversity),
         program(flaw),
         List.of());
   }
@@ -184,6 +185,7 @@ final class SimulatedDiskTest {
                       saidNanos.add(nowNanos);
                     }
                   })
+              .timing()
               .beganNanos();
       assertThat(saidNanos).isNotEmpty();
       for (FaultSpan pause : test.toPlan().faults()) {
@@ -230,7 +232,9 @@ final class SimulatedDiskTest {
         new Adversity(
             Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 0.1, OptionalInt.of(1));
     TestOptions options =
-        TestOptions.defaults("g-set", 1).withLoad(new Load(100, 5, 50, 1)).withAdversity(kills);
+        TestOptions.defaults("g-set", 1)
+            .with("--concurrency 100 --time-limit 5 --rate 50 --recovery 1")
+            .withAdversity(kills);
     RunSpec test = new RunSpec(options, program, List.of("--data", "simulated"));
     return failures(test, 50).findFirst().isPresent();
   }
@@ -277,7 +281,7 @@ final class SimulatedDiskTest {
     TestOptions options = test(Flaw.NONE, NemesisKind.KILL).options();
     RunSpec test =
         new RunSpec(
-            options.withLoad(new Load(200, 5, 2_000, 1)),
+            options.with("--concurrency 200 --time-limit 5 --rate 2000 --recovery 1"),
             ProgramSource.of(program),
             List.of("--data", "simulated"));
     assertThat(failures(test, 50)).isEmpty();

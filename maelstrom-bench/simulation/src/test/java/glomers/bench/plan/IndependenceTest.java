@@ -13,7 +13,6 @@ import glomers.bench.network.TracedMessage;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
 import glomers.bench.run.RunSpec;
@@ -84,7 +83,7 @@ final class IndependenceTest {
 
   private static TestOptions options(long seed) {
     return TestOptions.defaults("unique-ids", 4)
-        .withLoad(new Load(4, 3, 20, 1))
+        .with("--concurrency 4 --time-limit 3 --rate 20 --recovery 1")
         .withAdversity(
             new Adversity(
                 new Latency(10, Latency.Distribution.EXPONENTIAL),
@@ -101,7 +100,7 @@ final class IndependenceTest {
         new RunSpec(
                 plan.options(), ProgramSource.of(CHATTERBOX), plan.arguments(), Optional.of(plan))
             .run(RunObserver.NONE, journal);
-    return journal.messages(run.beganNanos());
+    return journal.messages(run.timing().beganNanos());
   }
 
   /** Indexes messages by link and sequence number. A duplicate gets a separate key. */

@@ -21,7 +21,6 @@ import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.run.RunObserver;
@@ -32,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,7 +45,10 @@ final class PlanTest {
 
   private static TestOptions stormy(String workload, int nodes, long seed) {
     return TestOptions.defaults(workload, nodes)
-        .withLoad(new Load(nodes + 2, 15, 20, 3, 2, OptionalDouble.of(0.5)))
+        .with(
+            "--concurrency "
+                + (nodes + 2)
+                + " --time-limit 15 --rate 20 --recovery 3 --idle 2 --patience 0.5")
         .withAdversity(
             new Adversity(
                 new Latency(30, Latency.Distribution.EXPONENTIAL),
@@ -164,7 +165,7 @@ final class PlanTest {
         assertThat(again.history()).isEqualTo(first.history());
         assertThat(again.faults()).isEqualTo(first.faults());
         assertThat(again.network().all()).isEqualTo(first.network().all());
-        assertThat(again.elapsedNanos()).isEqualTo(first.elapsedNanos());
+        assertThat(again.timing().elapsedNanos()).isEqualTo(first.timing().elapsedNanos());
       }
     }
   }

@@ -26,7 +26,7 @@ final class BroadcastFixturesTest {
 
   private static final TestOptions CALM =
       TestOptions.defaults("broadcast", 5)
-          .withLoad(new TestOptions.Load(5, 20, 10, 10))
+          .with("--concurrency 5 --time-limit 20 --rate 10")
           .withAdversity(
               new TestOptions.Adversity(
                   new Latency(10, Latency.Distribution.CONSTANT),
@@ -65,7 +65,7 @@ final class BroadcastFixturesTest {
   @Tag("integration")
   @Test
   void nodes_that_gossip_only_when_idle_violate_the_staleness_bound() {
-    TestOptions busy = CALM.withLoad(new TestOptions.Load(5, 20, 200, 10));
+    TestOptions busy = CALM.with("--concurrency 5 --time-limit 20 --rate 200 --recovery 10");
     RunAssertions.of(busy, BroadcastFixtures.TELLS_ONLY_WHEN_IDLE).assertValid();
     RunAssertions run =
         RunAssertions.of(busy.withMaxStale(3), BroadcastFixtures.TELLS_ONLY_WHEN_IDLE)
@@ -136,7 +136,7 @@ final class BroadcastFixturesTest {
             .filter(operation -> !operation.isFinal())
             .mapToLong(Operation::completedNanos)
             .reduce(lossy.load().timeLimitSeconds() * 1_000_000_000L, Math::max);
-    assertThat(journal.messages(result.beganNanos()))
+    assertThat(journal.messages(result.timing().beganNanos()))
         .filteredOn(message -> message.sentNanos() > healedNanos)
         .hasSizeGreaterThan(20)
         .noneMatch(message -> message.fate() == TracedMessage.Fate.LOST || message.isCopy());

@@ -9,7 +9,6 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -19,7 +18,8 @@ import org.junit.jupiter.api.Test;
 final class CounterFixturesTest {
 
   private static final TestOptions CALM =
-      TestOptions.defaults("g-counter", 3).withLoad(new Load(3, 20, 50, 1));
+      TestOptions.defaults("g-counter", 3)
+          .with("--concurrency 3 --time-limit 20 --rate 50 --recovery 1");
 
   @Tag("seeded")
   @Test
@@ -45,7 +45,7 @@ final class CounterFixturesTest {
   @Tag("integration")
   @Test
   void counters_that_gossip_only_when_idle_violate_the_staleness_bound() {
-    TestOptions busy = CALM.withLoad(new Load(3, 20, 200, 5));
+    TestOptions busy = CALM.with("--concurrency 3 --time-limit 20 --rate 200 --recovery 5");
     RunAssertions.of(busy, CounterFixtures.TELLS_ONLY_WHEN_IDLE).assertValid();
     RunAssertions run =
         RunAssertions.of(busy.withMaxStale(3), CounterFixtures.TELLS_ONLY_WHEN_IDLE)

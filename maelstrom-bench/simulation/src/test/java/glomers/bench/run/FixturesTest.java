@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 final class FixturesTest {
 
   private static final TestOptions ECHO =
-      TestOptions.defaults("echo", 2).withLoad(new TestOptions.Load(2, 5, 20, 10));
+      TestOptions.defaults("echo", 2).with("--concurrency 2 --time-limit 5 --rate 20");
   private static final TestOptions IDS =
-      TestOptions.defaults("unique-ids", 3).withLoad(new TestOptions.Load(3, 20, 100, 10));
+      TestOptions.defaults("unique-ids", 3).with("--concurrency 3 --time-limit 20 --rate 100");
 
   @Test
   void a_correct_echo_is_valid_and_a_wrong_reply_is_invalid() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class KafkaWorkloadTest {
 
   private static final TestOptions OPTIONS =
-      TestOptions.defaults("kafka", 1).withLoad(new TestOptions.Load(2, 20, 1000, 10));
+      TestOptions.defaults("kafka", 1).with("--concurrency 2 --time-limit 20 --rate 1000");
 
   private static final RunAssertions GOOD = RunAssertions.of(OPTIONS, KafkaFixtures.GOOD);
 
@@ -94,7 +94,7 @@ final class KafkaWorkloadTest {
 
   @Test
   void a_dropped_message_is_a_lost_write() {
-    TestOptions brief = OPTIONS.withLoad(new TestOptions.Load(2, 2, 1000, 10));
+    TestOptions brief = OPTIONS.with("--concurrency 2 --time-limit 2 --rate 1000 --recovery 10");
     RunAssertions run = RunAssertions.of(brief, KafkaFixtures.DROPS_SOME).assertInvalid();
     assertThat(run.reasons()).isNotEmpty();
   }

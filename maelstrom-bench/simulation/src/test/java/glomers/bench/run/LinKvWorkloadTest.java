@@ -11,7 +11,6 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ final class LinKvWorkloadTest {
 
   private static final TestOptions CALM =
       TestOptions.defaults("lin-kv", 3)
-          .withLoad(new Load(12, 20, 100, 1))
+          .with("--concurrency 12 --time-limit 20 --rate 100 --recovery 1")
           .withAdversity(
               new Adversity(
                   new Latency(10, Latency.Distribution.EXPONENTIAL),
@@ -66,7 +65,9 @@ final class LinKvWorkloadTest {
   @Test
   void half_of_the_clients_read_and_the_others_issue_two_cas_per_write() {
     Map<String, Integer> counts = new HashMap<>();
-    for (Operation operation : run(CALM.withLoad(new Load(12, 60, 200, 1)), "lin-kv").history()) {
+    for (Operation operation :
+        run(CALM.with("--concurrency 12 --time-limit 60 --rate 200 --recovery 1"), "lin-kv")
+            .history()) {
       counts.merge(operation.function(), 1, Integer::sum);
       assertThat(operation.process() % 6 < 3).isEqualTo(operation.function().equals("read"));
     }

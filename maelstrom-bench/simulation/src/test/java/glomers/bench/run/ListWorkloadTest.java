@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.ListFixtures;
 import glomers.bench.fixture.RunAssertions;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ final class ListWorkloadTest {
   private static RunAssertions run(int nodes, ListFixtures program, long seed, String... models) {
     TestOptions options =
         TestOptions.defaults("txn-list-append", nodes)
-            .withLoad(new Load(2 * nodes, 10, 200, 10))
+            .with("--concurrency 2n --time-limit 10 --rate 200")
             .withSeed(seed);
     if (models.length > 0) {
       options = options.withConsistencyModels(List.of(models));

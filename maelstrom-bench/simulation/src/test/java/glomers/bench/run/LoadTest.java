@@ -9,7 +9,6 @@ import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.verdict.RunChecker;
@@ -81,7 +80,7 @@ final class LoadTest {
   private static List<Operation> impatient(First first) {
     return run(
             TestOptions.defaults("echo", 2)
-                .withLoad(new Load(1, 10, 2, 0, 0, OptionalDouble.of(0.5))),
+                .with("--concurrency 1 --time-limit 10 --rate 2 --recovery 0 --patience 0.5"),
             new Echoing(first))
         .history();
   }
@@ -136,8 +135,11 @@ final class LoadTest {
   @Test
   void idle_periods_leave_gaps_in_the_load_and_reduce_the_operation_count() {
     TestOptions busy =
-        TestOptions.defaults("broadcast", 3).withLoad(new Load(3, 60, 100, 1)).withSeed(1);
-    TestOptions idle = busy.withLoad(new Load(3, 60, 100, 1, 5, OptionalDouble.empty()));
+        TestOptions.defaults("broadcast", 3)
+            .with("--concurrency 3 --time-limit 60 --rate 100 --recovery 1")
+            .withSeed(1);
+    TestOptions idle =
+        busy.with("--concurrency 3 --time-limit 60 --rate 100 --recovery 1 --idle 5");
     List<Operation> all = mainPhase(run(busy, BroadcastFixtures.GOOD));
     List<Operation> fewer = mainPhase(run(idle, BroadcastFixtures.GOOD));
     assertThat(longestGapNanos(all)).isLessThan(100_000_000L);
@@ -160,7 +162,7 @@ final class LoadTest {
             Durability.CLUSTER);
     TestOptions options =
         TestOptions.defaults("broadcast", 3)
-            .withLoad(new Load(3, 40, 10, 10))
+            .with("--concurrency 3 --time-limit 40 --rate 10")
             .withAdversity(adversity);
     RunRecord result = run(options, BroadcastFixtures.GOOD);
     assertThat(result.faults())

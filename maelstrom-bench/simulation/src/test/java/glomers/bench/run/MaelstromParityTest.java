@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RunAssertions;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
@@ -29,7 +28,7 @@ final class MaelstromParityTest {
   private static final Duration TOO_LONG = Duration.ofSeconds(6);
 
   private static TestOptions options(String workload) {
-    return TestOptions.defaults(workload, 1).withLoad(new Load(1, 20, 5, 10));
+    return TestOptions.defaults(workload, 1).with("--concurrency 1 --time-limit 20 --rate 5");
   }
 
   /** Counts a request, and returns whether it is the third. */

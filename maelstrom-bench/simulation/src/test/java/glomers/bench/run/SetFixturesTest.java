@@ -9,7 +9,6 @@ import glomers.bench.network.Latency;
 import glomers.bench.network.LinkFaults;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -19,7 +18,8 @@ import org.junit.jupiter.api.Test;
 final class SetFixturesTest {
 
   private static final TestOptions CALM =
-      TestOptions.defaults("g-set", 3).withLoad(new Load(3, 20, 20, 1));
+      TestOptions.defaults("g-set", 3)
+          .with("--concurrency 3 --time-limit 20 --rate 20 --recovery 1");
 
   @Tag("seeded")
   @Test

@@ -31,7 +31,7 @@ final class SimulationTest {
 
   private static final TestOptions UNIQUE_IDS =
       TestOptions.defaults("unique-ids", 3)
-          .withLoad(new TestOptions.Load(3, 10, 200, 10))
+          .with("--concurrency 3 --time-limit 10 --rate 200")
           .withAdversity(
               new TestOptions.Adversity(
                   new Latency(5, Latency.Distribution.EXPONENTIAL),
@@ -72,7 +72,7 @@ final class SimulationTest {
   @Test
   void operations_arrive_at_the_configured_rate_and_are_spread_over_the_nodes() {
     TestOptions options =
-        TestOptions.defaults("unique-ids", 3).withLoad(new TestOptions.Load(3, 30, 1000, 10));
+        TestOptions.defaults("unique-ids", 3).with("--concurrency 3 --time-limit 30 --rate 1000");
     List<Operation> history = run(options).history();
     assertThat(history.size()).isBetween(29_000, 31_000);
     for (String node : options.nodes()) {
@@ -105,7 +105,7 @@ final class SimulationTest {
   void a_killed_node_replies_again_only_after_its_restart() {
     TestOptions options =
         TestOptions.defaults("unique-ids", 3)
-            .withLoad(new TestOptions.Load(3, 60, 50, 10))
+            .with("--concurrency 3 --time-limit 60 --rate 50")
             .withAdversity(
                 new TestOptions.Adversity(
                     Latency.NONE,
@@ -131,7 +131,7 @@ final class SimulationTest {
   void a_paused_node_replies_when_it_is_resumed() {
     TestOptions options =
         TestOptions.defaults("unique-ids", 3)
-            .withLoad(new TestOptions.Load(3, 60, 50, 10))
+            .with("--concurrency 3 --time-limit 60 --rate 50")
             .withAdversity(
                 new TestOptions.Adversity(
                     Latency.NONE,
@@ -149,7 +149,7 @@ final class SimulationTest {
   void a_restarted_node_that_has_not_received_a_request_gets_one_in_the_final_phase() {
     TestOptions options =
         TestOptions.defaults("unique-ids", 1)
-            .withLoad(new TestOptions.Load(1, 5, 100, 10))
+            .with("--concurrency 1 --time-limit 5 --rate 100")
             .withAdversity(
                 new TestOptions.Adversity(
                     Latency.NONE, LinkFaults.NONE, Set.of(NemesisKind.KILL), 1, OptionalInt.of(1)));
@@ -162,7 +162,7 @@ final class SimulationTest {
                   List.of())
               .run(RunObserver.NONE);
       asked += result.history().getLast().isFinal() ? 1 : 0;
-      if (!result.memoryLosses().isEmpty()) {
+      if (!result.timing().memoryLosses().isEmpty()) {
         assertThat(RunChecker.check(result).anomalyCounts())
             .as("seed " + seed)
             .containsKey("duplicate-id");
@@ -175,7 +175,7 @@ final class SimulationTest {
   void a_node_that_was_killed_twice_gets_a_request_after_its_last_restart() {
     TestOptions options =
         TestOptions.defaults("unique-ids", 3)
-            .withLoad(new TestOptions.Load(3, 10, 2, 10))
+            .with("--concurrency 3 --time-limit 10 --rate 2")
             .withAdversity(
                 new TestOptions.Adversity(
                     Latency.NONE,
@@ -185,8 +185,8 @@ final class SimulationTest {
                     OptionalInt.empty()));
     for (int seed = 0; seed < 10; seed++) {
       RunRecord result = run(options.withSeed(seed));
-      assertThat(result.memoryLosses()).hasSizeGreaterThan(options.nodes().size());
-      assertThat(result.memoryLosses())
+      assertThat(result.timing().memoryLosses()).hasSizeGreaterThan(options.nodes().size());
+      assertThat(result.timing().memoryLosses())
           .as("seed " + seed)
           .allSatisfy(loss ->
               assertThat(result.history())
@@ -202,7 +202,7 @@ final class SimulationTest {
   @Test
   void a_timeout_gives_an_unknown_outcome_and_a_definite_error_gives_a_failure() {
     TestOptions options =
-        TestOptions.defaults("unique-ids", 3).withLoad(new TestOptions.Load(3, 30, 10, 10));
+        TestOptions.defaults("unique-ids", 3).with("--concurrency 3 --time-limit 30 --rate 10");
     RunRecord result =
         new RunSpec(options, ProgramSource.of(Fixtures.moodyUniqueIds()), List.of())
             .run(RunObserver.NONE);

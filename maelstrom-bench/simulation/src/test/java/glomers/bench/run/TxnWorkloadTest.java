@@ -10,7 +10,6 @@ import glomers.bench.history.Operation;
 import glomers.bench.junit.Seeds;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.seed.Repetition;
 import glomers.bench.workload.FinalPhase;
@@ -30,7 +29,7 @@ final class TxnWorkloadTest {
   private static RunAssertions run(int nodes, RegisterFixtures program, long seed) {
     TestOptions options =
         TestOptions.defaults("txn-rw-register", nodes)
-            .withLoad(new Load(2 * nodes, 10, 200, 10))
+            .with("--concurrency 2n --time-limit 10 --rate 200")
             .withSeed(seed);
     return RunAssertions.of(options, program);
   }
@@ -58,7 +57,7 @@ final class TxnWorkloadTest {
     for (long seed = 0; seed < Seeds.atMost(5); seed++) {
       TestOptions options =
           TestOptions.defaults("txn-rw-register", 2)
-              .withLoad(new Load(4, 5, 100, 10))
+              .with("--concurrency 4 --time-limit 5 --rate 100")
               .withConsistencyModels(List.of("causal-cerone"))
               .withSeed(seed);
       RunSpec test = new RunSpec(options, ProgramSource.of(RegisterFixtures.LOCAL), List.of());

@@ -24,7 +24,8 @@ import tools.jackson.databind.node.StringNode;
 final class DifferenceTest {
 
   private static final TestOptions OPTIONS =
-      TestOptions.defaults("unique-ids", 1).withLoad(new TestOptions.Load(1, 2, 5, 0));
+      TestOptions.defaults("unique-ids", 1)
+          .with("--concurrency 1 --time-limit 2 --rate 5 --recovery 0");
 
   private static final RunRecord RESULT =
       new RunSpec(OPTIONS, ProgramSource.of(Fixtures.goodUniqueIds()), List.of())
@@ -48,7 +49,7 @@ final class DifferenceTest {
   }
 
   private static long at(long nanos) {
-    return RESULT.beganNanos() + nanos;
+    return RESULT.timing().beganNanos() + nanos;
   }
 
   @Test

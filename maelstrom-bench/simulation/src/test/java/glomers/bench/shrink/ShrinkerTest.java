@@ -20,7 +20,6 @@ import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Adversity;
-import glomers.bench.options.TestOptions.Load;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
@@ -56,7 +55,7 @@ final class ShrinkerTest {
   private static RunSpec test(String workload, NodeProgram<?, ?> program, NemesisKind... nemeses) {
     TestOptions options =
         TestOptions.defaults(workload, 4)
-            .withLoad(new Load(8, 10, 20, 10))
+            .with("--concurrency 8 --time-limit 10 --rate 20")
             .withAdversity(
                 new Adversity(
                     new Latency(20, Latency.Distribution.EXPONENTIAL),

@@ -24,7 +24,8 @@ final class RunVerdictTest {
       List<Diagnostic> diagnostics) {
     Map<RuleSet, Validity> validities =
         Map.of(RuleSet.ALL, Validity.INVALID, RuleSet.MAELSTROM, Validity.INVALID);
-    return new RunVerdict(rules, validities, diagnostics, anomalies, counts, Map.of());
+    return new RunVerdict(
+        rules, validities, diagnostics, anomalies, counts, Map.of(), Evidence.NONE);
   }
 
   @Test

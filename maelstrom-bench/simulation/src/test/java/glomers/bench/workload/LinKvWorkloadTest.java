@@ -32,7 +32,8 @@ final class LinKvWorkloadTest {
 
   private static Workload workload(int nodes, int concurrency) {
     TestOptions options = TestOptions.defaults("lin-kv", nodes);
-    return new LinKvWorkload(options.withLoad(new TestOptions.Load(concurrency, 10, 10, 10)));
+    return new LinKvWorkload(
+        options.with("--concurrency " + concurrency + " --time-limit 10 --rate 10 --recovery 10"));
   }
 
   private int keyOf(Workload workload, int worker) {

@@ -15,9 +15,11 @@ import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.options.TestOptions;
+import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.UserText;
 import glomers.bench.verdict.Diagnostic;
+import glomers.bench.verdict.Evidence;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.Validity;
 import java.io.IOException;
@@ -92,7 +94,8 @@ final class MaelstromRun {
     RunReport.putVerdict(results, verdict);
     RunReport.putAnomalies(results, verdict, TraceSelector.ofAnomalies(verdict, run));
     results.putObject("options").set("nodes", Json.value(nodes));
-    return new StoredRun(folder, results, operations, history.faults(), messages, List.of());
+    return new StoredRun(
+        folder, results, operations, history.faults(), messages, List.of(), Origins.NONE);
   }
 
   /**
@@ -132,7 +135,8 @@ final class MaelstromRun {
     Map<String, Long> counts = new LinkedHashMap<>();
     anomalies.forEach(anomaly -> counts.merge(anomaly.type(), 1L, Long::sum));
     var validities = Map.of(RuleSet.ALL, validity, RuleSet.MAELSTROM, validity);
-    return new RunVerdict(RuleSet.MAELSTROM, validities, diagnostics, anomalies, counts, Map.of());
+    return new RunVerdict(
+        RuleSet.MAELSTROM, validities, diagnostics, anomalies, counts, Map.of(), Evidence.NONE);
   }
 
   /**

@@ -103,7 +103,7 @@ public record RunReport(
       takenAway.forEach(json.putArray("takenAway")::add);
     }
     json.put("history-sha256", historyHash);
-    json.put("run-nanos", result.elapsedNanos() - result.beganNanos());
+    json.put("run-nanos", result.timing().endNanos());
     json.put("omitted-message-count", result.omittedMessages());
     json.put("log-line-count", result.logs().count());
     json.put("fault-count", result.faults().size());

@@ -45,13 +45,22 @@ final class StoredRecords {
   private static final Set<String> NEED_COMPLETE_RECORD =
       Set.of(Violation.NOT_REPEATABLE, Violation.FAILED_RETRY, "invariant");
 
+  /** Keeps the files of different releases comparable line by line. Further keys follow these. */
+  private static final String KEY_ORDER =
+      "options history faults messages omittedMessages majorities sides memoryLosses waiting "
+          + "network failure beganNanos elapsedNanos exceptions busyPart plan logs violations blockedThreads";
+
   private StoredRecords() {}
 
   static JsonNode toJson(RunRecord record) {
-    return Json.tree(
-        record
-            .withOrigins(Origins.NONE, record.blockedThreads())
-            .withEvents(List.of(), List.of(), List.of(), List.of(), Optional.empty()));
+    ObjectNode json = Json.object();
+    List.of(KEY_ORDER.split(" ")).forEach(json::putNull);
+    return json.setAll(
+        (ObjectNode)
+            Json.tree(
+                record
+                    .withOrigins(Origins.NONE, record.finalState().blockedThreads())
+                    .withEvents(List.of(), List.of(), List.of(), List.of(), Optional.empty())));
   }
 
   static Optional<TestOptions> options(ObjectNode results) {
@@ -82,7 +91,7 @@ final class StoredRecords {
     upgrade(json);
     RunRecord record = Json.convert(json, RunRecord.class);
     return record
-        .withOrigins(run.origins(), record.blockedThreads())
+        .withOrigins(run.origins(), record.finalState().blockedThreads())
         .withEvents(run.history(), run.faults(), run.messages(), run.logs(), Optional.empty());
   }
 

@@ -45,19 +45,14 @@ public record StoredRun(
 
   public static final String MAELSTROMS = "results.edn";
 
+  /**
+   * Ends the title of an attempt that a check repeated, or whose verdict it withheld. The format
+   * has no other mark for that, so the text must not change.
+   */
+  public static final String NOT_COUNTED = " (not counted by its check)";
+
   /** Maelstrom's key for the result that the bench calls {@code valid}. */
   private static final String MAELSTROMS_VALID = "valid?";
-
-  /** Creates a run without origins. */
-  public StoredRun(
-      RunFolder folder,
-      ObjectNode results,
-      List<Operation> history,
-      List<FaultEvent> faults,
-      List<TracedMessage> messages,
-      List<LogLine> logs) {
-    this(folder, results, history, faults, messages, logs, Origins.NONE);
-  }
 
   /**
    * Reads a run's folder.
@@ -117,6 +112,10 @@ public record StoredRun(
 
   public boolean isSimulated() {
     return results.path("simulated").asBoolean(false);
+  }
+
+  public boolean isCounted() {
+    return !results.path("title").asString("").endsWith(NOT_COUNTED);
   }
 
   public boolean isMaelstroms() {

@@ -147,7 +147,7 @@ final class StoredEvidenceTest {
                 files.messages().stream().map(TracedMessage::sentNanos),
                 files.messages().stream().map(TracedMessage::endNanos),
                 files.faults().stream().map(FaultEvent::timeNanos),
-                Stream.of(record.elapsedNanos() - record.beganNanos()))
+                Stream.of(record.timing().endNanos()))
             .flatMap(Function.identity())
             .map(Seconds::of)
             .collect(Collectors.toSet());

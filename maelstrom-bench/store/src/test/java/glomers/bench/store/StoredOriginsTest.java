@@ -48,7 +48,7 @@ final class StoredOriginsTest {
     RunRecord read = StoredRun.read(folder).record(OPTIONS);
 
     assertThat(read.origins()).isEqualTo(ORIGINS);
-    assertThat(read.blockedThreads().get("n0")).containsExactly(THREAD);
+    assertThat(read.finalState().blockedThreads().get("n0")).containsExactly(THREAD);
   }
 
   @Test
@@ -62,7 +62,8 @@ final class StoredOriginsTest {
     RunRecord read = run.record(run.options().orElseThrow());
 
     assertThat(read.origins()).isEqualTo(Origins.NONE);
-    assertThat(read.blockedThreads().get("n0").getFirst().location()).containsExactly("main.go:2");
+    assertThat(read.finalState().blockedThreads().get("n0").getFirst().location())
+        .containsExactly("main.go:2");
   }
 
   @Test

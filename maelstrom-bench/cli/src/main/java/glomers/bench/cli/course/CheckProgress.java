@@ -112,7 +112,7 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
         lastTimeouts.merge(operation.node(), 1, Integer::sum);
       }
     }
-    return run.record().unresolved().isPresent()
+    return run.record().finalState().unresolved().isPresent()
         || run.verdict().anomalyCounts().containsKey("no-final-read")
         || lastTimeouts.values().stream().anyMatch(count -> count >= LAST_OPERATIONS);
   }

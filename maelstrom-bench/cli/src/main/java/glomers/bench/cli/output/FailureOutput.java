@@ -18,6 +18,7 @@ import glomers.bench.seed.CheckedRun;
 import glomers.bench.shrink.Shrinker;
 import glomers.bench.shrink.Shrunk;
 import glomers.bench.store.RunFolder;
+import glomers.bench.store.StoredRun;
 import glomers.bench.swarm.Guarantees;
 import glomers.bench.terminal.ShutdownHook;
 import glomers.bench.terminal.Terminal;
@@ -217,7 +218,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
         .filter(_ -> store.isPresent() && !test.isSimulated())
         .map(CheckedRun::record)
         .map(record -> record.withPlan(record.plan().orElseGet(test::toPlan)))
-        .flatMap(record -> save(test, CheckedRun.check(record, _ -> {}), RunFiles.NOT_COUNTED))
+        .flatMap(record -> save(test, CheckedRun.check(record, _ -> {}), StoredRun.NOT_COUNTED))
         .ifPresent(
             folder -> terminal.println("  its report    " + folder.resolve(PageWriter.NAME)));
   }

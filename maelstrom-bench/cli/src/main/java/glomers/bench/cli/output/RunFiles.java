@@ -27,9 +27,6 @@ public final class RunFiles implements RunArchive {
    */
   public static final String NOT_WRITTEN = "Cannot write some of the run's files: ";
 
-  /** Ends the title of an attempt that a check repeated, or whose verdict it withheld. */
-  public static final String NOT_COUNTED = " (not counted by its check)";
-
   /** Creates the archive. JUnit tests of nodes load it as a service, so it must be public. */
   public RunFiles() {}
 

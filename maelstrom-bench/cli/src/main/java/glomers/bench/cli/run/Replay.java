@@ -140,7 +140,7 @@ final class Replay implements RunObserver, Runner.Listener {
     terminal.println(
         format(
             "The run ended at %s, before %s. Choose an earlier moment with --until.",
-            Seconds.of(result.elapsedNanos() - result.beganNanos()), Seconds.of(untilNanos)));
+            Seconds.of(result.timing().endNanos()), Seconds.of(untilNanos)));
     return 1;
   }
 

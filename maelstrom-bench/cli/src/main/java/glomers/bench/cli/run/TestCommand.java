@@ -260,7 +260,7 @@ public final class TestCommand extends Subcommand {
    */
   private Validity summarize(String title, CheckedRun run, Validity ofCheckers) {
     RunVerdict verdict = run.verdict().withoutWarning(LoggedExceptions.WARNING);
-    RunMetrics metrics = RunMetrics.of(ofCheckers == Validity.VALID, verdict.results());
+    RunMetrics metrics = verdict.metrics();
     Limits limits = limiting.limits();
     Validity validity = Ruling.verdict(ofCheckers, metrics, limits);
     List<String> lines =

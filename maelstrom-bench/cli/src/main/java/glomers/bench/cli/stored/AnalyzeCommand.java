@@ -6,7 +6,6 @@ import glomers.bench.checker.RuleSet;
 import glomers.bench.cli.options.Session;
 import glomers.bench.cli.options.Subcommand;
 import glomers.bench.cli.options.TestFlags;
-import glomers.bench.cli.output.RunFiles;
 import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.LaunchException;
 import glomers.bench.options.Setting;
@@ -76,11 +75,10 @@ public final class AnalyzeCommand extends Subcommand {
       return checkHistory(run, check);
     }
     String command = command(folder, givenOptions);
-    boolean isCounted = !run.results().path("title").asString("").endsWith(RunFiles.NOT_COUNTED);
-    String source = folder + (isCounted ? "" : RunFiles.NOT_COUNTED);
+    String source = folder + (run.isCounted() ? "" : StoredRun.NOT_COUNTED);
     int status = check.conclude(run.record(options.get()), source, command, run.isSimulated());
     run.unrecordedWarnings().forEach(warning -> print("  - " + warning));
-    if (!isCounted) {
+    if (!run.isCounted()) {
       print(
           "  - Its check did not count this run, because the machine was busy or the run stopped early.");
     }
