@@ -434,7 +434,7 @@ public final class Seeds {
   private void runEach(ProgramSource program, Consumer<CheckedRun> action) {
     Runner.run(
         series(program),
-        Policy.CHECK.stopping(Policy.Stop.NEVER),
+        Policy.CHECK.stopping(Policy.NEVER),
         done -> action.accept(done.run().orElseThrow()));
   }
 

@@ -62,7 +62,7 @@ public final class OriginReplay implements RunObserver {
    * Returns a record with its origins and its blocked threads, if the program's runtime records
    * them.
    *
-   * @param test the test that produced the record
+   * @param spec the inputs that produced the record
    */
   public static RunRecord addOrigins(RunRecord record, RunSpec spec) {
     if (!spec.program().recordsOrigins()

@@ -8,12 +8,14 @@ import glomers.bench.seed.CheckedRun.Detail;
 import glomers.bench.seed.Repetition;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
  * How a {@link Runner} performs its runs.
  *
+ * @param stop decides after each run whether to skip the remaining runs
  * @param repetition which runs are simulated twice to check that they are reproducible, by index
  * @param shrinkSeconds the time limit for shrinking all failures, by their clock; empty to shrink
  *     none
@@ -22,7 +24,7 @@ import java.util.function.IntFunction;
  *     refusal is thrown
  */
 public record Policy(
-    Stop stop,
+    BiPredicate<RunAttempt, Tally> stop,
     Detail detail,
     IntFunction<Repetition> repetition,
     Function<Clock, OptionalInt> shrinkSeconds,
@@ -34,32 +36,27 @@ public record Policy(
   /** Allows two rounds of processes that each wait for a recovery deadline. */
   private static final int DEFAULT_PROCESS_SHRINK_SECONDS = 60;
 
+  public static final BiPredicate<RunAttempt, Tally> AT_FIRST_FAILURE =
+      (last, _) -> last.preventsPass();
+  public static final BiPredicate<RunAttempt, Tally> NEVER = (_, _) -> false;
+
+  /** Stops if the first five runs were all aborted. */
+  public static final BiPredicate<RunAttempt, Tally> IF_HOPELESS =
+      (_, tally) -> tally.seeds() == 5 && tally.aborted() == 5;
+
   /** Stops at the first run that does not pass. */
-  public static final Policy CHECK =
-      of(Stop.AT_FIRST_FAILURE, Detail.METRICS, _ -> Repetition.NEVER);
+  public static final Policy CHECK = of(AT_FIRST_FAILURE, Detail.METRICS, _ -> Repetition.NEVER);
 
   /** Like {@link #CHECK}, but skips the expensive metrics. */
   public static final Policy BRIEF_CHECK =
-      of(Stop.AT_FIRST_FAILURE, Detail.BRIEF, _ -> Repetition.NEVER);
+      of(AT_FIRST_FAILURE, Detail.BRIEF, _ -> Repetition.NEVER);
 
   /** Keeps everything about a run, for its files and its report. */
   public static final Policy INSPECT =
-      of(Stop.AT_FIRST_FAILURE, Detail.FULL, _ -> Repetition.OF_FAILURES);
+      of(AT_FIRST_FAILURE, Detail.FULL, _ -> Repetition.OF_FAILURES);
 
   /** Performs all of many runs, and checks that a sample of them is reproducible. */
-  public static final Policy SWEEP = of(Stop.NEVER, Detail.BRIEF, Repetition::inSweep);
-
-  /** Decides after each run whether to skip the remaining runs. */
-  @FunctionalInterface
-  public interface Stop {
-    Stop NEVER = (_, _) -> false;
-    Stop AT_FIRST_FAILURE = (last, _) -> last.preventsPass();
-
-    /** Stops if the first five runs were all aborted. */
-    Stop IF_HOPELESS = (_, tally) -> tally.seeds() == 5 && tally.aborted() == 5;
-
-    boolean isDue(RunAttempt last, Tally tally);
-  }
+  public static final Policy SWEEP = of(NEVER, Detail.BRIEF, Repetition::inSweep);
 
   /** The runtimes that can replace a simulation. */
   public interface Fallback {
@@ -90,7 +87,8 @@ public record Policy(
     }
   }
 
-  private static Policy of(Stop stop, Detail detail, IntFunction<Repetition> repetition) {
+  private static Policy of(
+      BiPredicate<RunAttempt, Tally> stop, Detail detail, IntFunction<Repetition> repetition) {
     return new Policy(
         stop,
         detail,
@@ -104,7 +102,7 @@ public record Policy(
     return clock == Clock.VIRTUAL ? DEFAULT_SHRINK_SECONDS : DEFAULT_PROCESS_SHRINK_SECONDS;
   }
 
-  public Policy stopping(Stop other) {
+  public Policy stopping(BiPredicate<RunAttempt, Tally> other) {
     return new Policy(other, detail, repetition, shrinkSeconds, shard, fallback);
   }
 

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a check does after an attempt at a run. Nothing else repeats a run or changes its verdict.
+ * What a check does after an attempt at a run. Once an attempt has ended, nothing else decides
+ * whether it counts.
  */
 public sealed interface Ruling {
   /** The run has this outcome. */
@@ -60,7 +61,7 @@ public sealed interface Ruling {
   }
 
   /** Returns the verdict of an accepted or stored run. A valid run fails if it exceeds a limit. */
-  static Validity verdict(Validity ofCheckers, RunMetrics metrics, Limits limits) {
+  static Validity validityUnderLimits(Validity ofCheckers, RunMetrics metrics, Limits limits) {
     return ofCheckers == Validity.VALID && !limits.areKept(metrics) ? Validity.INVALID : ofCheckers;
   }
 

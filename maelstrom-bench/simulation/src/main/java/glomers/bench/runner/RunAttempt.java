@@ -113,18 +113,20 @@ public record RunAttempt(
     return new RunAttempt(scheduled, ending, summary, run, seconds, load, refusal, sampled, faults);
   }
 
-  public Validity verdict() {
-    return Ruling.verdict(summary.validity(), summary.metrics(), scheduled.series().limits());
+  public Validity validityUnderLimits() {
+    return Ruling.validityUnderLimits(
+        summary.validity(), summary.metrics(), scheduled.series().limits());
   }
 
   /** Returns whether the run fails only because of its metrics. */
   public boolean isOverLimit() {
-    return verdict() != summary.validity();
+    return validityUnderLimits() != summary.validity();
   }
 
   /** Returns whether this run alone keeps the verdict of all runs from being valid. */
   public boolean preventsPass() {
-    return verdict() != Validity.VALID && !summary.isTolerated(scheduled.series().isExploratory());
+    return validityUnderLimits() != Validity.VALID
+        && !summary.isTolerated(scheduled.series().isExploratory());
   }
 
   /** Returns whether the run is valid, but breaks a rule that Maelstrom does not check. */

@@ -160,7 +160,7 @@ public final class Runner {
   }
 
   private void add(RunAttempt run) {
-    tally.add(run.summary(), run.verdict(), run.scheduled().series().isExploratory());
+    tally.add(run.summary(), run.validityUnderLimits(), run.scheduled().series().isExploratory());
     if (run.preventsPass() && !run.summary().isValid()) {
       failuresByFinding.merge(
           run.summary().findings().stream().findFirst().orElse(""),
@@ -171,7 +171,7 @@ public final class Runner {
       firstStricterFailure = Optional.of(run);
     }
     listener.finished(run);
-    isStopped = policy.stop().isDue(run, tally);
+    isStopped = policy.stop().test(run, tally);
   }
 
   /**

@@ -59,7 +59,7 @@ public final class Tally {
   /**
    * Adds a run.
    *
-   * @param verdict its {@link Ruling#verdict}
+   * @param verdict its {@link Ruling#validityUnderLimits}
    * @param isExploratory see {@link Series#isExploratory}
    */
   public void add(RunSummary summary, Validity verdict, boolean isExploratory) {

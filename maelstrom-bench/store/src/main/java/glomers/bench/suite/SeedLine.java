@@ -57,7 +57,7 @@ public record SeedLine(
 
   /** Returns the seed's verdict under its test's limits. */
   public Validity verdict() {
-    return Ruling.verdict(outcome.validity(), outcome.metrics(), test.limits());
+    return Ruling.validityUnderLimits(outcome.validity(), outcome.metrics(), test.limits());
   }
 
   public String write() {

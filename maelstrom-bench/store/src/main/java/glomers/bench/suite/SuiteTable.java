@@ -50,7 +50,7 @@ public final class SuiteTable {
 
     public static Row ofRun(
         String name, Validity validity, RunMetrics metrics, Limits limits, double seconds) {
-      Validity verdict = Ruling.verdict(validity, metrics, limits);
+      Validity verdict = Ruling.validityUnderLimits(validity, metrics, limits);
       return new Row(
           name,
           verdict == validity ? verdict.word() : "OVER LIMIT",
@@ -70,7 +70,7 @@ public final class SuiteTable {
       long over =
           seeds.stream()
               .filter(RunMetrics::isValid)
-              .filter(seed -> Ruling.verdict(Validity.VALID, seed, limits).isFailure())
+              .filter(seed -> Ruling.validityUnderLimits(Validity.VALID, seed, limits).isFailure())
               .count();
       return new Row(
           name,

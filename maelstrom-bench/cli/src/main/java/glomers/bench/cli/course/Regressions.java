@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,15 +45,15 @@ final class Regressions {
 
   private static final int MAX_FAILURES = 3;
 
-  /** A saved failure with its replays, which are none if the failure is outside this check. */
-  private record Entry(SavedFailure saved, List<Plan> replays) {}
-
   private final Challenge challenge;
   private final Settings given;
   private final Set<SavedFailure.Stage> stages;
   private final Terminal terminal;
   private final List<String> program = new ArrayList<>();
-  private final List<Entry> entries = new ArrayList<>();
+
+  /** The replays of each failure, which are none if the failure is outside this check. */
+  private final Map<SavedFailure, List<Plan>> failures = new LinkedHashMap<>();
+
   private final Set<SavedFailure> replayed = new HashSet<>();
 
   /**
@@ -89,7 +90,7 @@ final class Regressions {
           .limit(MAX_FAILURES)
           .forEach(saved ->
               read(saved.smallestPlan())
-                  .ifPresent(plan -> entries.add(new Entry(saved, replays(saved, plan)))));
+                  .ifPresent(plan -> failures.put(saved, replays(saved, plan))));
     }
   }
 
@@ -214,11 +215,11 @@ final class Regressions {
   Optional<CombinedResult> replay(
       ProgramSource source, boolean isSearch, Function<Series, CombinedResult> runner) {
     List<Plan> plans = new ArrayList<>();
-    for (Entry entry : entries) {
-      for (Plan plan : entry.replays) {
-        if (isSearch == isOfSearch(entry.saved) && plan.clock() == source.clock()) {
+    for (SavedFailure saved : failures.keySet()) {
+      for (Plan plan : failures.get(saved)) {
+        if (isSearch == isOfSearch(saved) && plan.clock() == source.clock()) {
           plans.add(plan);
-          replayed.add(entry.saved);
+          replayed.add(saved);
         }
       }
     }
@@ -239,10 +240,10 @@ final class Regressions {
   /** Returns a line that names the folders of a failed replay; empty for any other failure. */
   Optional<String> originOf(CombinedResult.Failure failure) {
     List<String> folders =
-        entries.stream()
-            .filter(entry ->
-                failure.scheduled().spec().plan().filter(entry.replays::contains).isPresent())
-            .map(entry -> entry.saved.folder().toString())
+        failures.keySet().stream()
+            .filter(saved ->
+                failure.scheduled().spec().plan().filter(failures.get(saved)::contains).isPresent())
+            .map(saved -> saved.folder().toString())
             .toList();
     return Optional.of(
             "  saved         to forget the earlier failure, delete "
@@ -255,18 +256,17 @@ final class Regressions {
    * failures that are too slow for every check.
    */
   void afterPass(TestedProgram tested) {
-    entries.stream()
-        .map(Entry::saved)
+    failures.keySet().stream()
         .filter(saved -> !replayed.contains(saved))
         .findFirst()
         .ifPresent(saved ->
             note(
                 "a saved failure was not replayed, because it needs other conditions than those of this check. To replay it, run: "
                     + tested.replayCommand("test", saved.originalPlan().toString())));
-    for (Entry entry : entries) {
-      if (replayed.contains(entry.saved) && entry.replays.stream().anyMatch(Regressions::isSlow)) {
+    for (SavedFailure saved : failures.keySet()) {
+      if (replayed.contains(saved) && failures.get(saved).stream().anyMatch(Regressions::isSlow)) {
         try {
-          entry.saved.forget();
+          saved.forget();
         } catch (IOException e) {
           terminal.println(RunFiles.NOT_WRITTEN + e);
         }

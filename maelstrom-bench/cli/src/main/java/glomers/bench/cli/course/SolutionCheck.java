@@ -59,7 +59,11 @@ final class SolutionCheck {
     this.builder = builder;
   }
 
-  /** Replays a solution's saved failures and, unless one still fails, performs its stages. */
+  /**
+   * Replays a solution's saved failures and, unless one still fails, performs its stages. {@code
+   * RunChecker} checks each run, {@code Ruling} decides whether it counts, and {@code Tally}
+   * combines the runs into the verdict.
+   */
   private CheckOutcome check(Solution solution, CheckProgress progress) {
     CombinedResult result =
         replayFailures(solution, progress, false)

@@ -131,7 +131,7 @@ public final class TestCommand extends Subcommand {
     // A shard must report all of its seeds.
     Policy policy =
         Policy.SWEEP
-            .stopping(sweeping.areGiven() ? Policy.Stop.NEVER : Policy.Stop.IF_HOPELESS)
+            .stopping(sweeping.areGiven() ? Policy.NEVER : Policy.IF_HOPELESS)
             .shrinkingFor(flags::shrinkSeconds)
             .fallingBackTo(runtimes)
             .limitedTo(sweeping.shard(flags.seed != null));
@@ -262,7 +262,7 @@ public final class TestCommand extends Subcommand {
     RunVerdict verdict = run.verdict().withoutWarning(LoggedExceptions.WARNING);
     RunMetrics metrics = verdict.metrics();
     Limits limits = limiting.limits();
-    Validity validity = Ruling.verdict(ofCheckers, metrics, limits);
+    Validity validity = Ruling.validityUnderLimits(ofCheckers, metrics, limits);
     List<String> lines =
         new ArrayList<>(Summary.lines(title, verdict, run.record(), terminal.hasColor()));
     if (validity != ofCheckers) {

@@ -49,7 +49,8 @@ public final class LimitsCommand extends Subcommand {
         print("The run is not valid.");
       }
       noteOnPage(folder, limits).ifPresent(this::print);
-      return Ruling.verdict(metrics.isValid() ? Validity.VALID : Validity.INVALID, metrics, limits)
+      return Ruling.validityUnderLimits(
+              metrics.isValid() ? Validity.VALID : Validity.INVALID, metrics, limits)
           .exitStatus();
     } catch (IOException e) {
       throw new UsageException(e.getMessage());
