@@ -125,6 +125,30 @@ final class PeerBodiesTest {
             second -> assertThat(second).contains("BitSet would arrive empty", "a list"));
   }
 
+  static final class Ids {
+    private int next;
+
+    public int getNext() {
+      return next++;
+    }
+  }
+
+  @JsonTypeName("box")
+  static final class Box implements PeerMessage {
+    public int value;
+    private final Ids ids = new Ids();
+  }
+
+  @Test
+  void looking_for_lost_data_calls_no_getter_of_a_hidden_field() {
+    var box = new Box();
+
+    roundTrip(box, Box.class);
+
+    assertThat(box.ids.getNext()).isZero();
+    assertThat(warnings).isEmpty();
+  }
+
   record Entry(String key) {}
 
   @JsonTypeName("append")

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class HiddenFields extends JsonGeneratorDelegate {
   private static final int MAX_SAMPLES = 8;
+  private static final int MAX_DEPTH = 2;
 
   private final Map<Class<?>, List<Object>> samples = new LinkedHashMap<>();
 
@@ -76,10 +78,9 @@ final class HiddenFields extends JsonGeneratorDelegate {
           && !json.valueStream().allMatch(JsonNode::isBoolean)) {
         return Optional.empty();
       }
-      Objects.hash(sent, copy); // a field that caches the hash code is then equal in both
       for (Field field : dataFields(type)) {
         if (field.trySetAccessible()
-            ? differ(field.get(sent), field.get(copy), mapper)
+            ? differ(field.get(sent), field.get(copy), MAX_DEPTH) && !isCachedHash(field)
             : !readsAllThatItWrites) {
           lost.add(field);
         }
@@ -90,18 +91,41 @@ final class HiddenFields extends JsonGeneratorDelegate {
     return lost.isEmpty() ? Optional.empty() : Optional.of(describe(type, lost));
   }
 
-  /** Compares containers only by size, because a copy may have another order. */
-  private static boolean differ(Object sent, Object copy, JsonMapper mapper) {
+  private static boolean isCachedHash(Field field) {
+    return field.getType() == int.class && field.getName().matches("(?i).*hash(code)?");
+  }
+
+  /**
+   * Compares two values by their fields, because the program's getters may have side effects.
+   * Containers are compared only by size, because a copy may have another order.
+   */
+  private static boolean differ(Object sent, Object copy, int depth) throws IllegalAccessException {
     return switch (sent) {
       case null -> false;
       case Object _ when copy == null -> true;
       case Collection<?> elements when copy instanceof Collection<?> others ->
           elements.size() != others.size();
       case Map<?, ?> map when copy instanceof Map<?, ?> other -> map.size() != other.size();
-      default ->
-          !Objects.deepEquals(sent, copy)
-              && !mapper.writeValueAsString(sent).equals(mapper.writeValueAsString(copy));
+      case Object _ when sent.getClass() != copy.getClass() -> false;
+      case Object[] elements -> elements.length != ((Object[]) copy).length;
+      case Object _ when sent.getClass().isArray() -> !Objects.deepEquals(sent, copy);
+      case Number number ->
+          Double.compare(number.doubleValue(), ((Number) copy).doubleValue()) != 0;
+      case String _, Boolean _, Character _, Enum<?> _, BitSet _ -> !sent.equals(copy);
+      default -> depth > 0 && differInAField(sent, copy, depth - 1);
     };
+  }
+
+  private static boolean differInAField(Object sent, Object copy, int depth)
+      throws IllegalAccessException {
+    for (Field field : dataFields(sent.getClass())) {
+      if (field.trySetAccessible()
+          && !isCachedHash(field)
+          && differ(field.get(sent), field.get(copy), depth)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns a class's instance fields, except for those that the program has excluded. */
