@@ -43,7 +43,7 @@ class GossipRestartTest {
   private static boolean fails(Configuration sampled, ProgramSource program) {
     CheckedRun run =
         CheckedRun.of(
-            sampled.toTest(program), Repetition.NEVER, CheckedRun.Detail.BRIEF, RunObserver.NONE);
+            sampled.toSpec(program), Repetition.NEVER, CheckedRun.Detail.BRIEF, RunObserver.NONE);
     return !RunSummary.of(run).findings().isEmpty();
   }
 
@@ -60,7 +60,7 @@ class GossipRestartTest {
         LongStream.range(0, 1_000)
             .mapToObj(seed -> space.sampleDeep(seed, probe))
             .filter(sampled ->
-                sampled.toTest(broken).options().adversity().timing() == NemesisTiming.RESTART)
+                sampled.toSpec(broken).options().adversity().timing() == NemesisTiming.RESTART)
             .filter(sampled -> fails(sampled, broken))
             .limit(2)
             .toList();

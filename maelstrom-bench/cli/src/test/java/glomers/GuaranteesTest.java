@@ -98,7 +98,7 @@ final class GuaranteesTest {
                 LongStream.range(0, Seeds.times(12))
                     .mapToObj(seed -> space.sampleDeep(seed, probe)),
                 LongStream.range(0, Seeds.times(4)).mapToObj(space::sampleBroad))
-            .filter(sampled -> !Runs.summary(sampled.toTest(program)).findings().isEmpty());
+            .filter(sampled -> !Runs.summary(sampled.toSpec(program)).findings().isEmpty());
 
     if (!row(solution).tolerates().equals(NAIVE)) {
       assertThat(failures).isEmpty();
@@ -123,7 +123,7 @@ final class GuaranteesTest {
 
     for (long seed = 0; seed < Seeds.times(100); seed++) {
       Configuration sampled = space.sampleDeep(seed, probe);
-      assertThat(Runs.summary(sampled.toTest(program)).findings()).as("%s", sampled).isEmpty();
+      assertThat(Runs.summary(sampled.toSpec(program)).findings()).as("%s", sampled).isEmpty();
     }
   }
 

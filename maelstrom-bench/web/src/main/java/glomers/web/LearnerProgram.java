@@ -182,7 +182,7 @@ final class LearnerProgram {
     CheckedRun run =
         shrunk
             .map(Shrunk::run)
-            .orElseGet(() -> failure.run().orElseThrow().withOrigins(failure.scheduled().spec()));
+            .orElseGet(() -> failure.run().orElseThrow().withOrigins(failure.spec()));
     String report =
         String.join("\n", Summary.findings(run.verdict(), run.record(), Summary.MAX_LINES));
     ObjectNode json =

@@ -77,7 +77,7 @@ final class SwarmTest {
     for (long seed = 0; seed < 20; seed++) {
       for (Configuration configuration :
           List.of(space.sampleBroad(seed), space.sampleDeep(seed, Probe.NONE))) {
-        RunSpec test = configuration.toTest(space.program());
+        RunSpec test = configuration.toSpec(space.program());
         TestFlags flags =
             TestFlags.parse(
                 List.of(program.testCommand(test).replaceFirst(".*? test ", "").split(" ")), false);

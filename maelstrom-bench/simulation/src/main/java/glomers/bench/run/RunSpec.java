@@ -24,12 +24,12 @@ import java.util.Optional;
 public record RunSpec(
     TestOptions options, ProgramSource program, List<String> arguments, Optional<Plan> plan) {
 
-  /** Creates a test whose decisions are random. */
+  /** Specifies a run whose decisions are random. */
   public RunSpec(TestOptions options, ProgramSource program, List<String> arguments) {
     this(options, program, arguments, Optional.empty());
   }
 
-  /** Creates a test that follows a plan. */
+  /** Specifies a run that follows a plan. */
   public static RunSpec of(Plan plan, ProgramSource program) {
     return new RunSpec(plan.options(), program, plan.arguments(), Optional.of(plan));
   }
@@ -43,7 +43,7 @@ public record RunSpec(
     return new RunSpec(options.withDemands(demands), program, arguments, plan);
   }
 
-  /** Returns whether both tests produce the same run, and differ at most in their checks. */
+  /** Returns whether both specs produce the same run, and differ at most in their checks. */
   public boolean runsLike(RunSpec other) {
     Demands others = other.options.demands();
     return demanding(others).equals(other) && options.demands().rules() == others.rules();

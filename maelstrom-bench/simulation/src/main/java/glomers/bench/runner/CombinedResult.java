@@ -78,19 +78,23 @@ public final class CombinedResult {
 
   /** A run that is not valid. It is explained and shrunk on demand, after the verdict is known. */
   public final class Failure {
-    private final RunAttempt finished;
+    private final RunAttempt attempt;
     private Optional<CheckedRun> explained = Optional.empty();
 
-    private Failure(RunAttempt finished) {
-      this.finished = finished;
+    private Failure(RunAttempt attempt) {
+      this.attempt = attempt;
     }
 
     public ScheduledRun scheduled() {
-      return finished.scheduled();
+      return attempt.scheduled();
+    }
+
+    public RunSpec spec() {
+      return attempt.scheduled().spec();
     }
 
     public RunSummary summary() {
-      return finished.summary();
+      return attempt.summary();
     }
 
     /**
@@ -98,7 +102,7 @@ public final class CombinedResult {
      * finish the run. If a replay differs, the original run is returned.
      */
     public Optional<CheckedRun> run() {
-      explained = explained.or(() -> finished.run().map(this::explain).map(this::locate));
+      explained = explained.or(() -> attempt.run().map(this::explain).map(this::locate));
       return explained;
     }
 
@@ -109,7 +113,7 @@ public final class CombinedResult {
      * @param isShrunk whether the line appears below a shrunk version of this run
      */
     public Optional<String> exceptionsLine(boolean isShrunk) {
-      Optional<RunRecord> record = finished.run().map(CheckedRun::record);
+      Optional<RunRecord> record = attempt.run().map(CheckedRun::record);
       String ended = record.flatMap(RunRecord::failure).map(RunRecord.Failure::ended).orElse("");
       return record
           .flatMap(run -> run.logs().exceptions())
@@ -122,7 +126,7 @@ public final class CombinedResult {
      * shrunk. A node that ended without an exception may have logged the reason last.
      */
     public Optional<String> reasonBeforeShrinking() {
-      return finished
+      return attempt
           .run()
           .filter(run -> shrinkSeconds().isPresent() && run.verdict().hasSymptom())
           .map(CheckedRun::record)
@@ -142,7 +146,7 @@ public final class CombinedResult {
     }
 
     private OptionalInt shrinkSeconds() {
-      return policy.shrinkSeconds().apply(scheduled().spec().program().clock());
+      return policy.shrinkSeconds().apply(spec().program().clock());
     }
 
     /** Adds the source lines, unless that is slow and the shrunk run will have them. */
@@ -152,7 +156,7 @@ public final class CombinedResult {
       return !record.isRepeatable()
               || willShrink && record.messages().size() > MAX_QUICKLY_REPLAYED_MESSAGES
           ? run
-          : run.withOrigins(scheduled().spec());
+          : run.withOrigins(spec());
     }
 
     /**
@@ -161,7 +165,7 @@ public final class CombinedResult {
      */
     private boolean needsReplay(RunRecord record) {
       boolean isCheap =
-          !scheduled().spec().program().isCostlyToSimulate()
+          !spec().program().isCostlyToSimulate()
               || shrinkSeconds().isPresent()
                   && record.history().size() <= CheckedRun.MAX_SHORT_OPERATIONS;
       return record.messages().isEmpty()
@@ -169,7 +173,7 @@ public final class CombinedResult {
     }
 
     private CheckedRun explain(CheckedRun run) {
-      RunSpec spec = scheduled().spec();
+      RunSpec spec = spec();
       RunRecord record = run.record();
       if (spec.isSimulated() && needsReplay(record)) {
         return CheckedRun.replayed(spec, record);
@@ -186,7 +190,7 @@ public final class CombinedResult {
      */
     public boolean canShrink() {
       return shrinkSeconds().isPresent()
-          && finished
+          && attempt
               .run()
               .filter(run -> run.verdict().hasSymptom())
               .map(CheckedRun::record)
@@ -203,7 +207,7 @@ public final class CombinedResult {
       CheckedRun failed = run().orElseThrow();
       shrinkStartNanos = OptionalLong.of(shrinkStartNanos.orElse(System.nanoTime()));
       return Shrinker.shrink(
-          scheduled().spec().program(),
+          spec().program(),
           failed,
           shrinkStartNanos.getAsLong(),
           shrinkSeconds().getAsInt(),

@@ -14,7 +14,7 @@ import java.util.Optional;
  * whether it counts.
  */
 public sealed interface Ruling {
-  /** The run has this outcome. */
+  /** The run has this summary. */
   record Accept(RunSummary summary) implements Ruling {}
 
   /** The attempt does not count. */

@@ -33,7 +33,7 @@ import java.util.Set;
  * @param isValidByOtherRules whether the run is valid under the other rule set
  * @param findings the violations of the deciding rule set, by type
  * @param reason the first reason for the failure; empty if the run passed
- * @param details empty if the seed did not finish, or if an earlier release wrote the outcome
+ * @param details empty if the seed did not finish, or if an earlier release wrote the summary
  */
 public record RunSummary(
     long seed,
@@ -139,7 +139,7 @@ public record RunSummary(
   }
 
   /**
-   * Creates the outcome of a seed that has no verdict.
+   * Creates the summary of a seed that has no verdict.
    *
    * @param finding the type of the problem, such as a timeout
    * @param reason a sentence that describes the problem

@@ -55,8 +55,8 @@ public final class Runner {
     }
 
     /**
-     * Receives an attempt whose outcome does not count, on the caller's thread. The ruling repeats
-     * its run, or gives the run another outcome.
+     * Receives an attempt whose summary does not count, on the caller's thread. The ruling repeats
+     * its run, or gives the run another summary.
      */
     default void overruled(RunAttempt attempt, Ruling ruling) {}
   }
@@ -66,7 +66,7 @@ public final class Runner {
   private final Tally tally = new Tally();
   private final Map<String, RunAttempt> failuresByFinding = new LinkedHashMap<>();
 
-  /** The outcomes of runs that several series share; see {@link #performShared}. */
+  /** The summaries of runs that several series share; see {@link #performShared}. */
   private final Map<RunSpec, RunSummary> shared = new ConcurrentHashMap<>();
 
   /** The attempts that were followed by another attempt at their run. */
@@ -128,7 +128,7 @@ public final class Runner {
                 || tally.seeds() >= MIN_SAMPLE && System.nanoTime() - endNanos >= 0);
     Stream<Supplier<Optional<RunAttempt>>> tasks =
         IntStream.range(0, series.size())
-            .mapToObj(index -> new ScheduledRun(series, index, series.tests().apply(index)))
+            .mapToObj(index -> new ScheduledRun(series, index, series.specs().apply(index)))
             .map(scheduled ->
                 () ->
                     TimeGuard.perform(
@@ -177,7 +177,7 @@ public final class Runner {
   /**
    * Decides the attempts in order. If a run has to be repeated, the later attempts are cancelled.
    *
-   * @param start starts the runs that have no outcome yet
+   * @param start starts the runs that have no summary yet
    */
   private CombinedResult decideAll(Supplier<Stream<RunAttempt>> start) {
     boolean isAccepted;
@@ -215,7 +215,7 @@ public final class Runner {
     }
   }
 
-  /** Applies the ruling on an attempt, and returns whether its run has an outcome. */
+  /** Applies the ruling on an attempt, and returns whether its run has a summary. */
   private boolean decide(RunAttempt run) {
     if (!run.scheduled().spec().isSimulated()) {
       waiting.remove(run.scheduled());
@@ -231,7 +231,7 @@ public final class Runner {
       add(run.accepting(summary));
       return true;
     }
-    repeated.add(run);
+    repeated.add(run.with(run.summary(), Optional.empty())); // its events may be large
     overruled = Optional.of(run.scheduled());
     if (ruling == Ruling.Repeat.ON_NEXT_RUNTIME) {
       Policy.Fallback runtimes =
@@ -277,7 +277,7 @@ public final class Runner {
     while (index >= all.get(order).size()) {
       index -= all.get(order++).size();
     }
-    RunSpec spec = all.get(order).tests().apply(index);
+    RunSpec spec = all.get(order).specs().apply(index);
     Optional<ProgramSource> nextRuntime =
         policy.fallback().apply(all.get(order)).map(nextRuntimes::get);
     return new ScheduledRun(all.get(order), index, nextRuntime.map(spec::withProgram).orElse(spec));
@@ -346,7 +346,7 @@ public final class Runner {
     List<Demands> alike =
         all.stream()
             .filter(series -> scheduled.index() < series.size())
-            .map(series -> series.tests().apply(scheduled.index()))
+            .map(series -> series.specs().apply(scheduled.index()))
             .filter(scheduled.spec()::runsLike)
             .map(spec -> spec.options().demands())
             .toList();

@@ -55,7 +55,7 @@ public final class Search {
         new Series(
             space.workload(),
             maxSeeds,
-            index -> sample(index).toTest(space.program()),
+            index -> sample(index).toSpec(space.program()),
             Limits.NONE,
             true);
   }
@@ -116,7 +116,7 @@ public final class Search {
    * it gets the full time limit, and is never abandoned or counted as merely slow.
    */
   private Optional<RunAttempt> simulate(int index, Configuration configuration, Turn turn) {
-    ScheduledRun scheduled = new ScheduledRun(series, index, configuration.toTest(space.program()));
+    ScheduledRun scheduled = new ScheduledRun(series, index, configuration.toSpec(space.program()));
     var recorder = new FaultCoverage.Recorder(scheduled.spec().options().nodes());
     Detail detail =
         space.assumesModel() ? Detail.METRICS : Detail.BRIEF; // to find the strongest model

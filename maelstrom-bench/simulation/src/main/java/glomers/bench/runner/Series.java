@@ -6,13 +6,13 @@ import java.util.function.IntFunction;
 /**
  * Runs that are reported together, such as the seeds of one test.
  *
- * @param tests returns the run at each index below {@code size}
+ * @param specs returns the run at each index below {@code size}
  * @param limits the limits on each run's metrics
  * @param isExploratory whether the bench chose the runs' options. Such a run may be too short or
  *     too slow for a verdict, which says nothing about the program
  */
 public record Series(
-    String name, int size, IntFunction<RunSpec> tests, Limits limits, boolean isExploratory) {
+    String name, int size, IntFunction<RunSpec> specs, Limits limits, boolean isExploratory) {
 
   /** Returns a series of one run. */
   public static Series of(RunSpec spec) {

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Combines the outcomes of many runs into one verdict, which is the worst of their verdicts. The
- * order of the outcomes does not matter. Not thread-safe.
+ * Combines the summaries of many runs into one verdict, which is the worst of their verdicts. The
+ * order of the summaries does not matter. Not thread-safe.
  */
 public final class Tally {
 

@@ -33,7 +33,7 @@ public record Configuration(long seed, Settings settings, List<String> nodeArgum
   private static final Set<Setting<?>> ALWAYS_SET =
       Set.of(NODE_COUNT, CONCURRENCY, RATE, TIME_LIMIT);
 
-  public RunSpec toTest(ProgramSource program) {
+  public RunSpec toSpec(ProgramSource program) {
     return new RunSpec(settings.toOptions().withSeed(seed), program, nodeArguments);
   }
 

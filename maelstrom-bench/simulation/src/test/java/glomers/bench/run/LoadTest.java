@@ -171,4 +171,15 @@ final class LoadTest {
     assertThat(result.faults().getLast()).extracting(FaultEvent::isStart).isEqualTo(false);
     assertThat(RunChecker.check(result).reasons()).isEmpty();
   }
+
+  @Test
+  void the_constructors_of_a_load_agree_with_its_options() {
+    TestOptions options =
+        TestOptions.defaults("echo", 1)
+            .with("--concurrency 2 --time-limit 3 --rate 4 --recovery 5");
+
+    assertThat(options.load()).isEqualTo(new TestOptions.Load(2, 3, 4, 5));
+    assertThat(options.with("--idle 6 --patience 7").load())
+        .isEqualTo(new TestOptions.Load(2, 3, 4, 5, 6, OptionalDouble.of(7)));
+  }
 }

@@ -31,7 +31,7 @@ final class DeepSearchTest {
     List<String> given = List.of(arguments);
     var space = new SearchSpace(RAFT, Settings.parse("-w lin-kv"), given);
     Probe probe = space.probe();
-    return LongStream.range(0, count).mapToObj(seed -> space.sampleDeep(seed, probe).toTest(RAFT));
+    return LongStream.range(0, count).mapToObj(seed -> space.sampleDeep(seed, probe).toSpec(RAFT));
   }
 
   private static Set<String> findings(RunSpec test) {

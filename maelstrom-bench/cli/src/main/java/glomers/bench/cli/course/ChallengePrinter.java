@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
-/** Prints the outcome of a single challenge in full, with the explanation of a failure. */
+/** Prints the outcome of a single challenge in full, and saves and explains its failure. */
 final class ChallengePrinter {
 
   private static final Pattern USAGE =
@@ -77,7 +77,7 @@ final class ChallengePrinter {
   }
 
   private void explain(CombinedResult.Failure failure) {
-    terminal.println("  run           " + RunFiles.title(failure.scheduled().spec().options()));
+    terminal.println("  run           " + RunFiles.title(failure.spec().options()));
     if (outcome.isOverLimit()) { // the run has no anomaly to shrink
       terminal.println("  - " + failure.summary().reason());
       // Only a check ends a simulation that can no longer meet its limit.
@@ -124,24 +124,19 @@ final class ChallengePrinter {
   private List<String> remarks(CombinedResult.Failure failure) {
     List<String> remarks = new ArrayList<>();
     solution.regressions().originOf(failure).ifPresent(remarks::add);
-    outcome.intermittence().ifPresent(remarks::add);
+    outcome.measureIntermittence().ifPresent(remarks::add);
     if (outcome.isOverBudget()) {
       remarks.add(
           "  next          the course may tolerate this. Processes have no budget: "
               + command.commandAsProcesses(challenge.id()));
     }
+    Optional<RunRecord> recorded = failure.run().map(CheckedRun::record);
     if (solution.runtimes().arguments().isEmpty()
-        && failure
-            .run()
-            .map(CheckedRun::record)
-            .filter(ChallengePrinter::mayNeedArguments)
-            .isPresent()) {
+        && recorded.filter(ChallengePrinter::mayNeedArguments).isPresent()) {
       remarks.add(
           "  If the program needs arguments, add them after --, and record them with --save.");
     }
-    failure
-        .run()
-        .map(CheckedRun::record)
+    recorded
         .filter(record -> record.failure().isPresent())
         .flatMap(record -> MissingModule.remedy(record.logs().lines()))
         .ifPresent(remedy -> remarks.add("  " + remedy));

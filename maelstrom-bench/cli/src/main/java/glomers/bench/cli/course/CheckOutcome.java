@@ -104,7 +104,7 @@ record CheckOutcome(
    * Simulates a few more seeds of the scenario after a failure, and returns a line if some of them
    * pass. After a quick run, it also returns a line if the scenario could not be tried.
    */
-  Optional<String> intermittence() {
+  Optional<String> measureIntermittence() {
     ScheduledRun failed = last.scheduled();
     // The setup is the same in every run, and a run without a record was too slow to repeat.
     if (!result.validity().isFailure()
@@ -119,7 +119,7 @@ record CheckOutcome(
       return untried;
     }
     RunSpec scenario =
-        (failed.series().isExploratory() ? lastStage : failed.series()).tests().apply(0);
+        (failed.series().isExploratory() ? lastStage : failed.series()).specs().apply(0);
     Series seeds =
         Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
     Tally tally = Runner.sample(seeds, FREQUENCY_SECONDS);

@@ -241,8 +241,8 @@ final class Regressions {
   Optional<String> originOf(CombinedResult.Failure failure) {
     List<String> folders =
         failures.keySet().stream()
-            .filter(saved ->
-                failure.scheduled().spec().plan().filter(failures.get(saved)::contains).isPresent())
+            .filter(
+                saved -> failure.spec().plan().filter(failures.get(saved)::contains).isPresent())
             .map(saved -> saved.folder().toString())
             .toList();
     return Optional.of(
@@ -283,7 +283,7 @@ final class Regressions {
    */
   void remember(Path folder, CombinedResult.Failure failure) {
     if (failure.summary().validity().isFailure()
-        && failure.scheduled().spec().plan().isEmpty()
+        && failure.spec().plan().isEmpty()
         && failure.run().orElseThrow().record().haveClientsBegun()) {
       remember(
           folder,

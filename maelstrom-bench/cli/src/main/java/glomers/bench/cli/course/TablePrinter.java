@@ -28,7 +28,7 @@ final class TablePrinter {
   }
 
   /**
-   * Prints an outcome briefly, and returns its verdict for {@link #addRow}.
+   * Prints an outcome briefly, saves its failure, and returns its verdict for {@link #addRow}.
    *
    * @param traceCommand the command that explains a failure in full
    */
@@ -50,7 +50,7 @@ final class TablePrinter {
       terminal.println("  - " + reason.lines().findFirst().orElse(""));
       failure.exceptionsLine(false).ifPresent(terminal::println);
       solution.regressions().originOf(failure).ifPresent(terminal::println);
-      outcome.intermittence().ifPresent(terminal::println);
+      outcome.measureIntermittence().ifPresent(terminal::println);
       solution
           .output(terminal)
           .save(failure)

@@ -66,8 +66,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     Future<?> reason = showReasonSoon(failure);
     Optional<Path> folder = save(failure);
     folder.ifPresent(onSaved);
-    explain(
-        failure, folder, command(failure.scheduled().spec(), folder), linesAbove, remarks, reason);
+    explain(failure, folder, command(failure.spec(), folder), linesAbove, remarks, reason);
   }
 
   /** Returns the command that reproduces a run. A seed does not reproduce the replay of a plan. */
@@ -108,7 +107,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       int linesAbove,
       Supplier<List<String>> remarks,
       Future<?> reason) {
-    if (failure.canShrink() && !failure.scheduled().spec().isSimulated()) {
+    if (failure.canShrink() && !failure.spec().isSimulated()) {
       terminal.progress(
           "  shrinking with processes, which can take over a minute; --no-shrink skips it");
     }
@@ -132,7 +131,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
     int headlines = (runaway.isPresent() ? 1 : 0) + (shrunk.isPresent() ? 1 : 0);
     int room = Summary.MAX_LINES - linesAbove - headlines - closing.size();
     findings(failure, shrunk, room).forEach(terminal::println);
-    exceededGuarantees(failure.scheduled().spec()).forEach(terminal::println);
+    exceededGuarantees(failure.spec()).forEach(terminal::println);
     closing.forEach(terminal::println);
   }
 
@@ -158,8 +157,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
       terminal.println("  - " + failure.summary().reason());
       return;
     }
-    Optional<Shrunk> shrunk =
-        failure.scheduled().spec().isSimulated() ? shrink(failure) : Optional.empty();
+    Optional<Shrunk> shrunk = failure.spec().isSimulated() ? shrink(failure) : Optional.empty();
     shrunk.ifPresent(small -> terminal.println(small.headline()));
     findings(failure, shrunk, Summary.MAX_FINDING_LINES).forEach(terminal::println);
   }
@@ -193,9 +191,7 @@ public record FailureOutput(Terminal terminal, TestedProgram program, Optional<P
 
   /** Saves the files of a failed run, and returns their folder; empty if nothing was saved. */
   public Optional<Path> save(CombinedResult.Failure failure) {
-    return store
-        .flatMap(_ -> failure.run())
-        .flatMap(run -> save(failure.scheduled().spec(), run, ""));
+    return store.flatMap(_ -> failure.run()).flatMap(run -> save(failure.spec(), run, ""));
   }
 
   /**

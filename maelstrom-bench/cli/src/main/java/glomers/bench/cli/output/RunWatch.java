@@ -56,7 +56,7 @@ public final class RunWatch extends UnfinishedRun implements Runner.Listener {
   }
 
   /** Returns the test on the runtime that decided it. Call it when the run has ended. */
-  public RunSpec lastTest() {
+  public RunSpec lastSpec() {
     return finished.scheduled().spec();
   }
 

@@ -233,10 +233,7 @@ public final class SweepOutput implements Runner.Listener {
               RunReport.nodes(run.options().nodes()),
               PlainText.count(run.history().size(), "operation")));
       TestedProgram program =
-          subjects
-              .get(failure.scheduled().series().name())
-              .program
-              .apply(failure.scheduled().spec());
+          subjects.get(failure.scheduled().series().name()).program.apply(failure.spec());
       new FailureOutput(terminal, program, store)
           .explain(failure, LINES_ABOVE_EXPLANATION, List::of, folders::add);
     }

@@ -210,8 +210,8 @@ final class Replay implements RunObserver, Runner.Listener {
   @Override
   public void saw(Packet packet, Fate fate, long nowNanos) {
     if (fate != Fate.PENDING && isRecording()) {
-      String summary = fate == Fate.DELIVERED ? "" : "(" + PlainText.label(fate) + ") ";
-      record(packet.src() + " → " + packet.dest() + "  " + summary + packet.body());
+      String outcome = fate == Fate.DELIVERED ? "" : "(" + PlainText.label(fate) + ") ";
+      record(packet.src() + " → " + packet.dest() + "  " + outcome + packet.body());
     }
   }
 

@@ -137,13 +137,13 @@ public final class SuiteCommand extends Subcommand {
             .limitedTo(sweeping.shard(true)); // all shards default to seed 1
     output.announce(all.size() + " scenarios", firstSeed, seeds, policy.shard());
     for (Series series : all) {
-      RunSpec test = series.tests().apply(0);
+      RunSpec test = series.specs().apply(0);
       test.program()
           .diagnostic()
           .ifPresent(text -> print("In scenario %s: %s", series.name(), text));
       all.stream()
           .takeWhile(earlier -> earlier != series)
-          .filter(earlier -> earlier.tests().apply(0).runsLike(test))
+          .filter(earlier -> earlier.specs().apply(0).runsLike(test))
           .findFirst()
           .ifPresent(first ->
               print(

@@ -202,7 +202,7 @@ public final class TestCommand extends Subcommand {
           Runner.run(List.of(Series.of(test)), policy.shrinkingFor(flags::shrinkSeconds), watch);
     }
     watch.close();
-    TestedProgram program = programs.apply(watch.lastTest());
+    TestedProgram program = programs.apply(watch.lastSpec());
     String command = command(test, program);
     Optional<CombinedResult.Failure> failure = result.failures().stream().findFirst();
     CheckedRun run =
