@@ -271,6 +271,13 @@
         </dependency>
         <dependency>
           <groupId>glomers</groupId>
+          <artifactId>g-counter</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
           <artifactId>kafka-log</artifactId>
           <version>${project.version}</version>
           <scope>test</scope>
@@ -279,6 +286,13 @@
           <groupId>glomers</groupId>
           <artifactId>txn-rw-register</artifactId>
           <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>glomers</groupId>
+          <artifactId>txn-rw-register</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Exposes the last transaction of a delta at once, and its causes only after a delay. */
-final class ReplicationOutOfCausalOrder extends TamperedProgram {
+public final class ReplicationOutOfCausalOrder extends TamperedProgram {
 
   private static final Duration DELAY = Duration.ofMillis(500);
 

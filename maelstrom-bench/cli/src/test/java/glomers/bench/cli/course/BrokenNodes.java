@@ -16,6 +16,13 @@ import glomers.broadcast.broken.NeverGossips;
 import glomers.broadcast.broken.NeverResends;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.Nodes;
+import glomers.counter.broken.RecountingProgram;
+import glomers.counter.broken.StaleReadProgram;
+import glomers.txn.AbortedWriteStays;
+import glomers.txn.HalfWriteSetApplied;
+import glomers.txn.LastWriterByArrival;
+import glomers.txn.LostUpdateWithinNode;
+import glomers.txn.ReplicationOutOfCausalOrder;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -76,6 +83,8 @@ final class BrokenNodes {
 
   private void addCounters() {
     Stream.of(CounterFixtures.values()).forEach(one -> add(one.name(), one));
+    add("recounts", new RecountingProgram());
+    add("stale read", StaleReadProgram.program());
     addSmall("adds totals again", BuggyNodes::addsTotalsAgain);
     addCrashes(BuggyNodes::addsTotalsAgain, "add", "total", "read");
   }
@@ -89,6 +98,13 @@ final class BrokenNodes {
 
   private void addRegisters() {
     Stream.of(RegisterFixtures.values()).forEach(one -> add(one.name(), one));
+    Stream.<NodeProgram<?, ?>>of(
+            new AbortedWriteStays(),
+            new HalfWriteSetApplied(),
+            new LastWriterByArrival(),
+            new LostUpdateWithinNode(),
+            new ReplicationOutOfCausalOrder())
+        .forEach(one -> add(one.getClass().getSimpleName(), one));
     addSmall("keeps writes to itself", BuggyNodes::keepsWritesToItself);
     addCrashes(_ -> {}, "txn");
   }
