@@ -137,7 +137,7 @@ final class EditorTest {
     site.run("editor.setValue(current.solution.replace('[...values]', '[]') + HELPERS)");
     site.click("Check");
     assertThat(site.await("#feedback", FINISHED)).contains("Goal not reached");
-    assertThat(site.text("#feedback p")).startsWith("Value 1 is lost");
+    assertThat(site.text("#feedback p")).startsWith("Value 101 is lost");
   }
 
   @Test
