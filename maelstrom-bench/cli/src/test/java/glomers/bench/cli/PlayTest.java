@@ -69,7 +69,7 @@ final class PlayTest {
       BenchCli repeated =
           BenchCli.run("test --no-store --no-shrink --bin " + FLOOD + " --plan", plan);
       assertThat(repeated.status()).as(repeated.toString()).isEqualTo(1);
-      assertThat(repeated.out()).contains("still lacks 101");
+      assertThat(repeated.out()).contains("still lacks 1 ");
 
       // The saved plan can be loaded into the playground, like the plan of a shrunk run.
       stop();
