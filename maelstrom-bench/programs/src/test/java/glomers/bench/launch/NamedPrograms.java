@@ -7,6 +7,7 @@ import glomers.bench.project.Builder;
 import glomers.bench.project.NamedFile;
 import glomers.bench.project.Runtimes;
 import glomers.bench.project.Target;
+import glomers.bench.seed.CheckedRun;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -44,19 +45,25 @@ public final class NamedPrograms {
    */
   public static TestResult runProcesses(Path file, String options) {
     TestResult result = TestResult.of(processes(file), options);
-    if (result.last().record().wasMachineBusy()
-        && result.text().contains("did not reply to init")) {
-      // A single node has no peers whose slow start would prove the overload.
-      result = TestResult.of(processes(file), options);
-    }
-    for (int retry = 0; retry < MAX_RETRIES && failedFromOverload(result); retry++) {
+    for (int retry = 0; retry < MAX_RETRIES && mayBeDueToLoad(result.last()); retry++) {
       result = TestResult.of(processes(file), options);
     }
     return result;
   }
 
-  private static boolean failedFromOverload(TestResult result) {
-    return !result.isValid() && result.text().contains("this machine is overloaded");
+  /**
+   * Applies the rule by which a check repeats a run. The verdict's own remark on overload is not
+   * enough, because it needs a slow success, which a short run of cold JVMs may not have.
+   */
+  private static boolean mayBeDueToLoad(CheckedRun run) {
+    // A single node has no peers whose slow start would prove the overload.
+    boolean missedInit =
+        run.record()
+            .failure()
+            .filter(it -> it.sentence().contains("did not reply to init"))
+            .isPresent();
+    return run.record().wasMachineBusy()
+        && (missedInit || run.hasOnlySlownessSymptoms(run.verdict().rules()));
   }
 
   /**

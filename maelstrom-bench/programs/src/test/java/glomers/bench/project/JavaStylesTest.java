@@ -3,7 +3,6 @@ package glomers.bench.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.bench.fixture.TestResult;
-import glomers.bench.flag.ShellWords;
 import glomers.bench.launch.NamedPrograms;
 import glomers.bench.node.jvm.LoadedProgram;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +19,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Add programs to it, but never edit one to fit a change.
  */
 @Tag("integration")
+@Isolated("a cold JVM must reply within a client's timeout, while other tests run compilers")
 final class JavaStylesTest {
   private static final Path FOLDER = Path.of("src/test/resources/released/styles");
 
@@ -79,19 +80,13 @@ final class JavaStylesTest {
   @ParameterizedTest
   @MethodSource("programs")
   void a_program_passes_as_a_process(Path program) throws IOException {
-    List<String> command =
-        List.of(
-            System.getProperty("java.home") + "/bin/java",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "--class-path",
-            classes + File.pathSeparator + System.getProperty("java.class.path"),
-            mainClass(program));
-    Path script =
-        Files.writeString(directory.resolve("node"), "#!/bin/sh\nexec " + ShellWords.join(command));
-    assertThat(script.toFile().setExecutable(true)).isTrue();
-
-    assertPasses(NamedPrograms.runProcesses(script, options(program)));
+    List<Path> classPath = new ArrayList<>(List.of(classes));
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+      classPath.add(Path.of(entry));
+    }
+    Path jar =
+        Files.write(directory.resolve("node.jar"), Jars.referringTo(classPath, mainClass(program)));
+    assertPasses(NamedPrograms.runProcesses(jar, options(program)));
   }
 
   private static void assertPasses(TestResult result) {
