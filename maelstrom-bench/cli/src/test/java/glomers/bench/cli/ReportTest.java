@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the HTML report that a run saves, and that {@code report} regenerates from its folder. */
 final class ReportTest {
@@ -154,6 +157,20 @@ final class ReportTest {
     assertThat(report.err())
         .contains("is corrupt or was written by another version", "Run the test again", "FINE")
         .doesNotContain("\tat ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"options", "network", "logs"})
+  void analyze_explains_a_corrupt_record(String component) throws IOException {
+    Path run = Folders.copy(stored("valid"), directory);
+    ObjectNode results = StoredRun.results(run);
+    results.withObjectProperty("judged").put(component, "damaged");
+    Files.writeString(run.resolve("results.json"), results.toString());
+
+    BenchCli bench = BenchCli.run("analyze --test " + run + " --store " + directory);
+
+    assertThat(bench.status()).isEqualTo(254);
+    assertThat(bench.err()).contains("is corrupt", "Run the test again").doesNotContain("\tat ");
   }
 
   @Test

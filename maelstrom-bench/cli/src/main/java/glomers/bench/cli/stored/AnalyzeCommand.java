@@ -11,6 +11,7 @@ import glomers.bench.launch.LaunchException;
 import glomers.bench.options.Setting;
 import glomers.bench.options.Settings;
 import glomers.bench.options.TestOptions;
+import glomers.bench.recording.RunRecord;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.StoredRun;
 import glomers.bench.terminal.CommandText;
@@ -69,20 +70,31 @@ public final class AnalyzeCommand extends Subcommand {
     require(
         givenOptions.isEmpty() || run.isMaelstroms() && session.arguments().contains("--"),
         "Only a run of Maelstrom takes its options after --. To select a run, use --test.");
-    Optional<TestOptions> options =
-        run.isMaelstroms() ? Optional.of(optionsOfMaelstrom(run)) : optionsOfBench(run);
-    if (options.isEmpty()) {
+    Optional<RunRecord> record = record(run);
+    if (record.isEmpty()) {
       return checkHistory(run, check);
     }
     String command = command(folder, givenOptions);
     String source = folder + (run.isCounted() ? "" : StoredRun.NOT_COUNTED);
-    int status = check.conclude(run.record(options.get()), source, command, run.isSimulated());
+    int status = check.conclude(record.get(), source, command, run.isSimulated());
     run.unrecordedWarnings().forEach(warning -> print("  - " + warning));
     if (!run.isCounted()) {
       print(
           "  - Its check did not count this run, because the machine was busy or the run stopped early.");
     }
     return status;
+  }
+
+  /** Returns the run's record; empty for an old run of the bench whose options are unknown. */
+  private Optional<RunRecord> record(StoredRun run) throws IOException {
+    if (run.isMaelstroms()) {
+      return Optional.of(run.record(optionsOfMaelstrom(run)));
+    }
+    try {
+      return optionsOfBench(run).map(run::record);
+    } catch (RuntimeException e) {
+      throw ReportCommand.corrupt(run.folder().path(), e);
+    }
   }
 
   private String command(Path folder, List<String> options) {

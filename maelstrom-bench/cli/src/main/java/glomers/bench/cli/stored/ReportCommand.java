@@ -63,11 +63,18 @@ public final class ReportCommand extends Subcommand {
     } catch (IOException e) {
       throw new UsageException(e.getMessage());
     } catch (RuntimeException e) {
-      // A corrupt file can make the parsers throw any runtime exception.
-      throw new UsageException(
-          "%s is corrupt or was written by another version (%s). Run the test again.",
-          folder, e.getMessage());
+      throw corrupt(folder, e);
     }
     return 0;
+  }
+
+  /**
+   * Explains a failure to read a run. A corrupt file can make the parsers throw any runtime
+   * exception.
+   */
+  static UsageException corrupt(Path folder, RuntimeException cause) {
+    return new UsageException(
+        "%s is corrupt or was written by another version (%s). Run the test again.",
+        folder, cause.getMessage());
   }
 }
