@@ -95,6 +95,16 @@ final class AnalyzeMaelstromTest {
   }
 
   @Test
+  void no_size_is_shown_for_messages_that_maelstrom_only_counted() throws IOException {
+    write(WRITE_SKEW, TRANSACTIONS + "--consistency-models read-committed");
+    Files.writeString(
+        run.resolve("results.edn"),
+        "{:net {:servers {:send-count 6, :recv-count 6}}, :valid? true}");
+
+    assertThat(analyze("").out()).contains("2.000 per operation (6 between servers)\n");
+  }
+
+  @Test
   void options_that_cannot_be_read_are_asked_for() throws IOException {
     write(WRITE_SKEW, TRANSACTIONS + "--rate fast");
     BenchCli unreadable = analyze("");

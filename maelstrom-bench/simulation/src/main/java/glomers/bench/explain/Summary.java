@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** Formats the terminal summary of a run, verdict first. */
@@ -217,12 +218,13 @@ public final class Summary {
     List<String> lines = new ArrayList<>();
     // An imported history has no messages.
     if (record.network().all().sendCount() > 0 && metrics.messagesPerOperation().isPresent()) {
+      OptionalDouble bytes = metrics.bytesPerOperation();
       lines.add(
           format(
-              "  messages      %.3f per operation (%,d between servers), %,.0f bytes",
+              "  messages      %.3f per operation (%,d between servers)%s",
               metrics.messagesPerOperation().getAsDouble(),
               record.network().servers().sendCount(),
-              metrics.bytesPerOperation().orElseThrow()));
+              bytes.isPresent() ? format(", %,.0f bytes", bytes.getAsDouble()) : ""));
     }
     long[] latencies = PerformanceChecker.sortedMicros(history);
     if (latencies.length > 0) {

@@ -410,13 +410,22 @@ public final class RunChecker {
   }
 
   private Diagnostic risk(ProtocolError.Kind kind, ProtocolError error) {
-    boolean isUnavoidable =
-        kind == ProtocolError.Kind.LATE
-            && options.adversity().nemeses().contains(NemesisKind.PAUSE);
+    boolean isUnavoidable = kind == ProtocolError.Kind.LATE && causeOfLateTimers().isPresent();
     return new Diagnostic(
         Diagnostic.Kind.RISKY_ON_MAELSTROM,
         sentence(kind, error),
         isUnavoidable ? "" : Diagnostic.typeOfRisk(kind));
+  }
+
+  /** Describes the fault that can delay a node's timers, so that no program could reply in time. */
+  private Optional<String> causeOfLateTimers() {
+    if (options.adversity().nemeses().contains(NemesisKind.PAUSE)) {
+      return Optional.of("This happens whenever a node is paused for more than 5 s");
+    }
+    if (options.adversity().nemeses().contains(NemesisKind.CLOCK)) {
+      return Optional.of("A slow clock can cause this, and Maelstrom has no clock faults");
+    }
+    return Optional.empty();
   }
 
   private String sentence(ProtocolError.Kind kind, ProtocolError error) {
@@ -432,10 +441,7 @@ public final class RunChecker {
               node);
       case LATE -> {
         String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
-        String advice =
-            options.adversity().nemeses().contains(NemesisKind.PAUSE)
-                ? "This happens whenever a node is paused for more than 5 s"
-                : "Reply within 5 s or not at all";
+        String advice = causeOfLateTimers().orElse("Reply within 5 s or not at all");
         yield node
             + " answered "
             + error.object()
@@ -490,9 +496,15 @@ public final class RunChecker {
     metrics.put("send-count", counts.sendCount());
     metrics.put("recv-count", counts.receiveCount());
     metrics.put("msg-count", counts.sendCount());
-    metrics.put("byte-count", counts.byteCount());
+    // Maelstrom counts messages, but not their sizes.
+    boolean hasSizes = counts.byteCount() > 0 || counts.sendCount() == 0;
+    if (hasSizes) {
+      metrics.put("byte-count", counts.byteCount());
+    }
     if (operations > 0) {
       metrics.put("msgs-per-op", (double) counts.sendCount() / operations);
+    }
+    if (operations > 0 && hasSizes) {
       metrics.put("bytes-per-op", (double) counts.byteCount() / operations);
     }
     return metrics;

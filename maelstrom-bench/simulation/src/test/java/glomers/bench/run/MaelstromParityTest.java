@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.RunAssertions;
 import glomers.bench.options.TestOptions;
+import glomers.bench.verdict.Diagnostic;
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.EchoVerbs.EchoOk;
@@ -18,6 +19,8 @@ import glomers.core.node.NodeProgram;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the warnings about behaviour that fails on the real Maelstrom, and that the bench counts
@@ -54,6 +57,29 @@ final class MaelstromParityTest {
         .anyMatch(reason ->
             reason.startsWith(
                 "n0 answered c0 after its timeout. Maelstrom would then stop reading the output of n0."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"clock, 4900, false", "pause, 4900, false", "partition, 5100, true"})
+  void a_late_reply_counts_against_a_program_unless_a_fault_can_delay_its_timers(
+      String nemesis, int delayMillis, boolean mayFail) {
+    NodeProgram<?, ?> slow =
+        Fixtures.answering(
+            EchoVerbs.Request.class,
+            _ ->
+                (context, request) -> {
+                  EchoOk reply = new EchoOk(((Echo) request.body()).echo());
+                  context.after(
+                      Duration.ofMillis(delayMillis), () -> context.reply(request, reply));
+                });
+
+    RunAssertions run =
+        RunAssertions.of(
+            options("echo").with("--time-limit 200 --nemesis " + nemesis).withSeed(1), slow);
+
+    assertThat(run.reasons()).anyMatch(reason -> reason.contains("after its timeout"));
+    assertThat(Diagnostic.mayFailOnMaelstrom(run.verdict().warningsAndRisks().keySet()))
+        .isEqualTo(mayFail);
   }
 
   @Test
