@@ -8,6 +8,7 @@ import glomers.core.message.Body;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import java.io.ByteArrayOutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
@@ -15,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +150,55 @@ final class PeerBodiesTest {
 
     assertThat(box.ids.getNext()).isZero();
     assertThat(warnings).isEmpty();
+  }
+
+  @JsonTypeName("mixed")
+  static final class Mixed implements PeerMessage {
+    public int value = 3;
+    Instant time = Instant.EPOCH;
+    Optional<String> leader = Optional.empty();
+    final AtomicBoolean isDirty = new AtomicBoolean();
+    final AtomicReference<String> vote = new AtomicReference<>();
+    final long[][] matrix = new long[2][2];
+    final Object lock = new Object();
+    int stateHash;
+    private int cache;
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Mixed mixed && mixed.value == value;
+    }
+
+    @Override
+    public int hashCode() {
+      if (cache == 0) {
+        cache = 31 * value;
+      }
+      return cache;
+    }
+  }
+
+  @Test
+  void hidden_values_of_the_jdk_are_lost_data_but_a_lock_or_a_cached_hash_code_is_not() {
+    var mixed = new Mixed();
+    roundTrip(mixed, Mixed.class);
+    mixed.hashCode();
+    roundTrip(mixed, Mixed.class);
+    assertThat(warnings).isEmpty();
+
+    mixed = new Mixed();
+    mixed.time = Instant.ofEpochSecond(1);
+    mixed.leader = Optional.of("n1");
+    mixed.isDirty.set(true);
+    mixed.vote.set("n1");
+    mixed.matrix[1][1] = 4;
+    mixed.stateHash = 5;
+    roundTrip(mixed, Mixed.class);
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("without 'time', 'leader', 'isDirty', 'vote', 'matrix', 'stateHash', which");
   }
 
   record Entry(String key) {}
