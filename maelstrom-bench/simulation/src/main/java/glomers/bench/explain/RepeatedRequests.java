@@ -50,7 +50,7 @@ final class RepeatedRequests {
       boolean mayBeResent =
           message.traced().isCopy()
               || mayBeLateRetry(message)
-              || !wasForwarded && message.body().equals(first.body());
+              || run.hasImpatientClients() && !wasForwarded && message.body().equals(first.body());
       boolean isRetry = isSecondNode || nodesOfClient.contains(message.dest()) && mayBeResent;
       kinds.put(message, isRetry ? Kind.RETRIED : Kind.FORWARDED);
       wasForwarded |= !isRetry;

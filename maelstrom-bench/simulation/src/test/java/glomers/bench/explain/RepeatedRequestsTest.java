@@ -8,11 +8,14 @@ import glomers.bench.fixture.BuggyNodes;
 import glomers.bench.fixture.SmallNode;
 import glomers.bench.json.Json;
 import glomers.bench.seed.CheckedRun;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that a trace distinguishes a client's retry from a node's forwarding. */
 final class RepeatedRequestsTest {
@@ -25,19 +28,39 @@ final class RepeatedRequestsTest {
                 "echo",
                 request -> {
                   if (forwards && !node.name.equals("n2")) {
-                    node.print(
-                        Json.object()
-                            .put("src", request.src)
-                            .put("dest", "n2")
-                            .set("body", request.body)
-                            .toString());
+                    forward(node, request.src, "n2", request.body);
                   }
                 });
+    return kinds(options, rules);
+  }
+
+  private static List<RepeatedRequests.Kind> kinds(String options, Consumer<SmallNode> rules) {
     var run =
         new RecordQueries(
             CheckedRun.recorded(BuggyNodes.test("echo", 3, "--concurrency 1" + options, rules))
                 .record());
     return run.messages().flatMap(message -> run.repetitionOf(message).stream()).toList();
+  }
+
+  private static void forward(SmallNode node, String client, String dest, JsonNode body) {
+    node.print(Json.object().put("src", client).put("dest", dest).set("body", body).toString());
+  }
+
+  @Test
+  void a_request_that_a_node_forwards_unchanged_to_itself_is_no_retry() {
+    Consumer<SmallNode> rules =
+        node -> {
+          Set<String> seen = new HashSet<>();
+          node.on(
+              "echo",
+              request -> {
+                if (seen.add(request.src + request.body)) {
+                  forward(node, request.src, node.name, request.body);
+                }
+              });
+        };
+
+    assertThat(kinds("", rules)).containsOnly(FORWARDED);
   }
 
   @Test
