@@ -27,6 +27,7 @@ import glomers.bench.history.Deaths;
 import glomers.bench.history.MemoryLoss;
 import glomers.bench.history.Operation;
 import glomers.bench.json.JsonSummary;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.NetworkStatistics.Counts;
 import glomers.bench.network.NetworkStatistics.ProtocolError;
 import glomers.bench.network.TracedMessage.Fate;
@@ -419,10 +420,12 @@ public final class RunChecker {
 
   /** Describes the fault that can delay a node's timers, so that no program could reply in time. */
   private Optional<String> causeOfLateTimers() {
-    if (options.adversity().nemeses().contains(NemesisKind.PAUSE)) {
+    List<NemesisKind> faults =
+        run.faults().stream().filter(FaultEvent::isStart).map(FaultEvent::kind).toList();
+    if (faults.contains(NemesisKind.PAUSE)) {
       return Optional.of("This happens whenever a node is paused for more than 5 s");
     }
-    if (options.adversity().nemeses().contains(NemesisKind.CLOCK)) {
+    if (faults.contains(NemesisKind.CLOCK)) {
       return Optional.of("A slow clock can cause this, and Maelstrom has no clock faults");
     }
     return Optional.empty();

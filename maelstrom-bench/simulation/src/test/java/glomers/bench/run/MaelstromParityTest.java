@@ -60,7 +60,12 @@ final class MaelstromParityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"clock, 4900, false", "pause, 4900, false", "partition, 5100, true"})
+  @CsvSource({
+    "clock, 4900, false",
+    "pause, 4900, false",
+    "partition, 5100, true",
+    "clock --nemesis-interval 100000, 5100, true"
+  })
   void a_late_reply_counts_against_a_program_unless_a_fault_can_delay_its_timers(
       String nemesis, int delayMillis, boolean mayFail) {
     NodeProgram<?, ?> slow =
