@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the HTML report that a run saves, and that {@code report} regenerates from its folder. */
@@ -160,11 +160,11 @@ final class ReportTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"options", "network", "logs"})
-  void analyze_explains_a_corrupt_record(String component) throws IOException {
+  @CsvSource({"/judged, options", "/judged, network", "/judged, logs", "/judged/options, workload"})
+  void analyze_explains_a_corrupt_record(String parent, String field) throws IOException {
     Path run = Folders.copy(stored("valid"), directory);
     ObjectNode results = StoredRun.results(run);
-    results.withObjectProperty("judged").put(component, "damaged");
+    results.withObject(parent).put(field, "damaged");
     Files.writeString(run.resolve("results.json"), results.toString());
 
     BenchCli bench = BenchCli.run("analyze --test " + run + " --store " + directory);

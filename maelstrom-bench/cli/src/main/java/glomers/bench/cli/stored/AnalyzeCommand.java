@@ -17,6 +17,7 @@ import glomers.bench.store.StoredRun;
 import glomers.bench.terminal.CommandText;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.text.PlainText;
+import glomers.bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,9 @@ public final class AnalyzeCommand extends Subcommand {
       return Optional.of(run.record(optionsOfMaelstrom(run)));
     }
     try {
-      return optionsOfBench(run).map(run::record);
+      Optional<TestOptions> options = optionsOfBench(run);
+      options.ifPresent(Workloads::create); // rejects an unknown workload
+      return options.map(run::record);
     } catch (RuntimeException e) {
       throw ReportCommand.corrupt(run.folder().path(), e);
     }
