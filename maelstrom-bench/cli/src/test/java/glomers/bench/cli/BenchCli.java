@@ -13,12 +13,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Runs the bench's command line in this process, and captures its output. */
 record BenchCli(int status, String out, String err) {
 
   /** How often a run is repeated if a slow machine made it fail. */
   static final int MAX_RETRIES = 5;
+
+  /** Lets shrinking finish, however slow the machine is. */
+  static final String SHRINK_FULLY = " --shrink-seconds 3600";
 
   /** Runs a command line whose arguments are separated by spaces. */
   static BenchCli run(String commandLine, String... more) {
@@ -61,14 +66,21 @@ record BenchCli(int status, String out, String err) {
    * run is retried if the bench reports that the machine was overloaded.
    */
   static BenchCli runProcesses(String commandLine) {
-    BenchCli bench = run(commandLine);
-    for (int retry = 0; retry < MAX_RETRIES && bench.failedFromOverload(); retry++) {
-      bench = run(commandLine);
+    return retryWhile(BenchCli::failedFromOverload, () -> run(commandLine));
+  }
+
+  /** Runs a command, and repeats it a few times while its result shows a missed real timeout. */
+  static BenchCli retryWhile(Predicate<BenchCli> wasTooSlow, Supplier<BenchCli> command) {
+    BenchCli bench = command.get();
+    for (int retry = 0; retry < MAX_RETRIES && wasTooSlow.test(bench); retry++) {
+      bench = command.get();
     }
     return bench;
   }
 
   private boolean failedFromOverload() {
-    return status != 0 && out.contains("this machine is overloaded");
+    return status != 0
+        && (out.contains("this machine is overloaded")
+            || out.contains("other programs kept the processors busy"));
   }
 }

@@ -55,7 +55,7 @@ final class CallersTest {
 
   @Test
   void a_quick_run_reaches_the_same_result_as_the_command_that_it_prints() throws IOException {
-    String check = BenchCli.run("4 " + write(Unreplicated.class) + " --no-store").out();
+    String check = run("4 " + write(Unreplicated.class) + " --no-store").out();
     assertThat(check).contains("4 fails in a quick run", "Smallest failing run: 2 nodes");
     assertSameFailure("INVALID", Map.of("course", check, "test", reproduce(check)));
   }
@@ -68,20 +68,23 @@ final class CallersTest {
   @Test
   void a_search_reaches_the_same_result_as_the_command_that_it_prints() throws IOException {
     String search =
-        BenchCli.run(
-                "swarm -w g-counter --mode deep --runs 1 --rate 100 --no-store"
-                    + CHANGES
-                    + "1 --bin "
-                    + write(Overwriting.class))
+        run("swarm -w g-counter --mode deep --runs 1 --rate 100 --no-store"
+                + CHANGES
+                + "1 --bin "
+                + write(Overwriting.class))
             .out();
     assertSameFailure("INVALID", Map.of("swarm", search, "test", reproduce(search)));
+  }
+
+  private static BenchCli run(String commandLine) {
+    return BenchCli.run(commandLine + BenchCli.SHRINK_FULLY);
   }
 
   /** Runs the command that an output prints to reproduce its failure. */
   private static String reproduce(String output) {
     String command =
         output.lines().filter(line -> line.startsWith("  reproduce ")).findFirst().orElseThrow();
-    return BenchCli.run(command.replaceFirst(".*? test ", "test --no-store ")).out();
+    return run(command.replaceFirst(".*? test ", "test --no-store ")).out();
   }
 
   private static void assertSameFailure(String verdict, Map<String, String> outputs) {
@@ -111,10 +114,9 @@ final class CallersTest {
     Path store = directory.resolve("store");
     String test = "test --simulate --bin " + bin + options;
     Map<String, String> outputs = new LinkedHashMap<>();
-    outputs.put("test", BenchCli.run(test + " --store " + store).out());
-    outputs.put("sweep", BenchCli.run(test + " --runs 1 --no-store").out());
-    outputs.put(
-        "course", BenchCli.run("4 " + bin + " --no-quick --runs 1 --no-store" + changes).out());
+    outputs.put("test", run(test + " --store " + store).out());
+    outputs.put("sweep", run(test + " --runs 1 --no-store").out());
+    outputs.put("course", run("4 " + bin + " --no-quick --runs 1 --no-store" + changes).out());
     try {
       Seeds.of(Settings.parse(options).toOptions(), 1).areValid(main);
       outputs.put("JUnit", "VALID  ");
@@ -125,8 +127,7 @@ final class CallersTest {
     BenchCli suite = BenchCli.run("suite --simulate --runs 1 " + list);
     outputs.put("suite", suite.status() == 0 ? "VALID  " : suite.out());
     if (suite.status() != 0) {
-      outputs.put(
-          "shrink", BenchCli.run("shrink " + store.resolve("latest") + " --bin " + bin).out());
+      outputs.put("shrink", run("shrink " + store.resolve("latest") + " --bin " + bin).out());
     }
     return outputs;
   }

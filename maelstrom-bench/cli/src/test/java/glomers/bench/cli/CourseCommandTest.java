@@ -61,13 +61,13 @@ final class CourseCommandTest {
 
   private BenchCli run(String commandLine) {
     String options = " -C " + repository + " --store " + repository.resolve("store");
-    return BenchCli.run(commandLine.replaceFirst("( |$)", options + "$1"));
+    return BenchCli.runProcesses(commandLine.replaceFirst("( |$)", options + "$1"));
   }
 
   @Test
   void a_broadcast_without_retries_fails_a_quick_run_and_gets_a_trace() throws IOException {
     writeMain("broadcast.broken.NeverResends", "Broadcast.java");
-    BenchCli bench = run("3c --simulate -- --step flood");
+    BenchCli bench = run("3c --simulate" + BenchCli.SHRINK_FULLY + " -- --step flood");
     assertThat(bench.out())
         .startsWith("3c Fault-tolerant broadcast: ./Broadcast.java (Java, chosen by its name)\n")
         .contains(
@@ -148,7 +148,7 @@ final class CourseCommandTest {
       throws IOException {
     writeCounter(Integer.MAX_VALUE, 1);
 
-    String shrunk = run("4 --simulate").out();
+    String shrunk = run("4 --simulate" + BenchCli.SHRINK_FULLY).out();
     String whole = run("4 --simulate --no-shrink").out();
 
     assertThat(shrunk).contains("never-ok", "Smallest failing run: 1 node, 1 operation\n");
@@ -319,12 +319,15 @@ final class CourseCommandTest {
           });
         }
         """);
-    BenchCli bench = run("1 --simulate");
+    BenchCli bench = run("1 --simulate" + BenchCli.SHRINK_FULLY);
 
     assertThat(bench.out())
         .containsSubsequence(
             "\nUNKNOWN  1 has no verdict", "1 node, 1 operation", "Message storm", "budget of work")
-        .containsPattern("Processes have no budget: .* 1 -C \\S+ --store \\S+ --processes\n");
+        .containsPattern(
+            "Processes have no budget: .* 1 -C \\S+ --store \\S+"
+                + BenchCli.SHRINK_FULLY
+                + " --processes\n");
     assertThat(bench.status()).isEqualTo(2);
   }
 

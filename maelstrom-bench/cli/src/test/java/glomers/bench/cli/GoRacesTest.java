@@ -63,7 +63,7 @@ final class GoRacesTest {
   /** Nothing orders the two accesses of this race, so the detector finds it in every schedule. */
   private static void assertRaceWithoutLockstep(String option) throws IOException {
     BenchCli bench =
-        BenchCli.run(
+        BenchCli.runProcesses(
             "2 %s %s --no-store --time-limit 1 --rate 20 -- setup".formatted(NODE, option));
 
     assertThat(bench.out())

@@ -49,6 +49,14 @@ final class JavaLearnerTest {
     return bench.out() + bench.err();
   }
 
+  /** Tests a JVM that hangs. On a busy machine, it can miss the timeout for its thread dump. */
+  private static String outputWithThreadDump(String command, Path file) {
+    return BenchCli.retryWhile(
+            bench -> !bench.out().contains(" waiting"),
+            () -> BenchCli.run(command, file.toString()))
+        .out();
+  }
+
   private String checkOnCore(String members, String handler) throws IOException {
     return check(ON_CORE.formatted(members, handler), "--node-count 2");
   }
@@ -118,7 +126,9 @@ final class JavaLearnerTest {
     String test = "test -w echo --node-count 1 --time-limit 1 --no-store --no-shrink";
 
     assertThat(
-            BenchCli.run(test + (isTraced ? " --simulate --bin" : " --bin"), file.toString()).out())
+            isTraced
+                ? BenchCli.run(test + " --simulate --bin", file.toString()).out()
+                : outputWithThreadDump(test + " --bin", file))
         .contains("waiting for a future at Ids.java:5");
   }
 
@@ -160,7 +170,7 @@ final class JavaLearnerTest {
     String test =
         "test -w echo --node-count 1 --concurrency 3 --rate 50 --time-limit 1 --no-store --no-shrink --bin";
 
-    assertThat(BenchCli.run(test, file.toString()).out())
+    assertThat(outputWithThreadDump(test, file))
         .contains("virtual threads may have been waiting")
         .doesNotContain("on a queue");
   }

@@ -175,7 +175,7 @@ final class ProcessesTest {
   void identifiers_that_repeat_after_a_restart_are_found_by_killing_nodes() throws IOException {
     String forgetful = ShellNode.ids("$dest-$count");
     BenchCli bench = test(forgetful, KILLED + 6);
-    for (int seconds = 12; bench.status() == 0; seconds *= 2) {
+    for (int seconds = 12; bench.status() == 0 && seconds < 100; seconds *= 2) {
       // On a busy machine, no node may have generated an identifier after its restart. Retry with a
       // longer run.
       bench = test(forgetful, KILLED + seconds);

@@ -11,6 +11,7 @@ import glomers.bench.seed.CheckedRun;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Builds and starts the program in a file, as {@code --bin} does. */
 public final class NamedPrograms {
@@ -44,8 +45,15 @@ public final class NamedPrograms {
    * fail.
    */
   public static TestResult runProcesses(Path file, String options) {
+    return runProcesses(file, options, TestResult::isValid);
+  }
+
+  /** Runs a program as processes, but does not retry a failure that the test expects. */
+  static TestResult runProcesses(Path file, String options, Predicate<TestResult> isExpected) {
     TestResult result = TestResult.of(processes(file), options);
-    for (int retry = 0; retry < MAX_RETRIES && mayBeDueToLoad(result.last()); retry++) {
+    for (int retry = 0;
+        retry < MAX_RETRIES && !isExpected.test(result) && mayBeDueToLoad(result.last());
+        retry++) {
       result = TestResult.of(processes(file), options);
     }
     return result;

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -97,11 +98,17 @@ final class SimulationParityTest {
     } else {
       check(TestResult.of(simulated, options + " --seed 1"), failure);
     }
-    check(NamedPrograms.runProcesses(program, options), failure);
+    Predicate<TestResult> hasFailure =
+        result -> failure.filter(output(result)::contains).isPresent();
+    check(NamedPrograms.runProcesses(program, options + " --seed 1", hasFailure), failure);
+  }
+
+  private static String output(TestResult result) {
+    return result.text() + "\n" + String.join("\n", result.log());
   }
 
   private static void check(TestResult result, Optional<String> failure) {
-    String all = result.text() + "\n" + String.join("\n", result.log());
+    String all = output(result);
     assertThat(result.isValid()).as(all).isEqualTo(failure.isEmpty());
     failure.ifPresent(finding -> assertThat(all).contains(finding));
   }
