@@ -9,6 +9,7 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
@@ -155,6 +156,7 @@ final class PeerBodiesTest {
   @JsonTypeName("mixed")
   static final class Mixed implements PeerMessage {
     public int value = 3;
+    public OffsetDateTime zoned = OffsetDateTime.parse("2020-01-01T00:00+02:00");
     Instant time = Instant.EPOCH;
     Optional<String> leader = Optional.empty();
     final AtomicBoolean isDirty = new AtomicBoolean();
@@ -162,7 +164,7 @@ final class PeerBodiesTest {
     final long[][] matrix = new long[2][2];
     final Object lock = new Object();
     int stateHash;
-    private int cache;
+    Integer hash;
 
     @Override
     public boolean equals(Object other) {
@@ -171,22 +173,17 @@ final class PeerBodiesTest {
 
     @Override
     public int hashCode() {
-      if (cache == 0) {
-        cache = 31 * value;
-      }
-      return cache;
+      throw new AssertionError("looking for lost data must not call this method");
     }
   }
 
   @Test
   void hidden_values_of_the_jdk_are_lost_data_but_a_lock_or_a_cached_hash_code_is_not() {
     var mixed = new Mixed();
-    roundTrip(mixed, Mixed.class);
-    mixed.hashCode();
+    mixed.hash = 93;
     roundTrip(mixed, Mixed.class);
     assertThat(warnings).isEmpty();
 
-    mixed = new Mixed();
     mixed.time = Instant.ofEpochSecond(1);
     mixed.leader = Optional.of("n1");
     mixed.isDirty.set(true);

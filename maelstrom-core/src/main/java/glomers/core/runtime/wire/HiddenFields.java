@@ -4,19 +4,19 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.JsonNode;
@@ -83,43 +83,30 @@ final class HiddenFields extends JsonGeneratorDelegate {
           && !json.valueStream().allMatch(JsonNode::isBoolean)) {
         return Optional.empty();
       }
-      lost.addAll(differingFields(sent, copy, MAX_DEPTH));
-      if (!readsAllThatItWrites) {
-        dataFields(type).stream().filter(field -> !field.trySetAccessible()).forEach(lost::add);
+      for (Field field : dataFields(type)) {
+        if (field.trySetAccessible()
+            ? differ(field.get(sent), field.get(copy), MAX_DEPTH) && !isCachedHash(field)
+            : !readsAllThatItWrites) {
+          lost.add(field);
+        }
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | IllegalAccessException e) {
       // The object cannot make the round trip by itself, so there is no copy to compare.
     }
     return lost.isEmpty() ? Optional.empty() : Optional.of(describe(type, lost));
   }
 
-  /** Returns the accessible fields whose values differ, except for a cached hash code. */
-  private static List<Field> differingFields(Object sent, Object copy, int depth) {
-    Predicate<Field> differs =
-        field -> {
-          try {
-            return field.trySetAccessible() && differ(field.get(sent), field.get(copy), depth);
-          } catch (IllegalAccessException e) {
-            throw new AssertionError(e);
-          }
-        };
-    List<Field> fields = dataFields(sent.getClass()).stream().filter(differs).toList();
-    if (fields.isEmpty()) {
-      return fields;
-    }
-    try {
-      copy.hashCode(); // fills the copy's cache
-    } catch (RuntimeException e) {
-      // The hash code may need a field that was lost.
-    }
-    return fields.stream().filter(differs).toList();
+  /** Decides by the field's name, because the program's {@code hashCode} may not terminate. */
+  private static boolean isCachedHash(Field field) {
+    return (field.getType() == int.class || field.getType() == Integer.class)
+        && field.getName().matches("(?i)_?(cached|memoized)?hash(code)?(cache)?");
   }
 
   /**
    * Compares two values by their fields, because the program's getters may have side effects.
    * Collections and maps are compared only by size, because a copy may have another order.
    */
-  private static boolean differ(Object sent, Object copy, int depth) {
+  private static boolean differ(Object sent, Object copy, int depth) throws IllegalAccessException {
     return switch (sent) {
       case null -> false;
       case Object _ when copy == null -> true;
@@ -132,32 +119,39 @@ final class HiddenFields extends JsonGeneratorDelegate {
           differ(optional.orElse(null), ((Optional<?>) copy).orElse(null), depth);
       case AtomicReference<?> reference ->
           depth > 0 && differ(reference.get(), ((AtomicReference<?>) copy).get(), depth - 1);
-      case AtomicBoolean _, AtomicIntegerArray _, AtomicLongArray _, StringBuilder _ ->
-          !sent.toString().equals(copy.toString());
+      case AtomicBoolean _, StringBuilder _ -> !sent.toString().equals(copy.toString());
       case Object _ when sent.getClass().isArray() -> !Objects.deepEquals(sent, copy);
       case Number number ->
           Double.compare(number.doubleValue(), ((Number) copy).doubleValue()) != 0;
-      case Enum<?> _ -> sent != copy;
-      case Object _ when isJdkValue(sent.getClass()) -> !sent.equals(copy);
-      default -> depth > 0 && !differingFields(sent, copy, depth - 1).isEmpty();
+      case String _, Boolean _, Character _, Enum<?> _, BitSet _, UUID _, Instant _, Duration _ ->
+          !sent.equals(copy);
+      default -> depth > 0 && differInAField(sent, copy, depth - 1);
     };
   }
 
-  /** Returns whether a class of the JDK, whose fields are inaccessible, has its own equals. */
-  private static boolean isJdkValue(Class<?> type) {
-    try {
-      return type.getClassLoader() == null
-          && type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
-    } catch (NoSuchMethodException e) {
-      throw new AssertionError(e);
+  private static boolean differInAnElement(Object[] sent, Object[] copy, int depth)
+      throws IllegalAccessException {
+    if (sent.length != copy.length) {
+      return true;
     }
+    for (int index = 0; depth > 0 && index < sent.length; index++) {
+      if (differ(sent[index], copy[index], depth - 1)) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  private static boolean differInAnElement(Object[] sent, Object[] copy, int depth) {
-    return sent.length != copy.length
-        || depth > 0
-            && IntStream.range(0, sent.length)
-                .anyMatch(index -> differ(sent[index], copy[index], depth - 1));
+  private static boolean differInAField(Object sent, Object copy, int depth)
+      throws IllegalAccessException {
+    for (Field field : dataFields(sent.getClass())) {
+      if (field.trySetAccessible()
+          && !isCachedHash(field)
+          && differ(field.get(sent), field.get(copy), depth)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns a class's instance fields, except for those that the program has excluded. */
