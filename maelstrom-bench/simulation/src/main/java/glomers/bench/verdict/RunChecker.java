@@ -421,7 +421,10 @@ public final class RunChecker {
   /** Describes the fault that can delay a node's timers, so that no program could reply in time. */
   private Optional<String> causeOfLateTimers() {
     List<NemesisKind> faults =
-        run.faults().stream().filter(FaultEvent::isStart).map(FaultEvent::kind).toList();
+        run.faults().stream()
+            .filter(fault -> fault.isStart() && !fault.nodes().isEmpty())
+            .map(FaultEvent::kind)
+            .toList();
     if (faults.contains(NemesisKind.PAUSE)) {
       return Optional.of("This happens whenever a node is paused for more than 5 s");
     }
