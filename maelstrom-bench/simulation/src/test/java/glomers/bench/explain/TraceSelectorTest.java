@@ -235,7 +235,7 @@ final class TraceSelectorTest {
         new Scenes()
             .succeeded(0, 0, "n0", "add", "3", "null")
             .sent(0, 1, "c0", "n0", Fate.DELIVERED, "{\"type\":\"add\",\"msg_id\":1}")
-            .copied(5, 6)
+            .copiedAt(5)
             .fault(8, "kill", true, "kill n1", "n1")
             .fault(9, "kill", false, "restarted n1", "n1");
     for (int i = 0; i < 40; i++) {
