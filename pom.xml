@@ -472,14 +472,17 @@
         <tests.skipSurefire>true</tests.skipSurefire>
       </properties>
     </profile>
-    <!-- If Maven runs on an older Java, it compiles and tests with a JDK 25 that it finds on this machine. -->
+    <!--
+      If Maven runs on an older Java, it compiles and tests through the scripts in .mvn/bin. They search for a JDK 25 as make and the
+      executable jars do. The Toolchains plugin would miss Homebrew and the PATH.
+    -->
     <profile>
       <id>older-java</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
       <properties>
-        <jdk.home>${maven.multiModuleProjectDirectory}/target/jdk</jdk.home>
+        <jdk.home>${maven.multiModuleProjectDirectory}/.mvn</jdk.home>
         <maven.compiler.fork>true</maven.compiler.fork>
         <maven.compiler.executable>${jdk.home}/bin/javac</maven.compiler.executable>
         <jvm>${jdk.home}/bin/java</jvm>
@@ -487,28 +490,6 @@
       </properties>
       <build>
         <plugins>
-          <!-- The script searches as make and the executable jars do. The Toolchains plugin would miss Homebrew and the PATH. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <?m2e ignore?>
-                <id>link-jdk</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>sh</executable>
-                  <arguments>
-                    <argument>${maven.multiModuleProjectDirectory}/.mvn/scripts/link-jdk.sh</argument>
-                    <argument>${jdk.home}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <!-- Each compilation starts a JVM. These options suit a short run, and let it reuse javac's loaded classes. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the scripts that the workspace's POM runs before it compiles. */
+/** Tests the scripts that the workspace's POM runs. */
 @Tag("integration")
 class BuildScriptsTest {
 
@@ -21,7 +24,7 @@ class BuildScriptsTest {
   }
 
   private String run(String script, String argument) throws Exception {
-    String path = Path.of("../.mvn/scripts", script).toAbsolutePath().toString();
+    String path = Path.of("../.mvn", script).toAbsolutePath().toString();
     var builder = new ProcessBuilder("sh", path, argument);
     builder.environment().put("JAVA_HOME", root.resolve("my jdk").toString());
     Process process = builder.directory(root.toFile()).redirectErrorStream(true).start();
@@ -36,7 +39,7 @@ class BuildScriptsTest {
 
   private boolean keepsOutput(boolean failsOnWarning) throws Exception {
     Path copy = write("maelstrom-bench/target/classes/old.txt", "");
-    run("remove-stale-output.sh", String.valueOf(failsOnWarning));
+    run("scripts/remove-stale-output.sh", String.valueOf(failsOnWarning));
     return Files.exists(copy);
   }
 
@@ -63,14 +66,15 @@ class BuildScriptsTest {
     assertThat(keepsOutput(false)).as("when warnings are allowed again").isTrue();
   }
 
-  @Test
-  void maven_gets_the_jdk_that_make_finds_even_if_it_used_another_before() throws Exception {
-    assertThat(write("my jdk/bin/javac", "").toFile().setExecutable(true)).isTrue();
-    Path jdk = write("my jdk/release", "JAVA_VERSION=\"25\"\n").getParent();
-    Path link = Files.createSymbolicLink(root.resolve("jdk"), write("old/release", "").getParent());
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "javac", "javadoc"})
+  void maven_runs_the_programs_of_the_jdk_that_make_finds(String program) throws Exception {
+    write("my jdk/release", "JAVA_VERSION=\"25\"\n");
+    for (String name : List.of("javac", program)) {
+      Path stub = write("my jdk/bin/" + name, "#!/bin/sh\necho \"" + name + " received $1\"\n");
+      assertThat(stub.toFile().setExecutable(true)).isTrue();
+    }
 
-    run("link-jdk.sh", link.toString());
-
-    assertThat(link.toRealPath()).isEqualTo(jdk.toRealPath());
+    assertThat(run("bin/" + program, "two words")).isEqualTo(program + " received two words\n");
   }
 }
