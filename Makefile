@@ -250,7 +250,7 @@ help: ## Show this help
 
 find-harness = command -v $(call quoted,$(HARNESS)) >/dev/null || { echo "Cannot find $(HARNESS). Set MAELSTROM to the path of\
  Maelstrom's script, unset it to use the test bench, or download Maelstrom with: make maelstrom" >&2; exit 1; }; \
-	sh .mvn/scripts/need-gnuplot.sh $(call quoted,$(HARNESS))
+	sh .mvn/scripts/need-programs.sh $(call quoted,$(HARNESS)) $($@.flags)
 
 need-jdk:
 	@sh .mvn/scripts/need-jdk.sh
@@ -375,7 +375,7 @@ maelstrom:
 		$(if $(call on-path,sha256sum),sha256sum,shasum --algorithm 256) --check - || \
 		{ echo "The download does not match the checksum of Maelstrom $(RELEASE), so it was not unpacked." >&2; exit 1; }
 	tar --extract --bzip2 --file target/maelstrom.tar.bz2
-	@sh .mvn/scripts/need-gnuplot.sh maelstrom/maelstrom || true
+	@sh .mvn/scripts/need-programs.sh maelstrom/maelstrom || true
 
 clean:
 	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target .mvn/javac.jsa

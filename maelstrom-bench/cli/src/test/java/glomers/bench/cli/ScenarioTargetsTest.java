@@ -8,6 +8,7 @@ import glomers.bench.program.CommandLines;
 import glomers.bench.program.TestPrograms;
 import glomers.bench.project.Repository;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ final class ScenarioTargetsTest {
   private Repository clone;
 
   @BeforeEach
-  void createCloneWithoutGnuplot(@TempDir Path directory) throws IOException {
+  void createClone(@TempDir Path directory) throws IOException {
     clone = Repository.in(directory);
     for (String path :
         List.of(
@@ -43,6 +44,9 @@ final class ScenarioTargetsTest {
     clone.write(SOLUTION, "");
     for (String tool : "sh awk cat date echo find grep head mkdir readlink sed touch".split(" ")) {
       clone.link("bin/" + tool, assumeInstalled(tool));
+    }
+    for (String program : List.of("git", "gnuplot", "dot")) {
+      clone.writeExecutable("bin/" + program, "");
     }
     clone.writeExecutable(
         "bin/mvn",
@@ -75,19 +79,43 @@ final class ScenarioTargetsTest {
     assertThat(make("--dry-run " + arguments)).containsPattern(command);
   }
 
-  @Test
-  void maelstrom_does_not_start_until_gnuplot_is_installed() throws IOException {
-    clone.writeExecutable("bin/brew", "");
-    assertThat(make("3b")).contains("brew install gnuplot").doesNotContain(MAELSTROM_RAN);
+  @ParameterizedTest
+  @CsvSource({
+    "3b, git, git",
+    "3b, gnuplot, gnuplot-nox",
+    "6b, dot, graphviz",
+    "6c, dot, graphviz"
+  })
+  void maelstrom_does_not_start_until_the_programs_that_it_needs_are_installed(
+      String target, String program, String packageName) throws IOException {
+    clone.writeExecutable("bin/apt-get", "");
+    uninstall(program);
+    assertThat(make(target))
+        .contains("apt-get install " + packageName + "\n")
+        .doesNotContain(MAELSTROM_RAN);
 
-    clone.writeExecutable("bin/gnuplot", "");
-    assertThat(make("3b")).contains(MAELSTROM_RAN).doesNotContain("gnuplot");
+    clone.writeExecutable("bin/" + program, "");
+    assertThat(make(target)).contains(MAELSTROM_RAN).doesNotContain("Maelstrom needs");
   }
 
   @Test
-  void a_wrapper_that_may_have_its_own_gnuplot_starts_after_a_warning() throws IOException {
+  void scenarios_without_dependency_cycles_start_without_graphviz() throws IOException {
+    uninstall("dot");
+    assertThat(make("5c")).contains(MAELSTROM_RAN).doesNotContain("graphviz");
+    assertThat(make("6a")).containsSubsequence("graphviz", MAELSTROM_RAN);
+  }
+
+  @Test
+  void a_wrapper_that_may_have_its_own_programs_starts_after_a_warning() throws IOException {
+    uninstall("gnuplot");
+    uninstall("dot");
+    clone.writeExecutable("bin/brew", "");
     clone.writeExecutable("bin/maelstrom", "#!/bin/sh\necho " + MAELSTROM_RAN + "\n");
-    assertThat(make("3b")).containsSubsequence("needs gnuplot", MAELSTROM_RAN);
+    assertThat(make("6c")).containsSubsequence("brew install gnuplot graphviz", MAELSTROM_RAN);
+  }
+
+  private void uninstall(String program) throws IOException {
+    Files.delete(clone.root().resolve("bin").resolve(program));
   }
 
   @ParameterizedTest
