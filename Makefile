@@ -380,5 +380,6 @@ maelstrom:
 clean:
 	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target .mvn/javac.jsa
 
+# `make --always-make` also applies this rule to every source file, so it rejects only the targets that the user named.
 .DEFAULT:
-	@echo "There is no target '$@'. Run make without arguments to list the targets." >&2; exit 2
+	$(if $(filter $@,$(MAKECMDGOALS)),@echo "There is no target '$@'. Run make without arguments to list the targets." >&2; exit 2)

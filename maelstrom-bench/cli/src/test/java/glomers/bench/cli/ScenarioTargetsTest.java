@@ -130,4 +130,15 @@ final class ScenarioTargetsTest {
         .containsOnlyOnce("Building")
         .contains("Building broadcast.", "redundant cast");
   }
+
+  @Test
+  void always_make_rebuilds_and_runs_a_scenario() throws IOException {
+    make("mnb");
+    assertThat(make("--always-make mnb")).containsSubsequence("Building broadcast.", MAELSTROM_RAN);
+  }
+
+  @Test
+  void an_unknown_target_gets_advice() throws IOException {
+    assertThat(make("3f")).contains("There is no target '3f'");
+  }
 }
