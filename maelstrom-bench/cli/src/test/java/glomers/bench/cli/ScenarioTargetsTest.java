@@ -80,12 +80,7 @@ final class ScenarioTargetsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "3b, git, git",
-    "3b, gnuplot, gnuplot-nox",
-    "6b, dot, graphviz",
-    "6c, dot, graphviz"
-  })
+  @CsvSource({"3b, git, git", "3b, gnuplot, gnuplot-nox", "6b, dot, graphviz", "6c, dot, graphviz"})
   void maelstrom_does_not_start_until_the_programs_that_it_needs_are_installed(
       String target, String program, String packageName) throws IOException {
     clone.writeExecutable("bin/apt-get", "");

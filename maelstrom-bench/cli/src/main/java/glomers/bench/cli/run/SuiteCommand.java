@@ -216,7 +216,7 @@ public final class SuiteCommand extends Subcommand {
         try {
           metrics = StoredRun.metrics(folder.get());
           if (!limits.equals(Limits.NONE)) {
-            LimitsCommand.noteOnPage(folder.get(), limits);
+            LimitsCommand.review(folder.get(), limits).ifPresent(this::print);
           }
         } catch (IOException e) {
           // The run was aborted, and its verdict already reports that.

@@ -10,6 +10,7 @@ import glomers.bench.runner.Limits;
 import glomers.bench.runner.Ruling;
 import glomers.bench.store.RunFolder;
 import glomers.bench.store.StoredRun;
+import glomers.bench.suite.Overload;
 import glomers.bench.terminal.UsageException;
 import glomers.bench.verdict.RunMetrics;
 import glomers.bench.verdict.Validity;
@@ -48,7 +49,7 @@ public final class LimitsCommand extends Subcommand {
       if (!metrics.isValid()) {
         print("The run is not valid.");
       }
-      noteOnPage(folder, limits).ifPresent(this::print);
+      review(folder, limits).ifPresent(this::print);
       return Ruling.validityUnderLimits(
               metrics.isValid() ? Validity.VALID : Validity.INVALID, metrics, limits)
           .exitStatus();
@@ -58,17 +59,18 @@ public final class LimitsCommand extends Subcommand {
   }
 
   /**
-   * Adds the limits to the run's report. An error while writing the report does not affect the
+   * Adds the limits to the run's report, and looks for signs of overload. Neither affects the
    * verdict.
    *
-   * @return an error message if the report could not be written
+   * @return a remark on overload, or an error message if the report could not be written
    */
-  public static Optional<String> noteOnPage(Path folder, Limits limits) {
+  public static Optional<String> review(Path folder, Limits limits) {
     String sentence = "Cannot add the limits to the run's report: ";
     try {
       new RunFolder(folder).writeLimits(limits);
-      PageWriter.write(StoredRun.read(folder), OptionalDouble.empty());
-      return Optional.empty();
+      StoredRun run = StoredRun.read(folder);
+      PageWriter.write(run, OptionalDouble.empty());
+      return Overload.remark(run, limits);
     } catch (IOException e) {
       return Optional.of(sentence + e.getMessage());
     } catch (RuntimeException e) {
