@@ -28,10 +28,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how n0 catches up on a transaction that exceeds one message. */
+/** Tests how n0 catches up on a transaction that needs a bulk download. */
 final class LargeDeltaTest {
 
   private static final int PAGES = 40;
+  private static final int PAGE_BYTES = 30_000;
+
+  /** The lengths of values of which one, or two, fit into a page. */
+  private static final int WHOLE_PAGE = 28_000;
+
+  private static final int HALF_PAGE = 14_000;
 
   private final List<Message<?>> answeredFetches = new ArrayList<>();
   private int offers;
@@ -91,6 +97,22 @@ final class LargeDeltaTest {
     assertThat(Txns.readTexts(cluster, "n0", "small")).containsExactly("1");
   }
 
+  @Tag("integration")
+  @ParameterizedTest(name = "{0} bytes")
+  @CsvSource({"70000", "1000000"})
+  void an_offer_of_up_to_one_mebibyte_does_not_wait_for_a_bulk_download(int bytes) {
+    cluster = ScriptedCluster.of(new SlowReplies(), 3, 1).latency(Duration.ofMillis(10));
+    cluster.partition(List.of("n1"), List.of("n2"));
+    run(cluster, "n1", w("large", "'" + "v".repeat(3_000_000) + "'"));
+    runUntilNextFetch();
+    cluster.isolate("n1");
+
+    run(cluster, "n2", w("medium", "'" + "v".repeat(bytes) + "'"), w("flag", "1"));
+    cluster.run(Duration.ofSeconds(1));
+
+    assertThat(Txns.readTexts(cluster, "n0", "flag", "large")).containsExactly("1", "null");
+  }
+
   @Test
   void late_pages_of_a_replaced_download_do_not_corrupt_the_next_download() {
     startDownload(3, 50);
@@ -98,7 +120,7 @@ final class LargeDeltaTest {
     cluster.run(Duration.ofMillis(320)); // four of the five windows have been sent
     cluster.pause(source);
     run(cluster, "n0", w("own", "1")); // a new vector gets a new snapshot
-    writeTransaction(source.equals("n1") ? "n2" : "n1", "b".repeat(300));
+    writeTransaction(source.equals("n1") ? "n2" : "n1", "b", HALF_PAGE);
     runUntilNextFetch();
     cluster.resume(source);
     assertCatchesUp("b");
@@ -109,7 +131,7 @@ final class LargeDeltaTest {
     startDownload(2, 50, "--data", "simulated");
     cluster.crash("n1");
     cluster.restart("n1");
-    writeTransaction("n1", "b".repeat(300));
+    writeTransaction("n1", "b", HALF_PAGE);
     assertCatchesUp("b");
   }
 
@@ -171,12 +193,12 @@ final class LargeDeltaTest {
 
   /** Replicates a transaction to all nodes but n0, and runs until n0 has fetched a page of it. */
   private void startDownload(int nodes, int latencyMillis, String... options) {
-    List<String> arguments = new ArrayList<>(List.of("--max-message-bytes", "1000"));
+    List<String> arguments = new ArrayList<>(List.of("--max-message-bytes", "" + PAGE_BYTES));
     arguments.addAll(List.of(options));
     cluster = ScriptedCluster.of(new SlowReplies(), nodes, 1, arguments.toArray(String[]::new));
     cluster.run(Duration.ofSeconds(1));
     cluster.isolate("n0");
-    writeTransaction("n1", "a".repeat(600));
+    writeTransaction("n1", "a", WHOLE_PAGE);
     cluster.run(Duration.ofSeconds(2));
     cluster.latency(Duration.ofMillis(latencyMillis)).heal();
     runUntilNextFetch();
@@ -190,13 +212,15 @@ final class LargeDeltaTest {
     assertThat(answeredFetches).isNotEmpty();
   }
 
-  /** Writes a string to all registers. A page holds one of 600 letters, or two of 300. */
-  private void writeTransaction(String node, String text) {
-    String value = "'" + text + "'";
-    start(
-        cluster,
-        node,
-        IntStream.range(0, PAGES).mapToObj(i -> w("k" + i, value)).toArray(Operation[]::new));
+  /** Writes a letter to all registers. Padding between the writes spreads them over the pages. */
+  private void writeTransaction(String node, String letter, int paddingLength) {
+    String padding = "'" + "v".repeat(paddingLength) + "'";
+    List<Operation> writes = new ArrayList<>();
+    for (int i = 0; i < PAGES; i++) {
+      writes.add(w("k" + i, "'" + letter + "'"));
+      writes.add(w("padding" + i, padding));
+    }
+    start(cluster, node, writes.toArray(Operation[]::new));
   }
 
   /** Checks that n0 shows no partial transaction, and returns its letter or an empty string. */
@@ -209,7 +233,7 @@ final class LargeDeltaTest {
     cluster.run(Duration.ofMillis(50)); // the reply may wait for the disk
     var values = read.reply().txn().stream().map(Operation::value).distinct().toList();
     assertThat(values).hasSize(1);
-    return values.getFirst().isNull() ? "" : values.getFirst().asString().substring(0, 1);
+    return values.getFirst().isNull() ? "" : values.getFirst().asString();
   }
 
   /** Reads at n0 for three seconds. */

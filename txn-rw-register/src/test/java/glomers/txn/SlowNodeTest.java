@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code deltas} with a distant n0, while the other nodes keep writing. */
+/** Runs {@code deltas} with a distant or flapping n0, while the other nodes keep writing. */
 final class SlowNodeTest {
 
   private static final int WRITE_INTERVAL_MILLIS = 80;
@@ -44,7 +44,7 @@ final class SlowNodeTest {
 
   @ParameterizedTest
   @CsvSource({"500", "1000", "1500", "2000", "2500"})
-  void a_distant_node_that_crashes_loses_its_turn(int crashAfterMillis) {
+  void a_distant_node_that_crashes_does_not_delay_the_others(int crashAfterMillis) {
     start(3, 400, 1_200, "--max-message-bytes", "1000");
     run(cluster, "n0", w("n0", value));
     keepWriting(crashAfterMillis);
@@ -55,27 +55,52 @@ final class SlowNodeTest {
   }
 
   @Test
-  void near_nodes_send_no_extra_messages_while_they_wait_for_the_distant_node() {
-    start(3, 400, 1_200, "--max-message-bytes", "1000");
-    long before = cluster.messagesBetweenNodes();
-    run(cluster, "n0", w("n0", value));
-    keepWriting(4_000); // twice as long as the start
-    assertThat(cluster.messagesBetweenNodes() - before).isLessThan(2 * before);
-  }
-
-  @Test
-  void taking_turns_does_not_make_a_large_cluster_download_from_every_peer() {
+  void the_offers_of_25_nodes_spread_within_seconds() {
     cluster = ScriptedCluster.of(TxnProgram.deltas(), 25, 1, "--max-message-bytes", "1000");
     cluster.latency(Duration.ofMillis(100));
     String large = "'" + "x".repeat(1_200) + "'";
     cluster.names().forEach(node -> run(cluster, node, w("large-" + node, large), w(node, "1")));
 
-    cluster.run(Duration.ofSeconds(9));
+    cluster.run(Duration.ofSeconds(3));
 
     for (String node : cluster.names()) {
       assertThat(readTexts(cluster, node, cluster.names().toArray(String[]::new)))
           .containsOnly("1");
     }
+  }
+
+  @Test
+  void a_flapping_node_does_not_delay_the_others() {
+    assertThat(worstLagMillisWhileN0Flaps(1_200, "--max-message-bytes", "1000")).isLessThan(1_000);
+  }
+
+  @Tag("integration")
+  @Test
+  void a_flapping_node_with_large_values_does_not_delay_the_others_with_the_default_options() {
+    assertThat(worstLagMillisWhileN0Flaps(70_000)).isLessThan(1_000);
+  }
+
+  /** Makes n0 reachable for 0.4 s of every 4 s, and returns how far n2 fell behind n1. */
+  private long worstLagMillisWhileN0Flaps(int bytes, String... options) {
+    cluster = ScriptedCluster.of(TxnProgram.deltas(), 3, 1, options);
+    cluster.latency(Duration.ofMillis(100));
+    value = "'" + "x".repeat(bytes) + "'";
+    long worstLag = 0;
+    for (long now = 0; now < 80_000; now += 200) {
+      if (now % 4_000 == 0) {
+        cluster.heal();
+      } else if (now % 4_000 == 400) {
+        cluster.isolate("n0");
+      }
+      if (now % 1_000 == 0) {
+        cluster.names().forEach(node -> run(cluster, node, w(node, value)));
+      }
+      run(cluster, "n1", w("time", "" + now));
+      cluster.run(Duration.ofMillis(200));
+      cluster.takeTrace();
+      worstLag = Math.max(worstLag, now - Txns.read(cluster, "n2", "time").getFirst().asLong(0));
+    }
+    return worstLag;
   }
 
   private void start(int nodes, int latencyMillis, int bytes, String... options) {

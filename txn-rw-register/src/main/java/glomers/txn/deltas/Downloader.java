@@ -8,88 +8,110 @@ import glomers.txn.deltas.DeltaMessage.Fetch;
 import glomers.txn.deltas.DeltaMessage.Offer;
 import glomers.txn.deltas.DeltaMessage.Page;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Fetches the pages of a large delta, and delivers them together, because merging only some could
- * expose half a transaction. One download runs at a time, since all peers offer similar deltas.
+ * Fetches the pages of an offer, and delivers them together, because merging only some could expose
+ * half a transaction.
+ *
+ * <p>An offer of up to 1 MiB is fetched at once, so that a slow peer delays no other peer. A larger
+ * offer needs a <em>bulk</em> download. Only one bulk download runs at a time, because all peers
+ * probably offer the same data.
  */
 final class Downloader {
 
-  /** How many pages may be in transit at once. */
+  private static final long MAX_IMMEDIATE_BYTES = 1 << 20;
+
+  /** Bounds the heap: a page waits for the others, and can take 30 times its size once parsed. */
+  private static final long MAX_TOTAL_IMMEDIATE_BYTES = 4 << 20;
+
+  /** How many pages of a download may be in transit at once. */
   private static final int WINDOW = 8;
 
-  private record Download(String peer, Offer offer, RetryPolicy retries) {}
+  /** The bulk download has stalled if no page has arrived for this many timeouts. */
+  private static final int TIMEOUTS_UNTIL_STALLED = 3;
+
+  private record Download(
+      String peer, Offer offer, RetryPolicy retries, SortedMap<Integer, List<Version>> pages) {}
 
   private final Context context;
   private final RetryPolicy pullRetries;
   private final Consumer<Delta> onDelta;
-  private final DownloadQueue queue;
+  private final Map<String, Download> downloadsByPeer = new HashMap<>();
 
-  private Download current; // null between downloads
-  private final SortedMap<Integer, List<Version>> pages = new TreeMap<>();
-  private long progress;
+  private Download bulk; // null between bulk downloads
+  private long bulkProgress;
+  private long bulkStallsAtNanos;
+
+  /** The peers whose offers were declined since the bulk download began. */
+  private final Set<String> declined = new HashSet<>();
 
   Downloader(Context context, RetryPolicy pullRetries, Consumer<Delta> onDelta) {
     this.context = context;
     this.pullRetries = pullRetries;
     this.onDelta = onDelta;
-    queue = new DownloadQueue(context);
   }
 
   /** Returns whether a pull would only bring another offer that this node cannot accept yet. */
   boolean postponesPullFrom(String peer) {
-    return current != null && queue.contains(peer) && !mayTakeOver(peer);
+    return downloadsByPeer.containsKey(peer) || (declined.contains(peer) && isBulkAdvancing());
   }
 
-  boolean hasTurn(String peer) {
-    return queue.hasTurn(peer);
+  private boolean isBulkAdvancing() {
+    return bulk != null && context.nanoTime() <= bulkStallsAtNanos;
   }
 
-  boolean isWaitingForTurn(String peer) {
-    return queue.contains(peer) && !queue.hasTurn(peer);
+  /** Returns a counter that grows whenever a bulk download starts or receives a page. */
+  long bulkProgress() {
+    return bulkProgress;
   }
 
-  private boolean mayTakeOver(String peer) {
-    return queue.mayTakeOver(peer, (current == null ? pullRetries : current.retries()).max());
-  }
-
-  /** Returns a counter that grows whenever a download starts or receives a page. */
-  long progress() {
-    return progress;
-  }
-
-  /** Queues a peer, and accepts its offer if the peer has the turn or can take it over. */
-  void onOffer(String peer, Offer offer, long progressAtPull) {
-    queue.add(peer);
-    if (progress != progressAtPull) {
-      return; // the offer may repeat pages that have arrived since, so the node pulls again
-    }
-    if (mayTakeOver(peer)) {
-      queue.takeOver(peer);
-    }
-    if (queue.hasTurn(peer)) {
+  /** Accepts or declines an offer. The node pulls from the peer again in either case. */
+  void onOffer(String peer, Offer offer, long bulkProgressAtPull) {
+    if (canFetchImmediately(offer)) {
       start(peer, offer);
+    } else if (isBulkAdvancing() || bulkProgress != bulkProgressAtPull) {
+      declined.add(peer); // the offer may repeat pages that are arriving or have arrived
+    } else {
+      if (bulk != null) {
+        end(bulk); // it has stalled
+      }
+      declined.clear();
+      bulk = start(peer, offer);
+      recordBulkProgress();
     }
   }
 
-  /** Removes a peer from the queue, because its delta no longer needs a download. */
-  void onSmallDelta(String peer) {
-    queue.remove(peer);
+  private boolean canFetchImmediately(Offer offer) {
+    long runningBytes =
+        downloadsByPeer.values().stream()
+            .filter(download -> download != bulk)
+            .mapToLong(download -> maxBytes(download.offer()))
+            .sum();
+    return maxBytes(offer) <= MAX_IMMEDIATE_BYTES
+        && runningBytes + maxBytes(offer) <= MAX_TOTAL_IMMEDIATE_BYTES;
   }
 
-  /** Starts a download, which replaces the current one. */
-  private void start(String peer, Offer offer) {
-    pages.clear();
+  private static long maxBytes(Offer offer) {
+    return offer.pageCount() * offer.maxPageBytes();
+  }
+
+  private Download start(String peer, Offer offer) {
     int window = Math.min(WINDOW, offer.pageCount());
-    current = new Download(peer, offer, retriesFor(window * offer.maxPageBytes()));
-    recordProgress();
+    RetryPolicy retries = retriesFor(window * offer.maxPageBytes());
+    Download download = new Download(peer, offer, retries, new TreeMap<>());
+    downloadsByPeer.put(peer, download);
     for (int index = 0; index < window; index++) {
-      fetch(current, index);
+      fetch(download, index);
     }
+    return download;
   }
 
   /** Extends the timeouts, so that a page that waits behind the others is not requested again. */
@@ -107,37 +129,42 @@ final class Downloader {
         Page.class,
         download.retries(),
         result -> {
-          if (download != current) {
-            return; // a late reply for a discarded download
+          if (download != downloadsByPeer.get(download.peer())) {
+            return; // a late reply for a download that has ended
           }
           if (result instanceof Answered(Page page)) {
-            onPage(index, page);
+            onPage(download, index, page);
           } else {
-            endDownload(); // the peer no longer has the pages, so the next pull starts over
+            end(download); // the peer no longer has the pages, so the next pull starts over
           }
         });
   }
 
-  private void onPage(int index, Page page) {
-    pages.put(index, page.versions());
-    recordProgress();
-    Offer offer = current.offer();
-    if (pages.size() == offer.pageCount()) {
-      onDelta.accept(Delta.join(pages.values(), offer.known()));
-      endDownload();
+  private void onPage(Download download, int index, Page page) {
+    download.pages().put(index, page.versions());
+    if (download == bulk) {
+      recordBulkProgress();
+    }
+    Offer offer = download.offer();
+    if (download.pages().size() == offer.pageCount()) {
+      onDelta.accept(Delta.join(download.pages().values(), offer.known()));
+      end(download);
     } else if (index + WINDOW < offer.pageCount()) {
-      fetch(current, index + WINDOW);
+      fetch(download, index + WINDOW);
     }
   }
 
-  private void recordProgress() {
-    progress++;
-    queue.recordProgress(current.peer());
+  private void recordBulkProgress() {
+    bulkProgress++;
+    Duration timeout = bulk.retries().max();
+    bulkStallsAtNanos = context.nanoTime() + TIMEOUTS_UNTIL_STALLED * timeout.toNanos();
   }
 
-  private void endDownload() {
-    queue.remove(current.peer());
-    current = null;
-    pages.clear();
+  private void end(Download download) {
+    downloadsByPeer.remove(download.peer());
+    download.pages().clear(); // fetches from an unreachable peer would keep the pages in memory
+    if (download == bulk) {
+      bulk = null;
+    }
   }
 }

@@ -6,7 +6,6 @@ import glomers.core.node.Context;
 import glomers.txn.deltas.DeltaMessage.Offer;
 import glomers.txn.deltas.DeltaMessage.Pull;
 import glomers.txn.deltas.DeltaMessage.PullReply;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,8 +62,7 @@ final class Puller {
     if (registers.known().covers(knownByPeer)) {
       return;
     }
-    // Two nodes that decline each other's offers must not pull back and forth without pause.
-    if (mayPullFrom(peer) && !downloader.isWaitingForTurn(peer)) {
+    if (mayPullFrom(peer)) {
       pull(peer);
     } else {
       queue.add(peer);
@@ -73,12 +71,7 @@ final class Puller {
 
   private void runRound() {
     int fanout = 1 + (context.peers().size() - 1) / MAX_ROUNDS_FOR_ALL_PEERS;
-    List<String> chosen =
-        queue.stream()
-            .filter(this::mayPullFrom)
-            .sorted(Comparator.comparing(downloader::hasTurn).reversed())
-            .limit(fanout)
-            .toList();
+    List<String> chosen = queue.stream().filter(this::mayPullFrom).limit(fanout).toList();
     chosen.forEach(this::pull);
     context.after(options.roundLength(), this::runRound);
   }
@@ -90,7 +83,7 @@ final class Puller {
   private void pull(String peer) {
     queue.remove(peer);
     awaitingReply.add(peer);
-    long progressAtPull = downloader.progress();
+    long bulkProgressAtPull = downloader.bulkProgress();
     context.call(
         peer,
         new Pull(registers.known()),
@@ -99,13 +92,12 @@ final class Puller {
         result -> {
           awaitingReply.remove(peer);
           if (result instanceof Answered(Delta delta)) {
-            downloader.onSmallDelta(peer);
             onDelta.accept(delta);
           } else {
             queue.add(peer); // pull until a delta arrives, because a download can fail
           }
           if (result instanceof Answered(Offer offer)) {
-            downloader.onOffer(peer, offer, progressAtPull);
+            downloader.onOffer(peer, offer, bulkProgressAtPull);
           }
         });
   }
