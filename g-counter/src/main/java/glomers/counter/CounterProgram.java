@@ -32,7 +32,7 @@ public final class CounterProgram {
             NodeProgram.of(Request.class, GCounterNode.State.class, GCounterNode::new)),
         Step.strict(
             "turns",
-            NodeProgram.of(Request.class, GCounterNode.State.class, TurnsNode::new)
+            NodeProgram.of(Request.class, TurnsNode.State.class, TurnsNode::new)
                 .promising(QuiescentProgram.faultTolerance(TurnsNode.ROUND))),
         Step.strict("quiescent", new QuiescentProgram()).formerly("deltas"));
   }

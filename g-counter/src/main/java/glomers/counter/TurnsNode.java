@@ -1,5 +1,7 @@
 package glomers.counter;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.crdt.GCounter;
 import glomers.core.message.CounterVerbs.Add;
 import glomers.core.message.CounterVerbs.AddOk;
@@ -7,10 +9,10 @@ import glomers.core.message.CounterVerbs.Read;
 import glomers.core.message.CounterVerbs.ReadOk;
 import glomers.core.message.CounterVerbs.Request;
 import glomers.core.message.Message;
+import glomers.core.message.PeerMessage;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.ReplyCache;
-import glomers.counter.GCounterNode.State;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,7 +29,11 @@ import java.util.List;
  * <p>A crashed node loses the adds that it has not yet replicated, and counts a retry of an earlier
  * add again. The nodes send n messages per round even when nothing has changed.
  */
-public final class TurnsNode implements Node<Request, State> {
+public final class TurnsNode implements Node<Request, TurnsNode.State> {
+
+  /** The sender's whole state. */
+  @JsonTypeName("state")
+  record State(@JsonProperty(required = true) GCounter counter) implements PeerMessage {}
 
   static final Duration ROUND = Duration.ofMillis(250);
 

@@ -12,7 +12,11 @@ class MessagesTest {
   @Tag("integration")
   @Test
   void generated_codecs_agree_with_jackson() {
-    CodecAgreement.check(QuiescentNode.Gossip.class, GCounterNode.State.class, SumNode.Sum.class);
+    CodecAgreement.check(
+        QuiescentNode.Gossip.class,
+        GCounterNode.State.class,
+        SumNode.Sum.class,
+        TurnsNode.State.class);
   }
 
   @Test
