@@ -6,6 +6,7 @@ import glomers.core.message.Body;
 import glomers.core.message.ErrorCode;
 import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.core.JsonParser;
@@ -102,8 +103,12 @@ final class Envelope implements OtherKeys {
         : Optional.empty();
   }
 
-  Inbound delivered(Body content) {
-    return new Inbound.Delivered(new Message<>(src, dest, content, msgId, OptionalLong.empty()));
+  Inbound delivered(Body content, byte[] bytes, int offset, int length) {
+    return new Inbound.Delivered(
+        new Message<>(src, dest, content, msgId, OptionalLong.empty()),
+        MessageCodec.isClientName(src)
+            ? Optional.empty()
+            : Optional.of(ByteBuffer.wrap(bytes, offset, length)));
   }
 
   Inbound malformed(String text) {

@@ -3,13 +3,23 @@ package glomers.core.runtime;
 import glomers.core.message.Body;
 import glomers.core.message.ErrorReply;
 import glomers.core.message.Message;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The result of decoding one line of a node's input. */
 public sealed interface Inbound {
 
-  /** A request or a peer message. */
-  record Delivered(Message<?> message) implements Inbound {}
+  /**
+   * A request or a peer message.
+   *
+   * @param line the message's JSON, if a node has sent it
+   */
+  record Delivered(Message<?> message, Optional<ByteBuffer> line) implements Inbound {
+    public Delivered(Message<?> message) {
+      this(message, Optional.empty());
+    }
+  }
 
   /**
    * A response to a call. Its body is parsed later, because only the pending call knows which type

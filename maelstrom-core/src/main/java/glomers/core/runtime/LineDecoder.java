@@ -70,7 +70,7 @@ public final class LineDecoder {
         } else if (guess == null) {
           decoded.add(codec.open(envelope, bytes, start, end - start));
         } else if (guess.verb().equals(envelope.verb) && envelope.inReplyTo.isEmpty()) {
-          decoded.add(envelope.delivered(envelope.body));
+          decoded.add(envelope.delivered(envelope.body, bytes, start, end - start));
         } else {
           return false;
         }

@@ -62,22 +62,19 @@ public final class MessageCodec {
   /** The generated codecs of the registered types. */
   final List<BodyCodec<? extends Body>> bodyCodecs = new ArrayList<>();
 
-  private final boolean isStrict;
+  /** How to validate what nodes and services send. */
+  final Validation ofPeers;
 
   /** Creates a codec for {@code init} and the message types of the given sealed families. */
   @SafeVarargs
   @SuppressWarnings("varargs") // the other constructor only reads the array
   public MessageCodec(Class<? extends Body>... families) {
-    this(false, families);
+    this(Validation.NONE, families);
   }
 
-  /**
-   * Creates a codec, which validates what nodes and services send as {@link Validation#STRICT} if
-   * it is strict.
-   */
   @SafeVarargs
-  MessageCodec(boolean isStrict, Class<? extends Body>... families) {
-    this.isStrict = isStrict;
+  MessageCodec(Validation ofPeers, Class<? extends Body>... families) {
+    this.ofPeers = ofPeers;
     MessageTypes.register(Init.class, bodyByVerb);
     for (Class<? extends Body> family : families) {
       if (family != PeerMessage.class) {
@@ -138,10 +135,10 @@ public final class MessageCodec {
                 taken,
                 WireSize.TOKEN_BYTES));
       }
-      Validation ofPeers = isStrict ? Validation.STRICT : Validation.COMPLETE;
       Validation validation =
           isRequest(type) && isClientName(envelope.src) ? Validation.CLIENT : ofPeers;
-      return envelope.delivered(bodies.bind(bytes, raw.offset(), raw.length(), type, validation));
+      Body body = bodies.bind(bytes, raw.offset(), raw.length(), type, validation);
+      return envelope.delivered(body, bytes, offset, length);
     } catch (JacksonException e) {
       return envelope.malformed("malformed " + envelope.verb + ": " + reason(e));
     }
@@ -149,9 +146,10 @@ public final class MessageCodec {
 
   /** See {@link Inbound.RawBody#as}. */
   <T extends Body> T bind(Inbound.RawBody body, Class<T> type) {
-    // The caller may read a reply as a record with more components than the sender's record has.
-    Validation validation = isStrict ? Validation.STRICT : Validation.NONE;
-    if (!isStrict && !type.isInterface() && !MessageTypes.namesOf(type).contains(body.verb())) {
+    Validation validation = ofPeers;
+    if (ofPeers == Validation.NONE
+        && !type.isInterface()
+        && !MessageTypes.namesOf(type).contains(body.verb())) {
       validation = Validation.CLIENT; // a reply of another type must not become a record of nulls
     }
     return bodies.bind(body.bytes(), body.offset(), body.length(), type, validation);

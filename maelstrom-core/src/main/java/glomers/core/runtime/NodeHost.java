@@ -13,6 +13,10 @@ import glomers.core.node.MemoryLimit;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.node.RequestFailed;
+import glomers.core.runtime.wire.MessageTypes;
+import glomers.core.runtime.wire.Validation;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,8 +65,8 @@ public final class NodeHost {
 
   /** Returns a codec for the program's message types. */
   public static MessageCodec codecFor(NodeProgram<?, ?> program) {
-    return new MessageCodec(
-        program.hasStrictMessages(), program.requestType(), program.peerMessageType());
+    Validation ofPeers = program.hasStrictMessages() ? Validation.STRICT : Validation.NONE;
+    return new MessageCodec(ofPeers, program.requestType(), program.peerMessageType());
   }
 
   /**
@@ -75,7 +79,7 @@ public final class NodeHost {
   public void receive(Inbound inbound) {
     // This is the hot path, and instanceof is cheaper than a pattern switch.
     if (inbound instanceof Inbound.Delivered delivered) {
-      deliver(delivered.message());
+      deliver(delivered);
     } else if (inbound instanceof Inbound.Response response) {
       complete(response);
     } else if (inbound instanceof Inbound.Rejected rejected) {
@@ -144,7 +148,8 @@ public final class NodeHost {
         && (context == null || !context.members().contains(name));
   }
 
-  private void deliver(Message<?> message) {
+  private void deliver(Inbound.Delivered delivered) {
+    Message<?> message = delivered.message();
     if (message.body() instanceof Init init) {
       logIfNoMsgId(message);
       start(message, init);
@@ -155,9 +160,9 @@ public final class NodeHost {
                 + " gets no reply until the node has received init, such as "
                 + SAMPLE_INIT);
       }
-      deferred.add(() -> dispatch(message));
+      deferred.add(() -> dispatch(delivered));
     } else {
-      dispatch(message);
+      dispatch(delivered);
     }
   }
 
@@ -188,16 +193,16 @@ public final class NodeHost {
     deferred.clear();
   }
 
-  @SuppressWarnings("unchecked") // each branch has checked the body's type
-  private void dispatch(Message<?> message) {
+  private void dispatch(Inbound.Delivered delivered) {
+    Message<?> message = delivered.message();
     boolean isFromNode = context.members().contains(message.src());
     if (!isFromNode) {
       logIfNoMsgId(message);
     }
     if (program.requestType().isInstance(message.body())) {
-      handlers.runRequestHandler(message, () -> node.onRequest((Message<Request>) message));
+      handlers.runRequestHandler(message, () -> callNode(delivered));
     } else if (isFromNode) {
-      handlers.runPeerHandler(message, () -> node.onPeerMessage((Message<PeerMessage>) message));
+      handlers.runPeerHandler(message, () -> callNode(delivered));
     } else {
       String text = "only nodes may send this message type";
       answer(
@@ -205,6 +210,36 @@ public final class NodeHost {
           message.src(),
           message.msgId(),
           new ErrorReply(ErrorCode.NOT_SUPPORTED, text));
+    }
+  }
+
+  /**
+   * Calls the node's handler. If it fails on a peer's message that lacks a key, the peer probably
+   * runs another version of the program, so the message is rejected and the node keeps running.
+   */
+  @SuppressWarnings("unchecked") // the codec decodes only requests and peer messages
+  private void callNode(Inbound.Delivered delivered) {
+    Message<?> message = delivered.message();
+    try {
+      if (program.requestType().isInstance(message.body())) {
+        node.onRequest((Message<Request>) message);
+      } else {
+        node.onPeerMessage((Message<PeerMessage>) message);
+      }
+    } catch (RequestFailed | UncheckedIOException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      Class<? extends Body> type = message.body().getClass();
+      String key =
+          delivered
+              .line()
+              .flatMap(line -> platform.codec().bodies.missingKey(line, type))
+              .orElseThrow(() -> e);
+      String reason =
+          "'" + key + "' is missing, and the handler threw " + RequestFailed.describe(e);
+      var rejection = new Rejection(MessageTypes.nameOf(type), message.src(), reason);
+      context.logUnreadable(message.src(), rejection.toLogLine());
+      handlers.reply(message, new ErrorReply(ErrorCode.MALFORMED_REQUEST, reason));
     }
   }
 

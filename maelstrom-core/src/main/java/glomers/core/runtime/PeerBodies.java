@@ -5,6 +5,7 @@ import glomers.core.runtime.wire.BodyCodecs;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.EncodedBody;
 import glomers.core.runtime.wire.MessageTypes;
+import glomers.core.runtime.wire.Validation;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,7 +48,8 @@ final class PeerBodies {
     Class<? extends Body> type = body.getClass();
     Class<? extends Body> readAs = codec.typeNamed(MessageTypes.nameOf(body)).orElse(type);
     if (readAs != type) {
-      return convert(encode(body, true), readAs);
+      EncodedBody encoded = encode(body, true);
+      return codec.ofPeers == Validation.STRICT ? convert(encoded, readAs) : encoded;
     }
     if (hasCodec(body)) {
       return body;
@@ -62,7 +64,7 @@ final class PeerBodies {
     return encoded;
   }
 
-  /** Adds the keys without which the receiver's type of the same name would be incomplete. */
+  /** Adds the keys that a strict receiver requires for its type of the same name. */
   private Body convert(EncodedBody body, Class<? extends Body> readAs) {
     try {
       return ofReply(bodies.bind(body.json(), 0, body.json().length, readAs));

@@ -130,7 +130,8 @@ class BodyCodecsTest {
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(("{'src':'n1','dest':'n2','body':{" + keys + "}}").replace('\'', '"'));
     assertThat(LineDecoder.decode(codec, out.toByteArray()))
-        .containsExactly(new Inbound.Delivered(message));
+        .map(inbound -> (Object) ((Inbound.Delivered) inbound).message())
+        .containsExactly(message);
   }
 
   @Test

@@ -65,7 +65,7 @@ public final class CodecAgreement {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         Inbound inbound = codec.decode(bytes, 0, bytes.length);
         assertThat(inbound).as(line).isNotInstanceOf(Inbound.Rejected.class);
-        if (inbound instanceof Inbound.Delivered(Message<?> message)) {
+        if (inbound instanceof Inbound.Delivered(Message<?> message, _)) {
           JsonNode body = JsonMapper.shared().readTree(line).get("body");
           assertThat(new CodecAgreement().isRegular(body, message.body().getClass()))
               .as(line)

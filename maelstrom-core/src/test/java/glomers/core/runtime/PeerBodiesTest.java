@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.Body;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
+import glomers.core.runtime.wire.Validation;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -25,9 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
 
-/**
- * Tests that a message arrives with the value that was sent, and that an incomplete one does not.
- */
+/** Tests that a message arrives with the value that was sent, and what a strict node rejects. */
 final class PeerBodiesTest {
   private final List<String> warnings = new ArrayList<>();
 
@@ -208,19 +207,33 @@ final class PeerBodiesTest {
       delimiter = '|',
       textBlock =
           """
-          "term":1,"entries":[{"key":"a"}]     |         |
-          "term":1,"entries":null              |         | entries
-          "term":1,"entries":[null]            |         | entries
-          "term":1,"entries":[{"key":null}]    |         | key
-          "term":1,"entries":[{"key":7}]       |         | coerce
-          "entries":[]                         | term    | term
-          "term":1                             | entries | entries
-          "term":1,"entries":[{"key":null},{}] | key     | key
+          "term":1,"entries":[{"key":"a"}]     |
+          "term":1,"entries":null              | entries
+          "term":1,"entries":[null]            | entries
+          "term":1,"entries":[{"key":null}]    | key
+          "term":1,"entries":[{"key":7}]       | coerce
+          "entries":[]                         | term
+          "term":1                             | entries
+          "term":1,"entries":[{"key":null},{}] | key
           """)
-  void a_missing_key_is_always_rejected_and_null_only_by_a_strict_program(
-      String keys, String reason, String strictReason) {
-    assertDecoding(new MessageCodec(false, Append.class), keys, reason);
-    assertDecoding(new MessageCodec(true, Append.class), keys, strictReason);
+  void only_a_strict_program_rejects_a_missing_key_or_null(String keys, String strictReason) {
+    assertDecoding(new MessageCodec(Validation.NONE, Append.class), keys, null);
+    assertDecoding(new MessageCodec(Validation.STRICT, Append.class), keys, strictReason);
+  }
+
+  @JsonTypeName("append")
+  record ShortAppend(List<Entry> entries) implements PeerMessage {}
+
+  @Test
+  void a_strict_program_accepts_its_own_narrower_record_of_the_same_name() {
+    var codec = new MessageCodec(Validation.STRICT, Append.class);
+    Body prepared = new PeerBodies(codec, _ -> {}).ofMessage(new ShortAppend(List.of()));
+    var line = new ByteArrayOutputStream();
+    codec.encode(new Message<>("n0", "n1", prepared), line);
+
+    assertThat(LineDecoder.decode(codec, line.toByteArray()))
+        .singleElement()
+        .isInstanceOf(Inbound.Delivered.class);
   }
 
   private static void assertDecoding(MessageCodec codec, String keys, String reason) {

@@ -192,8 +192,7 @@ final class RecordShapesTest {
       assertThat(PLAIN.readTree(reflective.toByteArray()))
           .isEqualTo(((ObjectNode) PLAIN.readTree(plain)).without(List.of("type", "version")));
       assertThat(decode(codec, line)).isEqualTo(expected);
-      assertThat(DATABIND.bind(plain, 0, plain.length, type, Validation.COMPLETE))
-          .isEqualTo(expected);
+      assertThat(DATABIND.bind(plain, 0, plain.length, type, Validation.NONE)).isEqualTo(expected);
     }
   }
 
@@ -238,9 +237,9 @@ final class RecordShapesTest {
           c1 | "operation":["r",1,2]              | false
           c1 | "operation":null,"note":""         | false
           n2 | "operation":null,"note":null       | true
-          n2 | "operation":null                   | false
+          n2 | "operation":null                   | true
           """)
-  void a_request_needs_every_key_and_only_a_node_may_send_null(
+  void only_a_node_may_send_a_request_with_null_or_without_a_key(
       String src, String keys, boolean isDelivered) {
     byte[] line =
         "{\"src\":\"%s\",\"dest\":\"n1\",\"body\":{\"type\":\"run\",%s}}"

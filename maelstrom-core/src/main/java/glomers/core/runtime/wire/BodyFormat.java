@@ -5,6 +5,7 @@ import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.Request;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -98,6 +99,11 @@ public final class BodyFormat {
       }
     }
     return null;
+  }
+
+  /** Returns a key that the given type writes, but that the body on a line lacks at any depth. */
+  public Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
+    return databind(type).missingKey(line, type);
   }
 
   /** Writes a body's fields as a JSON object, in the form that {@link #bind} reads. */

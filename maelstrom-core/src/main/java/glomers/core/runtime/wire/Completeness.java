@@ -1,59 +1,36 @@
 package glomers.core.runtime.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JsonNode;
 
-/** The checks of {@link Validation}. Each throws a Jackson exception that names the field. */
+/** Finds the field that a received body lacks. */
 final class Completeness {
   private Completeness() {}
 
   /**
-   * Rejects a body for which Jackson has filled in null, zero or false. Writing the bound body
-   * again shows which keys its sender must have written, whatever annotations its types have. Keys
-   * are counted rather than matched by position, because a set may change its order.
+   * Returns a key that occurs more often in a complete body than in the received one. Keys are
+   * counted rather than matched by position, because a set may change its order.
    */
-  static void requireKeys(JsonParser received, JsonParser rewritten) {
-    Map<String, Integer> missingCounts = new HashMap<>();
-    Set<String> keysWithDefault = new LinkedHashSet<>();
-    while (rewritten.nextToken() != null) {
-      if (rewritten.hasToken(JsonToken.PROPERTY_NAME)) {
-        String key = rewritten.currentName();
-        missingCounts.merge(key, 1, Integer::sum);
-        rewritten.nextToken();
-        if (isDefault(rewritten)) {
-          keysWithDefault.add(key);
-        }
-      }
-    }
-    while (!keysWithDefault.isEmpty() && received.nextToken() != null) {
-      if (received.hasToken(JsonToken.PROPERTY_NAME)) {
-        missingCounts.merge(received.currentName(), -1, Integer::sum);
-      }
-    }
-    for (String key : keysWithDefault) {
-      if (missingCounts.get(key) > 0) {
-        throw new StreamReadException(null, "'" + key + "' is missing");
-      }
-    }
+  static Optional<String> missingKey(JsonNode received, JsonNode complete) {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    countKeys(complete, 1, counts);
+    countKeys(received, -1, counts);
+    return counts.keySet().stream().filter(key -> counts.get(key) > 0).findFirst();
   }
 
-  private static boolean isDefault(JsonParser value) {
-    return switch (value.currentToken()) {
-      case VALUE_NULL, VALUE_FALSE -> true;
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> value.getDoubleValue() == 0;
-      default -> false;
-    };
+  private static void countKeys(JsonNode json, int weight, Map<String, Integer> counts) {
+    json.propertyNames().forEach(key -> counts.merge(key, weight, Integer::sum));
+    json.forEach(child -> countKeys(child, weight, counts));
   }
 
   /** Rejects a record that has no value for one of its own required components. */
@@ -91,11 +68,21 @@ final class Completeness {
     return new StreamReadException(null, subject + " is missing or null");
   }
 
+  static boolean isRequiredPrimitive(Class<?> type, String name) {
+    return type.isRecord()
+        && Arrays.stream(type.getRecordComponents())
+            .anyMatch(
+                it -> it.getName().equals(name) && it.getType().isPrimitive() && isRequired(it));
+  }
+
   /** A component is required unless an annotation says that its key may be left out. */
   private static boolean isRequired(RecordComponent component) {
+    Class<?> record = component.getDeclaringRecord();
+    var ignored = record.getAnnotation(JsonIgnoreProperties.class);
     return !component.getAccessor().isAnnotationPresent(JsonIgnore.class)
         && !component.getAccessor().isAnnotationPresent(JsonInclude.class)
-        && !component.getDeclaringRecord().isAnnotationPresent(JsonInclude.class);
+        && !record.isAnnotationPresent(JsonInclude.class)
+        && (ignored == null || !List.of(ignored.value()).contains(component.getName()));
   }
 
   private static Object valueOf(RecordComponent component, Record record) {

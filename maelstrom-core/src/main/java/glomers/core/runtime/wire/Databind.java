@@ -1,18 +1,14 @@
 package glomers.core.runtime.wire;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import glomers.core.json.Values;
 import glomers.core.message.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import java.util.List;
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
@@ -31,6 +27,7 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.ext.jdk8.Jdk8OptionalDeserializer;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.TypeDeserializer;
@@ -56,13 +53,11 @@ public final class Databind {
   /** Accepts whatever a plain mapper accepts, so that a node can read all that another writes. */
   private final JsonMapper binder = builder(JsonLimits.PEERS).build();
 
-  private final JsonMapper strictBinder = withoutCoercion(JsonLimits.PEERS);
-  private final JsonMapper requestBinder = withoutCoercion(JsonLimits.REQUESTS);
+  private final JsonMapper strictBinder =
+      withoutCoercion(JsonLimits.PEERS).annotationIntrospector(new StrictIntrospector()).build();
+  private final JsonMapper requestBinder = withoutCoercion(JsonLimits.REQUESTS).build();
 
-  /** Writes the keys that a complete body must have, which excludes empty optionals. */
-  private final JsonMapper requiredKeys = omittingEmptyOptionals();
-
-  private static JsonMapper withoutCoercion(JsonLimits limits) {
+  private static JsonMapper.Builder withoutCoercion(JsonLimits limits) {
     return builder(limits)
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -72,27 +67,11 @@ public final class Databind {
                 config
                     .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
                     .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-        .build();
+                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail));
   }
 
-  private static JsonMapper omittingEmptyOptionals() {
-    JsonMapper.Builder builder = builder(JsonLimits.PEERS);
-    var ifPresent = JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, null);
-    for (Class<?> type :
-        List.of(
-            Optional.class,
-            OptionalInt.class,
-            OptionalLong.class,
-            OptionalDouble.class,
-            AtomicReference.class)) {
-      builder.withConfigOverride(type, override -> override.setIncludeAsProperty(ifPresent));
-    }
-    return builder.build();
-  }
-
-  private static ObjectWriter forSameType(Body body, JsonMapper mapper) {
-    return mapper.writer().withAttribute(WritingRules.READ_AS_ITSELF, body);
+  private ObjectWriter forSameType(Body body) {
+    return binder.writer().withAttribute(WritingRules.READ_AS_ITSELF, body);
   }
 
   private static JsonMapper.Builder builder(JsonLimits limits) {
@@ -112,7 +91,7 @@ public final class Databind {
 
   /** Writes a body's fields as a JSON object. */
   public void encode(Body body, OutputStream out) {
-    forSameType(body, binder).writeValue(out, body);
+    forSameType(body).writeValue(out, body);
   }
 
   /** Returns a body's fields as a JSON object without its type, for any receiver. */
@@ -122,7 +101,7 @@ public final class Databind {
 
   /** See {@link BodyFormat#encodeForNode}. */
   EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
-    ObjectWriter writer = mayBeReadAsOtherType ? binder.writer() : forSameType(body, binder);
+    ObjectWriter writer = mayBeReadAsOtherType ? binder.writer() : forSameType(body);
     var json = new ByteArrayOutputStream();
     var hidden = new HiddenFields(writer.createGenerator(json), body);
     try (hidden) {
@@ -142,37 +121,34 @@ public final class Databind {
    */
   public <T extends Body> T bind(
       byte[] bytes, int offset, int length, Class<T> type, Validation validation) {
-    JsonMapper mapper =
-        switch (validation) {
-          case NONE, COMPLETE -> binder;
-          case STRICT -> strictBinder;
-          case CLIENT -> requestBinder;
-        };
-    T body = mapper.readValue(bytes, offset, length, type);
-    switch (validation) {
-      case NONE -> {}
-      case COMPLETE -> requireKeys(bytes, offset, length, body);
+    return switch (validation) {
+      case NONE -> binder.readValue(bytes, offset, length, type);
       case STRICT -> {
+        T body = strictBinder.readValue(bytes, offset, length, type);
         Completeness.requireNoNulls(body, "body");
-        requireKeys(bytes, offset, length, body);
+        yield body;
       }
-      case CLIENT -> Completeness.requireComponents(body);
-    }
-    return body;
+      case CLIENT -> {
+        T body = requestBinder.readValue(bytes, offset, length, type);
+        Completeness.requireComponents(body);
+        yield body;
+      }
+    };
   }
 
-  private void requireKeys(byte[] bytes, int offset, int length, Body body) {
-    byte[] required;
+  /** See {@link BodyFormat#missingKey}. */
+  Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
+    JsonNode received =
+        binder.readTree(line.array(), line.position(), line.remaining()).get("body");
+    Body copy = binder.treeToValue(received, type); // the handler may have changed the original
     try {
-      required = forSameType(body, requiredKeys).writeValueAsBytes(new Keys(body));
+      return Completeness.missingKey(received, forSameType(copy).valueToTree(new Keys(copy)));
     } catch (JacksonException e) {
-      // A getter has failed. It may need a missing component, or a field that is never sent.
-      Completeness.requireComponents(body);
-      return;
-    }
-    try (JsonParser received = binder.createParser(bytes, offset, length);
-        JsonParser rewritten = binder.createParser(required)) {
-      Completeness.requireKeys(received, rewritten);
+      // A getter has failed, perhaps because it needs the missing field.
+      return HiddenFields.dataFields(type).stream()
+          .map(Field::getName)
+          .filter(name -> !received.has(name))
+          .findFirst();
     }
   }
 
@@ -234,7 +210,7 @@ public final class Databind {
   }
 
   /** Makes Databind interpret enums and records as the generated codecs do. */
-  private static final class Introspector extends JacksonAnnotationIntrospector {
+  private static class Introspector extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
     /** Renames each constant whose label would be read as another constant. */
@@ -272,6 +248,19 @@ public final class Databind {
       return isInherited && !element.getType().isAbstract()
           ? null
           : super.findPolymorphicTypeInfo(config, element);
+    }
+  }
+
+  /** Requires the key of a primitive component, which Jackson would fill with zero or false. */
+  private static final class StrictIntrospector extends Introspector {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
+      String name = findImplicitPropertyName(config, member);
+      return Completeness.isRequiredPrimitive(member.getDeclaringClass(), name)
+          ? Boolean.TRUE
+          : super.hasRequiredMarker(config, member);
     }
   }
 }

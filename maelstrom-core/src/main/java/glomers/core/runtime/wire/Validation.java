@@ -5,10 +5,7 @@ public enum Validation {
   /** Nothing. The body may have been written as another record, or by an earlier program. */
   NONE,
 
-  /** The body has every key that its own type writes. A key's value may be null. */
-  COMPLETE,
-
-  /** The body is complete, contains no null at any depth, and needs no coercion. */
+  /** The body needs no coercion, and its records lack no value at any depth. */
   STRICT,
 
   /** The body needs no coercion, keeps a client's limits, and has each required component. */

@@ -1,5 +1,7 @@
 package glomers.web.instead.glomers.core.runtime.wire;
 
+import java.util.Optional;
+import java.nio.ByteBuffer;
 import glomers.core.message.Body;
 import glomers.core.runtime.wire.EncodedBody;
 import glomers.core.runtime.wire.Validation;
@@ -19,6 +21,10 @@ public final class Databind {
 
   EncodedBody encodeForNode(Body body, boolean mayBeReadAsOtherType) {
     throw noCodec(body);
+  }
+
+  Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
+    return Optional.empty();
   }
 
   private static IllegalStateException noCodec(Body body) {
