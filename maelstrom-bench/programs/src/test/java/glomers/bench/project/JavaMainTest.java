@@ -10,9 +10,11 @@ import glomers.bench.launch.NodeLauncher;
 import glomers.bench.launch.NodeOptions;
 import glomers.bench.node.Guest;
 import glomers.bench.node.ProgramSource;
+import glomers.core.node.Promises;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -99,18 +101,95 @@ final class JavaMainTest {
     assertThat(directory).isDirectoryNotContaining("glob:**.lck");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "ScopedValue.where(ScopedValue.newInstance(), 1).run(this::run);",
+  @Test
+  void a_main_that_cannot_share_the_jvm_is_left_to_the_next_runtime() {
+    String main =
         """
         java.lang.management.ManagementFactory.getPlatformMBeanServer().registerMBean(
             new javax.management.timer.Timer(), new javax.management.ObjectName("life:name=once"));
         run();
+        """;
+
+    assertThatThrownBy(() -> load(main)).isInstanceOf(Guest.Unsupported.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        """
+        ScopedValue<Integer> value = ScopedValue.newInstance();
+        onRequest = () -> { if (value.get() != 2) System.exit(1); };
+        ScopedValue.where(value, 1).call(() -> { ScopedValue.where(value, 2).run(this::run); return 0; });
+        """,
+        """
+        Logger root = Logger.getLogger("");
+        root.addHandler(new ConsoleHandler());
+        root.removeHandler(root.getHandlers()[0]);
+        onRequest = () -> { if (root.getHandlers().length != 1) System.exit(1); };
+        run();
+        """,
+        """
+        Logger root = Logger.getLogger("");
+        Handler console = root.getHandlers()[0];
+        LogManager.getLogManager().reset();
+        if (root.getHandlers().length > 0) System.exit(1);
+        Logger.getLogger("moved").addHandler(console);
+        run();
+        """,
+        """
+        var replacement = new java.util.Properties(System.getProperties());
+        replacement.setProperty("replaced", "1");
+        System.setProperties(replacement);
+        onRequest = () -> System.getProperty("replaced").length();
+        run();
+        """,
+        """
+        System.getProperties().putAll(java.util.Map.of("for.jdk", "1"));
+        System.class.getMethod("getProperty", String.class).invoke(null, "for.jdk").hashCode();
+        run();
+        """,
+        """
+        class Lazy {
+          static { System.setProperty("lazy", "1"); }
+          static void use() { System.getProperty("lazy").length(); }
+        }
+        onRequest = Lazy::use;
+        run();
         """
       })
-  void a_main_that_cannot_share_the_jvm_is_left_to_the_next_runtime(String main) {
-    assertThatThrownBy(() -> load(main)).isInstanceOf(Guest.Unsupported.class);
+  void every_node_sees_the_global_state_that_its_own_code_has_set_up(String main)
+      throws IOException {
+    TestResult result = TestResult.of(load(main), OPTIONS);
+
+    result.assertValid();
+    assertThat(result.log().toString()).doesNotContain("Exception");
+  }
+
+  @Test
+  void a_node_that_replaces_the_root_handler_logs_only_through_its_own() throws IOException {
+    String main =
+        """
+        Logger root = Logger.getLogger("");
+        root.removeHandler(root.getHandlers()[0]);
+        root.addHandler(new ConsoleHandler() {
+          public void publish(LogRecord record) { System.err.println("own " + record.getMessage()); }
+        });
+        root.info("started");
+        run();
+        """;
+
+    String log = TestResult.of(load(main), OPTIONS.replace("count 2", "count 1")).log().toString();
+
+    assertThat(log).contains("own started").containsOnlyOnce("started");
+  }
+
+  @Test
+  void the_guarantees_may_depend_on_a_property_that_main_has_set() {
+    ProgramSource program =
+        NamedPrograms.simulated(Path.of("src/test/resources/released/styles/echo/Configured.java"));
+
+    assertThat(program.promises(List.of()))
+        .isEqualTo(Promises.DEFAULTS.freshWithin(Duration.ofSeconds(30)));
   }
 
   @Test

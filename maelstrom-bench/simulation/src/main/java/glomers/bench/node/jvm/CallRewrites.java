@@ -58,8 +58,9 @@ final class CallRewrites {
   }
 
   /** Leaves a subclass alone, whose instances other nodes do not share. */
-  static void replaceLoggerMethod(CodeBuilder code, InvokeInstruction call) {
-    if (call.opcode() == Opcode.INVOKEVIRTUAL && call.owner().matches(describe(Logger.class))) {
+  static void replaceLogging(CodeBuilder code, InvokeInstruction call) {
+    if (call.opcode() == Opcode.INVOKEVIRTUAL
+        && call.owner().asSymbol().packageName().equals(Logger.class.getPackageName())) {
       replaceGlobal(code, call);
     } else {
       code.with(call);
@@ -68,6 +69,10 @@ final class CallRewrites {
 
   static void replaceOutput(CodeBuilder code, FieldInstruction access) {
     code.invokestatic(GLOBALS, access.name().stringValue(), MethodTypeDesc.of(access.typeSymbol()));
+  }
+
+  static void keepBindings(CodeBuilder code, InvokeInstruction call) {
+    redirect(code, call, describe(GuestMain.class), call.owner().asSymbol());
   }
 
   static void suspendMain(CodeBuilder code, InvokeInstruction call) {

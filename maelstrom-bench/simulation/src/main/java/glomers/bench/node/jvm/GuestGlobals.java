@@ -1,29 +1,21 @@
 package glomers.bench.node.jvm;
 
 import java.io.PrintStream;
-import java.util.Map;
+import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.logging.FileHandler;
-import java.util.logging.Filter;
 import java.util.logging.Handler;
+import java.util.logging.LogManager;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 
 /**
  * The replacements for the JDK methods in {@link InterceptedCalls} that use state of the whole JVM.
- * They give each node its own standard streams, system properties and log handlers. Only a node's
- * rewritten code calls them.
+ * They give each node its own standard streams, system properties and log handlers. Code that runs
+ * outside any node shares the JVM's properties. Only a node's rewritten code calls this class.
  */
 public final class GuestGlobals {
-  /** The value of each system property before any node changed it. */
-  private static final Map<String, Optional<String>> ORIGINAL_PROPERTIES =
-      new ConcurrentHashMap<>();
-
-  private static final Map<Handler, JavaEnvironment> OWNERS = new ConcurrentHashMap<>();
-
   private GuestGlobals() {}
 
   public static PrintStream out() {
@@ -43,17 +35,18 @@ public final class GuestGlobals {
   }
 
   public static Properties getProperties() {
-    return propertiesOf(changingEnvironment());
+    JavaEnvironment.current().ifPresent(JavaEnvironment::markGlobalsChanged);
+    return properties();
   }
 
-  /** Returns a node's properties, which begin as a copy of the JVM's original ones. */
-  private static Properties propertiesOf(JavaEnvironment node) {
-    Properties own = node.properties;
-    if (own.isEmpty()) {
-      own.putAll(System.getProperties());
-      ORIGINAL_PROPERTIES.forEach((key, value) -> own.compute(key, (_, _) -> value.orElse(null)));
-    }
-    return own;
+  private static Properties properties() {
+    return JavaEnvironment.current()
+        .map(JavaEnvironment::properties)
+        .orElse(System.getProperties());
+  }
+
+  public static void setProperties(Properties replacement) {
+    changingEnvironment().setProperties(replacement);
   }
 
   public static String getProperty(String key) {
@@ -61,13 +54,10 @@ public final class GuestGlobals {
   }
 
   public static String getProperty(String key, String defaultValue) {
-    return propertiesOf(GuestSystem.environment()).getProperty(key, defaultValue);
+    return properties().getProperty(key, defaultValue);
   }
 
-  /** Also sets the JVM's property, because the JDK's own classes read only that. */
   public static String setProperty(String key, String value) {
-    ORIGINAL_PROPERTIES.computeIfAbsent(key, _ -> Optional.ofNullable(System.getProperty(key)));
-    System.setProperty(key, value);
     return (String) getProperties().setProperty(key, value);
   }
 
@@ -114,30 +104,25 @@ public final class GuestGlobals {
     }
   }
 
-  /** Returns a logger's handlers, without those of other nodes. */
   public static Handler[] getHandlers(Logger logger) {
-    return Stream.of(logger.getHandlers()).filter(GuestGlobals::isVisible).toArray(Handler[]::new);
+    return GuestSystem.environment().logHandlers.of(logger).toArray(Handler[]::new);
   }
 
-  private static boolean isVisible(Handler handler) {
-    JavaEnvironment owner = OWNERS.get(handler);
-    return owner == null || JavaEnvironment.current().equals(Optional.of(owner));
-  }
-
-  /** Adds a handler that receives only this node's records, and is removed when the node ends. */
   public static void addHandler(Logger logger, Handler handler) {
-    JavaEnvironment node = changingEnvironment();
-    Filter own = handler.getFilter();
-    handler.setFilter(record -> isVisible(handler) && (own == null || own.isLoggable(record)));
-    OWNERS.put(handler, node);
-    logger.addHandler(handler);
-    node.onEnd(() -> {
-      logger.removeHandler(handler);
-      OWNERS.remove(handler);
-      if (handler instanceof FileHandler) {
-        handler.close();
-      }
-    });
+    changingEnvironment().logHandlers.add(logger, handler);
+  }
+
+  public static void removeHandler(Logger logger, Handler handler) {
+    changingEnvironment().logHandlers.of(logger).remove(handler);
+  }
+
+  /** Removes the node's handlers from all loggers. */
+  public static void reset(LogManager manager) {
+    JavaLogHandlers handlers = changingEnvironment().logHandlers;
+    Collections.list(manager.getLoggerNames()).stream()
+        .map(manager::getLogger)
+        .filter(Objects::nonNull)
+        .forEach(logger -> handlers.of(logger).clear());
   }
 
   private static JavaEnvironment changingEnvironment() {

@@ -1,7 +1,5 @@
 package glomers.bench.node.jvm;
 
-import glomers.bench.node.Guest;
-import glomers.bench.node.Watchdog;
 import glomers.core.runtime.Nodes;
 import java.util.List;
 
@@ -26,15 +24,30 @@ public final class GuestMain {
     if (callers.contains(Nodes.class)) {
       return; // the program itself has called Nodes.programOf
     }
-    if (callers.contains(ScopedValue.class)) {
-      throw Watchdog.stop(
-          new Guest.Breakdown(
-              Guest.Unsupported.withRemedy(
-                  "The simulator for Java cannot keep a scoped value bound around Nodes.run",
-                  "pass the value to the node's constructor")));
-    }
     GuestSystem.environment().isLeavingMain = true;
     throw new Error("main is suspended");
+  }
+
+  /** Replaces {@link ScopedValue.Carrier#run}. */
+  public static void run(ScopedValue.Carrier bindings, Runnable code) {
+    call(
+        bindings,
+        () -> {
+          code.run();
+          return null;
+        });
+  }
+
+  /** Replaces {@link ScopedValue.Carrier#call}, and keeps the bindings of a suspended main. */
+  public static <R, X extends Throwable> R call(
+      ScopedValue.Carrier bindings, ScopedValue.CallableOp<? extends R, X> code) throws X {
+    try {
+      return bindings.call(code);
+    } finally {
+      JavaEnvironment.current()
+          .filter(node -> node.isLeavingMain)
+          .ifPresent(node -> node.bindingsOfMain.add(bindings));
+    }
   }
 
   /** Begins each exception handler. */

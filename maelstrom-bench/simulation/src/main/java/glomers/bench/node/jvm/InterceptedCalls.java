@@ -41,6 +41,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiConsumer;
+import java.util.logging.LogManager;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -74,12 +75,14 @@ final class InterceptedCalls {
           new Rule(Runtime.class, "exit|halt|addShutdownHook", CallRewrites::replace),
           new Rule(
               System.class,
-              "setOut|setErr|(get|set|clear)Property|getProperties",
+              "setOut|setErr|(get|set|clear)Property|[gs]etProperties",
               CallRewrites::replaceGlobal),
           new Rule(Boolean.class, "getBoolean", CallRewrites::replaceGlobal),
           new Rule(Integer.class, "getInteger", CallRewrites::replaceGlobal),
           new Rule(Long.class, "getLong", CallRewrites::replaceGlobal),
-          new Rule(Logger.class, "addHandler|getHandlers", CallRewrites::replaceLoggerMethod),
+          new Rule(Logger.class, "(add|remove)Handler|getHandlers", CallRewrites::replaceLogging),
+          new Rule(LogManager.class, "reset", CallRewrites::replaceLogging),
+          new Rule(ScopedValue.Carrier.class, "run|call", CallRewrites::keepBindings),
           new Rule(Nodes.class, "run", CallRewrites::suspendMain),
           new Rule(InstantSource.class, "system(UTC|DefaultZone)?", CallRewrites::replace),
           new Rule(Temporal.class, "now", CallRewrites::passClock),

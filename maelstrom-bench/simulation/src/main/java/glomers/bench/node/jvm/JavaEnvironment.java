@@ -29,8 +29,10 @@ final class JavaEnvironment implements AutoCloseable {
 
   final JavaStreams streams;
 
-  /** The node's system properties, which {@link GuestGlobals} fills on first use. */
-  final Properties properties = new Properties();
+  final JavaLogHandlers logHandlers = new JavaLogHandlers();
+
+  /** The scoped values that {@code main} has bound around {@code Nodes.run}, innermost first. */
+  final List<ScopedValue.Carrier> bindingsOfMain = new ArrayList<>();
 
   /** Whether {@link GuestMain} is unwinding the stack. */
   boolean isLeavingMain;
@@ -40,7 +42,10 @@ final class JavaEnvironment implements AutoCloseable {
   private final LongSupplier monotonicNanos;
   private final LongSupplier wallNanos;
   private final Consumer<String> log;
-  private final List<Runnable> cleanups = new ArrayList<>();
+
+  /** The node's system properties, or null until their first use. */
+  private Properties properties;
+
   private long wakeUpNanos;
   private long clockReads;
   private boolean hasBeenRead;
@@ -82,7 +87,12 @@ final class JavaEnvironment implements AutoCloseable {
   <T, X extends Throwable> T call(ScopedValue.CallableOp<T, X> code) throws X {
     clockReads = 0;
     try {
-      return ScopedValue.where(CURRENT, this).call(code);
+      ScopedValue.CallableOp<T, X> bound = code;
+      for (ScopedValue.Carrier bindings : bindingsOfMain) {
+        ScopedValue.CallableOp<T, X> inner = bound;
+        bound = () -> bindings.call(inner);
+      }
+      return ScopedValue.where(CURRENT, this).call(bound);
     } finally {
       streams.endLogLine();
     }
@@ -137,6 +147,18 @@ final class JavaEnvironment implements AutoCloseable {
     text.lines().forEach(log);
   }
 
+  Properties properties() {
+    if (properties == null) {
+      properties = new JavaProperties();
+    }
+    return properties;
+  }
+
+  /** Replaces the node's properties. Null restores the original ones, as in the JDK. */
+  void setProperties(Properties replacement) {
+    properties = replacement;
+  }
+
   void markGlobalsChanged() {
     hasChangedGlobals = true;
   }
@@ -148,14 +170,9 @@ final class JavaEnvironment implements AutoCloseable {
     return hasChangedGlobals || streams.hasStdout();
   }
 
-  void onEnd(Runnable cleanup) {
-    cleanups.add(cleanup);
-  }
-
   /** Releases what the end of a process would release. */
   @Override
   public void close() {
-    cleanups.forEach(Runnable::run);
-    cleanups.clear();
+    logHandlers.close();
   }
 }

@@ -8,6 +8,7 @@ import glomers.core.node.NodeProgram;
 import glomers.core.runtime.MessageCodec;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
@@ -103,6 +104,11 @@ final class LoadedGuest extends JavaGuest {
     } else {
       unsent.add(() -> super.send(src, dest, json, origin));
     }
+  }
+
+  @Override
+  public Optional<String> waitsFor() {
+    return environment.call(super::waitsFor);
   }
 
   @Override

@@ -6,6 +6,9 @@ import glomers.bench.node.ServerNode;
 import glomers.bench.node.Watchdog;
 import glomers.bench.node.origin.SourceFiles;
 import glomers.core.node.NodeProgram;
+import glomers.core.node.Options;
+import glomers.core.node.Promises;
+import glomers.core.node.Tunable;
 import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Nodes;
@@ -111,7 +114,12 @@ public final class LoadedProgram implements ProgramSource {
    */
   private LoadedProgram tried(JavaEnvironment inspection) throws ReflectiveOperationException {
     try {
-      classes.codecFor(Watchdog.runWhileLoading(() -> classes.program(arguments, inspection)));
+      NodeProgram<?, ?> program =
+          Watchdog.runWhileLoading(() -> classes.program(arguments, inspection));
+      inspection.run(() -> classes.codecFor(program));
+      if (reloadReason.isEmpty()) {
+        Watchdog.runWhileLoading(() -> inspection.call(classes::initializeAll));
+      }
       // The change may come from a static initializer, which must then run for each node.
       Optional<String> reason =
           reloadReason.isEmpty() && inspection.hasChangedGlobals()
@@ -215,8 +223,29 @@ public final class LoadedProgram implements ProgramSource {
 
   @Override
   public Optional<NodeProgram<?, ?>> program() {
+    return Optional.of(inspect(program -> program));
+  }
+
+  @Override
+  public Promises promises(List<String> arguments) {
+    return inspect(program -> program.promises(Options.parse(arguments)));
+  }
+
+  @Override
+  public List<Tunable> tunables() {
+    return inspect(NodeProgram::tunables);
+  }
+
+  @Override
+  public List<String> steps() {
+    return inspect(NodeProgram::steps);
+  }
+
+  /** Runs {@code main}, and then queries its program in the state that {@code main} has set up. */
+  private <T> T inspect(Function<NodeProgram<?, ?>, T> query) {
     try (var inspection = JavaEnvironment.forInspection()) {
-      return Optional.of(newProgram(classesForNode(), inspection));
+      NodeProgram<?, ?> program = newProgram(classesForNode(), inspection);
+      return inspection.call(() -> query.apply(program));
     }
   }
 
@@ -264,7 +293,8 @@ public final class LoadedProgram implements ProgramSource {
               nextPid.getAndIncrement(),
               world::log);
       NodeProgram<?, ?> program = newProgram(own, environment);
-      return new LoadedGuest(program, own.codecFor(program), arguments, world, environment);
+      MessageCodec codec = environment.call(() -> own.codecFor(program));
+      return new LoadedGuest(program, codec, arguments, world, environment);
     };
   }
 
@@ -315,6 +345,18 @@ public final class LoadedProgram implements ProgramSource {
       } catch (ClassNotFoundException e) {
         throw new IllegalStateException("the node's main class can no longer be loaded", e);
       }
+    }
+
+    /** Runs the remaining static initializers, which would otherwise run in only one node. */
+    Classes initializeAll() {
+      for (String name : own.usedBy(main.getDeclaringClass().getName())) {
+        try {
+          Class.forName(name, true, loader());
+        } catch (ClassNotFoundException | LinkageError e) {
+          // The program cannot load this class either.
+        }
+      }
+      return this;
     }
 
     /** Returns the program that {@code main} starts. */
