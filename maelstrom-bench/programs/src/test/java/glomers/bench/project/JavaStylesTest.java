@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,12 +26,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests compatibility by behavior. The folder holds correct programs in varied styles, by workload.
- * Add programs to it, but never edit one to fit a change.
+ * Add programs to it, but never edit one to fit a change. Its subfolder {@code invalid} holds
+ * programs that Maelstrom fails.
  */
 @Tag("integration")
 @Isolated("a cold JVM must reply within a client's timeout, while other tests run compilers")
 final class JavaStylesTest {
   private static final Path FOLDER = Path.of("src/test/resources/released/styles");
+  private static final Path INVALID = FOLDER.resolve("invalid");
 
   /** All programs, compiled together with the annotation processor. */
   @TempDir static Path classes;
@@ -45,7 +48,9 @@ final class JavaStylesTest {
 
   static List<Path> programs() throws IOException {
     Pattern main = Pattern.compile("void main\\(");
-    return sources().stream().filter(file -> SourceTree.hasCode(file, main)).toList();
+    return sources().stream()
+        .filter(file -> !file.startsWith(INVALID) && SourceTree.hasCode(file, main))
+        .toList();
   }
 
   @BeforeAll
@@ -80,13 +85,31 @@ final class JavaStylesTest {
   @ParameterizedTest
   @MethodSource("programs")
   void a_program_passes_as_a_process(Path program) throws IOException {
+    assertPasses(NamedPrograms.runProcesses(jarOf(program), options(program)));
+  }
+
+  @Test
+  void a_program_that_needs_the_trailing_zero_of_a_decimal_fails_in_every_runtime()
+      throws Exception {
+    Path program = INVALID.resolve("echo/Prices.java");
+    String untilItFails = options(program).replace("--time-limit 1 ", "--time-limit 120 ");
+
+    assertThat(
+            List.of(
+                NamedPrograms.simulated(program),
+                LoadedProgram.load(List.of(classes), mainClass(program), List.of()),
+                NamedPrograms.processes(jarOf(program))))
+        .map(runtime -> TestResult.of(runtime, untilItFails).text())
+        .allSatisfy(text -> assertThat(text).contains("1.50 arrived as 1.5"));
+  }
+
+  private Path jarOf(Path program) throws IOException {
     List<Path> classPath = new ArrayList<>(List.of(classes));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       classPath.add(Path.of(entry));
     }
-    Path jar =
-        Files.write(directory.resolve("node.jar"), Jars.referringTo(classPath, mainClass(program)));
-    assertPasses(NamedPrograms.runProcesses(jar, options(program)));
+    return Files.write(
+        directory.resolve("node.jar"), Jars.referringTo(classPath, mainClass(program)));
   }
 
   private static void assertPasses(TestResult result) {

@@ -102,7 +102,7 @@ public class JavaGuest implements Guest, Platform {
     encoder.write(message);
     encoder.flush();
     Origin origin = origins == null ? Origin.UNKNOWN : origins.here(message.msgId().isPresent());
-    send(message.src(), message.dest(), encoded.toByteArray(), origin);
+    send(message.src(), message.dest(), RoundTrip.ofEncoded(encoded.toByteArray()), origin);
   }
 
   protected void send(String src, String dest, byte[] json, Origin origin) {

@@ -8,6 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -18,9 +21,45 @@ import tools.jackson.databind.node.ObjectNode;
  * page on Maelstrom lists the effects. An ordinary message changes only in its layout, so it is
  * copied without building a tree.
  */
-final class RoundTrip {
+public final class RoundTrip {
+
+  /** A message's receiver applies its own limit to the length of a number. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+          .build();
 
   private RoundTrip() {}
+
+  /**
+   * Returns a message that {@code maelstrom-core} has encoded, as its receiver gets it. Only a
+   * decimal can change its value, so a message without one is not parsed.
+   */
+  public static byte[] ofEncoded(byte[] message) {
+    if (!hasDecimal(message)) {
+      return message;
+    }
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), message)) {
+      parser.nextToken();
+      return rewritten(parser);
+    }
+  }
+
+  /** Returns whether JSON contains a number with a decimal point or an exponent. */
+  private static boolean hasDecimal(byte[] json) {
+    for (int i = 1; i < json.length; i++) {
+      byte next = json[i];
+      if (next == '"') {
+        for (i++; i < json.length && json[i] != '"'; i++) {
+          i += json[i] == '\\' ? 1 : 0;
+        }
+      } else if ((next == '.' || next == 'e' || next == 'E') && Character.isDigit(json[i - 1])) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** Returns whether a line is printable ASCII, without escapes that Maelstrom would resolve. */
   static boolean hasPlainText(byte[] line) {

@@ -12,6 +12,7 @@ import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage.Fate;
 import glomers.bench.node.NodeOutput;
 import glomers.bench.node.ProgramSource;
+import glomers.bench.node.RoundTrip;
 import glomers.bench.node.ServerNode;
 import glomers.bench.node.log.LogSink;
 import glomers.core.message.Body;
@@ -205,8 +206,9 @@ public final class ScriptedCluster {
     var json = new ByteArrayOutputStream();
     codec.encode(
         new Message<>(client, node, request, OptionalLong.of(msgId), OptionalLong.empty()), json);
+    byte[] delivered = RoundTrip.ofEncoded(json.toByteArray());
     // Bypass the network, where the request could queue behind a message in transit.
-    nodes.get(node).receive(new Packet(PAST_THE_NETWORK, client, node, json.toByteArray()));
+    nodes.get(node).receive(new Packet(PAST_THE_NETWORK, client, node, delivered));
     // Run all actions that are due now, so that an immediate reply is available to the caller.
     while (!call.isDone() && loop.step(loop.nowNanos())) {
       // Each step runs one action.

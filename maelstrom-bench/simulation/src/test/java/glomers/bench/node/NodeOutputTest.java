@@ -81,6 +81,26 @@ final class NodeOutputTest {
         .isEqualTo(message.formatted(delivered).replace('\'', '"'));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1.50",
+        "1E+3",
+        "1e400",
+        "-0.0",
+        "1E-400",
+        "0.12345678901234567890",
+        "12345678901234567890.5",
+        "123456789012345678901234567890",
+        "'1.50'",
+        "['\\\\','\\'',1.50]"
+      })
+  void a_number_from_a_simulated_java_node_arrives_as_from_a_process(String value) {
+    byte[] message = bytes("{'src':'a','dest':'b','body':{'n':" + value + "}}");
+
+    assertThat(RoundTrip.ofEncoded(message)).isEqualTo(Envelope.read(message).json());
+  }
+
   @Test
   void a_byte_that_is_not_utf_8_arrives_as_the_replacement_character() {
     String message = "{'src':'a','dest':'b','body':{'s':'?'}}";
