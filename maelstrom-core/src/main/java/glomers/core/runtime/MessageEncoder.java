@@ -2,9 +2,6 @@ package glomers.core.runtime;
 
 import glomers.core.message.Message;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
@@ -68,12 +65,8 @@ public final class MessageEncoder {
     }
   }
 
-  /** Creates an encoder that writes to a stream. */
-  public MessageEncoder(MessageCodec codec, OutputStream out) {
-    this(codec, bytes -> write(bytes, out));
-  }
-
-  MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
+  /** Creates an encoder that passes each batch to {@code out}. */
+  public MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
     this.codec = codec;
     this.out = out;
     this.json = codec.bodies.generator(buffer);
@@ -93,15 +86,6 @@ public final class MessageEncoder {
       throw e;
     }
     buffer.limit = Long.MAX_VALUE;
-  }
-
-  private static void write(byte[] bytes, OutputStream out) {
-    try {
-      out.write(bytes);
-      out.flush();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   void endLine() {

@@ -2,7 +2,6 @@ package glomers.core.runtime;
 
 import glomers.core.message.Body;
 import glomers.core.runtime.wire.BodyCodecs;
-import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.EncodedBody;
 import glomers.core.runtime.wire.MessageTypes;
 import glomers.core.runtime.wire.Validation;
@@ -20,13 +19,11 @@ import tools.jackson.core.JsonParser;
  */
 final class PeerBodies {
   private final MessageCodec codec;
-  private final BodyFormat bodies;
   private final Consumer<RuntimeException> warnings;
   private final Set<String> reportedLosses = new HashSet<>();
 
   PeerBodies(MessageCodec codec, Consumer<RuntimeException> warnings) {
     this.codec = codec;
-    this.bodies = codec.bodies;
     this.warnings = warnings;
   }
 
@@ -57,7 +54,7 @@ final class PeerBodies {
     EncodedBody encoded = encode(body, false);
     requireOwnTypeName(body, encoded.json());
     try {
-      bodies.bind(encoded.json(), 0, encoded.json().length, type);
+      codec.bodies.bind(encoded.json(), 0, encoded.json().length, type);
     } catch (JacksonException e) {
       throw unreadable(body, e.getOriginalMessage());
     }
@@ -67,7 +64,7 @@ final class PeerBodies {
   /** Adds the keys that a strict receiver requires for its type of the same name. */
   private Body convert(EncodedBody body, Class<? extends Body> readAs) {
     try {
-      return ofReply(bodies.bind(body.json(), 0, body.json().length, readAs));
+      return ofReply(codec.bodies.bind(body.json(), 0, body.json().length, readAs));
     } catch (JacksonException | IllegalArgumentException e) {
       return body; // the receiver reports what is wrong
     }
@@ -79,7 +76,7 @@ final class PeerBodies {
 
   private EncodedBody encode(Body body, boolean mayBeReadAsOtherType) {
     try {
-      EncodedBody encoded = bodies.encodeForNode(body, mayBeReadAsOtherType);
+      EncodedBody encoded = codec.bodies.encodeForNode(body, mayBeReadAsOtherType);
       // A loss is only a warning, because the receiver may not need the field.
       for (String loss : encoded.losses()) {
         if (reportedLosses.add(loss)) {
@@ -93,7 +90,7 @@ final class PeerBodies {
   }
 
   private void requireOwnTypeName(Body body, byte[] json) {
-    try (JsonParser in = bodies.parser(json, 0, json.length)) {
+    try (JsonParser in = codec.bodies.parser(json, 0, json.length)) {
       in.nextToken();
       for (String key = in.nextName(); key != null; key = in.nextName()) {
         in.nextToken();

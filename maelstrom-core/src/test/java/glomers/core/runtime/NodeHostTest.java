@@ -538,7 +538,7 @@ class NodeHostTest {
     @Override
     public void transmit(Message<?> message) {
       var out = new ByteArrayOutputStream();
-      var encoder = new MessageEncoder(codec, out);
+      var encoder = new MessageEncoder(codec, out::writeBytes);
       encoder.write(message);
       encoder.flush();
       sent.add(out.toString(StandardCharsets.UTF_8));

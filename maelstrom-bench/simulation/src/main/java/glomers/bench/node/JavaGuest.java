@@ -40,7 +40,7 @@ public class JavaGuest implements Guest, Platform {
     this.world = world;
     this.codec = codec;
     this.origins = world.output().origins().isPresent() ? new JavaOrigins() : null;
-    this.encoder = new MessageEncoder(codec, encoded);
+    this.encoder = new MessageEncoder(codec, encoded::writeBytes);
     this.host = new NodeHost(program, Options.parse(arguments), this);
   }
 
