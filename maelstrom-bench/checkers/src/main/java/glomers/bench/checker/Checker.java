@@ -13,4 +13,13 @@ public interface Checker {
    * @param history all operations, in the order of their invocations
    */
   Verdict check(List<Operation> history);
+
+  /**
+   * Returns the checker for a run that was ended before its recovery time and its final reads. That
+   * checker must not require the nodes to converge. Override this method if {@link #check} takes
+   * the last reads of a history for final reads.
+   */
+  default Checker withoutConvergence() {
+    return this;
+  }
 }

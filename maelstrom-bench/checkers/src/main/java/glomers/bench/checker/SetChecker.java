@@ -85,7 +85,13 @@ public record SetChecker(
 
   @Override
   public Verdict check(List<Operation> history) {
-    return new Check(history).verdict();
+    return new Check(history).verdict(true);
+  }
+
+  /** Returns a checker that calls no value lost, because every value may still be on its way. */
+  @Override
+  public Checker withoutConvergence() {
+    return history -> new Check(history).verdict(false);
   }
 
   /**
@@ -329,14 +335,14 @@ public record SetChecker(
           .shownBy(before, read);
     }
 
-    Verdict verdict() {
+    Verdict verdict(boolean mustConverge) {
       // A value held only by a crashed node may be lost.
       elements.values().stream()
-          .filter(element -> element.isLost() && element.isKept)
+          .filter(element -> mustConverge && element.isLost() && element.isKept)
           .forEach(element -> anomalies.add(LOST, () -> lost(element)));
       for (Gone one : gone) {
         // A value that vanished permanently is already reported as lost.
-        if (!one.element().isLost()) {
+        if (!mustConverge || !one.element().isLost()) {
           addLacking(VANISHED, "returned", one.element(), one.earlier(), one.read());
         }
       }
@@ -344,19 +350,23 @@ public record SetChecker(
       if (elements.values().stream().noneMatch(one -> one.isStable() || one.isLost())) {
         anomalies.addUndecided(NOTHING_READ.reason(), NOTHING_READ.rule());
       }
-      return anomalies.toVerdict(figures());
+      return anomalies.toVerdict(figures(mustConverge));
     }
 
     private Anomaly lost(Element element) {
       Operation added = element.addition;
       JsonNode value = added.input();
       Operation read = element.lastAbsent;
-      boolean isInLastReads =
-          lastReads.values().stream()
-              .anyMatch(last -> last.output().valueStream().anyMatch(value::equals));
+      boolean isMissingEverywhere =
+          usedNodes.stream()
+              .map(lastReads::get)
+              .allMatch(last ->
+                  last != null
+                      && element.known.isBefore(last)
+                      && last.output().valueStream().noneMatch(value::equals));
       String given =
           added.isOk() ? "acknowledged it at " + added.ended() : "received it at " + added.began();
-      String lacking = isInLastReads ? read.node() + " still lacks" : "no node has";
+      String lacking = isMissingEverywhere ? "no node has" : read.node() + " still lacks";
       String words =
           String.format(
               Locale.ROOT,
@@ -437,14 +447,14 @@ public record SetChecker(
       return (int) elements.values().stream().filter(isMeant).count();
     }
 
-    private Map<String, Object> figures() {
+    private Map<String, Object> figures(boolean mustConverge) {
       List<Long> latencies =
           stableValues().stream().map(value -> value.latencyNanos() / 1_000_000).sorted().toList();
       Map<String, Object> figures = new LinkedHashMap<>();
       figures.put("attempt-count", elements.size());
       figures.put("acknowledged-count", count(element -> element.addition.isOk()));
       figures.put("stable-count", latencies.size());
-      figures.put("lost-count", count(Element::isLost));
+      figures.put("lost-count", mustConverge ? count(Element::isLost) : 0);
       figures.put("never-read-count", count(one -> !one.isStable() && !one.isLost()));
       figures.put("stale-count", (int) latencies.stream().filter(millis -> millis > 0).count());
       figures.put("duplicated-count", anomalies.count(DUPLICATED));

@@ -84,7 +84,22 @@ final class SetCheckerTest {
     assertThat(verdict.isValid()).isFalse();
     assertThat(types(verdict)).containsExactly("lost");
     assertThat(verdict.anomalies().getFirst().description())
-        .isEqualTo("value 7 is lost: n0 acknowledged it at 0.01 s, but no node has it at 0.04 s");
+        .isEqualTo(
+            "value 7 is lost: n0 acknowledged it at 0.01 s, but n1 still lacks it at 0.04 s");
+  }
+
+  @Test
+  void no_node_has_a_lost_value_only_if_every_node_was_read_after_the_acknowledgement() {
+    history
+        .ok("n0", "read", "null", 0, 5, "[]")
+        .ok("n0", "broadcast", "7", 6, 10, "7")
+        .ok("n1", "read", "null", 20, 30, "[]");
+    assertThat(verdict("n0", "n1").anomalies().getFirst().description())
+        .contains("n1 still lacks it");
+
+    history.ok("n0", "read", "null", 40, 50, "[]");
+    assertThat(verdict("n0", "n1").anomalies())
+        .anyMatch(one -> one.description().contains("no node has it"));
   }
 
   @Test

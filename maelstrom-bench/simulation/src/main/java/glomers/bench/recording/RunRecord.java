@@ -69,6 +69,7 @@ public record RunRecord(
    *     higher, from 0 to 1; empty if it was not measured, as on virtual time
    * @param majorities when a majority of the nodes was up, recovered and connected
    * @param sides when the nodes of one side of a partition, or all nodes, were up and connected
+   * @param length how much of the test the run was meant to perform
    */
   public record Timing(
       long beganNanos,
@@ -76,12 +77,22 @@ public record RunRecord(
       OptionalDouble busyPart,
       List<ConnectedPeriod> majorities,
       List<ConnectedPeriod> sides,
-      List<MemoryLoss> memoryLosses) {
+      List<MemoryLoss> memoryLosses,
+      Length length) {
 
     /** Returns when the run ended, on the clock of its history. */
     public long endNanos() {
       return elapsedNanos - beganNanos;
     }
+  }
+
+  /** How much of its test a run performs. The plan of a shrunk run usually performs only a part. */
+  public enum Length {
+    COMPLETE,
+    /** The load ends early or the probes are omitted, but the final reads follow as usual. */
+    TRUNCATED,
+    /** The run ends with its load, so the nodes get no time to recover and no final reads. */
+    WITHOUT_FINAL_PHASE
   }
 
   /**
@@ -129,7 +140,14 @@ public record RunRecord(
         messages,
         0,
         Traffic.NONE,
-        new Timing(0, endNanos, OptionalDouble.empty(), List.of(), List.of(), memoryLosses),
+        new Timing(
+            0,
+            endNanos,
+            OptionalDouble.empty(),
+            List.of(),
+            List.of(),
+            memoryLosses,
+            Length.COMPLETE),
         new FinalState(Map.of(), Map.of(), Map.of(), Optional.empty()),
         failure,
         Optional.empty(),
@@ -227,6 +245,14 @@ public record RunRecord(
     return !faults.isEmpty()
         || network.missedCount(TracedMessage.Fate.LOST) > 0
         || network.missedCount(TracedMessage.Fate.CUT) > 0;
+  }
+
+  /**
+   * Returns whether a correct node may refuse all of a few requests under this run's conditions:
+   * during a fault, before an election, or because a key does not exist.
+   */
+  public boolean mayRefuseFewRequests() {
+    return isDisturbed() || WorkloadKind.of(options) == WorkloadKind.LIN_KV;
   }
 
   /** Returns whether the processors were saturated, which can delay nodes that are processes. */

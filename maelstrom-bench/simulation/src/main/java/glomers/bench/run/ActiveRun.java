@@ -179,7 +179,8 @@ public final class ActiveRun {
             busyPart,
             nemesis.majorities(),
             nemesis.sides(),
-            List.copyOf(cluster.memoryLosses)),
+            List.copyOf(cluster.memoryLosses),
+            length()),
         new RunRecord.FinalState(waiting, exceptions, blockedThreads, unresolved),
         failure,
         plan,
@@ -390,6 +391,15 @@ public final class ActiveRun {
 
   private boolean hasFinalPhase() {
     return ending() != Plan.Ending.MAIN_PHASE;
+  }
+
+  private RunRecord.Length length() {
+    if (!hasFinalPhase()) {
+      return RunRecord.Length.WITHOUT_FINAL_PHASE;
+    }
+    return hasProbes() && endNanos >= TimeUnit.SECONDS.toNanos(options.load().timeLimitSeconds())
+        ? RunRecord.Length.COMPLETE
+        : RunRecord.Length.TRUNCATED;
   }
 
   boolean hasProbes() {

@@ -211,7 +211,7 @@ public final class Shrinker {
                 : Explainer.explained(verdict, record));
     Extent ifFinished = isReliable ? Extent.MINIMAL : Extent.INTERMITTENT;
     Plan smallestPlan = smallest.record().plan().orElseThrow();
-    // A crash ends the run anyway, and a fixed program needs the final phase to converge.
+    // A crash ends the run anyway, and the final phase tests more of a fixed program.
     return new Shrunk(
         record.failure().isPresent() && !smallestPlan.hasFinalPhase()
             ? smallestPlan.withFinalPhase()

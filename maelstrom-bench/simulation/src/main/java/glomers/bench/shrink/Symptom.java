@@ -9,7 +9,6 @@ import glomers.bench.history.Operation;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.seed.CheckedRun;
 import glomers.bench.verdict.WrongReplies;
-import glomers.bench.workload.WorkloadKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,13 +42,13 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
 
   /**
    * Returns whether an anomaly would still indicate a bug in a tiny run. {@code never-ok} does not
-   * if a correct node may also refuse the few requests of such a run: during a fault, before an
-   * election, or because a key does not exist. A recovery deadline rules out all three.
+   * if a correct node may also refuse the few requests of such a run, unless clients retry them
+   * until a recovery deadline.
    */
   private static boolean survivesShrinking(Anomaly anomaly, RunRecord run) {
     return !anomaly.type().equals("never-ok")
         || run.options().load().recoveryDeadlineSeconds().isPresent()
-        || !run.isDisturbed() && WorkloadKind.of(run.options()) != WorkloadKind.LIN_KV;
+        || !run.mayRefuseFewRequests();
   }
 
   /** Returns the failure that aborted the run or, if there is none, the checkers' anomalies. */
@@ -102,7 +101,9 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
       return OptionalLong.of(run.logs().conflicts().getFirst().second().timeNanos());
     }
     List<Operation> evidence = WrongReplies.evidence(anomaly);
-    return evidence.stream().anyMatch(Operation::isFinal)
+    // A value is lost only if no final read returns it, even if an earlier read is the last to
+    // succeed.
+    return anomaly.type().equals("lost") || evidence.stream().anyMatch(Operation::isFinal)
         ? OptionalLong.empty()
         : evidence.stream().mapToLong(Operation::completedNanos).max();
   }

@@ -36,7 +36,6 @@ import glomers.bench.node.log.DataRace;
 import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;
-import glomers.bench.plan.Plan;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.Workload;
@@ -137,7 +136,8 @@ public final class RunChecker {
     }
     check("format", new ReplyFormatChecker());
     Deaths excuses = excuses(options, run.timing().memoryLosses());
-    check("workload", isBrief ? workload.briefChecker(excuses) : workload.checker(excuses));
+    Checker ofWorkload = isBrief ? workload.briefChecker(excuses) : workload.checker(excuses);
+    check("workload", hasFinalPhase() ? ofWorkload : ofWorkload.withoutConvergence());
     if (isKnownToBeFaultFree()) {
       workload.faultFreeChecker().ifPresent(checker -> check("fault-free", checker));
     }
@@ -162,6 +162,14 @@ public final class RunChecker {
         : Deaths.NONE;
   }
 
+  private boolean hasFinalPhase() {
+    return run.timing().length() != RunRecord.Length.WITHOUT_FINAL_PHASE;
+  }
+
+  private boolean isTruncated() {
+    return run.timing().length() != RunRecord.Length.COMPLETE;
+  }
+
   /** Returns false for an imported history, which does not record its faults. */
   private boolean isKnownToBeFaultFree() {
     Traffic network = run.network();
@@ -178,7 +186,8 @@ public final class RunChecker {
   private Set<String> functionsThatMayAlwaysFail() {
     Demands demands = options.demands();
     boolean mayAllFail =
-        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL;
+        demands.okFraction().equals(OptionalDouble.of(0)) && demands.rules() == RuleSet.ALL
+            || isTruncated() && run.mayRefuseFewRequests();
     if (!mayAllFail && options.load().recoveryDeadlineSeconds().isEmpty()) {
       return workload.functionsThatMayAlwaysFail();
     }
@@ -248,16 +257,17 @@ public final class RunChecker {
   }
 
   /**
-   * Returns whether a shrunk plan has no read that could be checked. Such a plan reproduces a crash
-   * or a missing reply, so a program passes it if all operations succeed.
+   * Returns whether a shrunk plan has no read that could be checked. A program passes such a plan
+   * if all operations succeed, or if the run ends before the nodes could recover from its faults.
    */
   private boolean isTooShortToRead(Verdict verdict) {
     return verdict
             .undecided()
             .filter(Set.of(SetChecker.NOTHING_READ, CounterChecker.NO_FINAL_PHASE)::contains)
             .isPresent()
-        && run.plan().filter(Plan::isTruncated).isPresent()
-        && run.history().stream().allMatch(Operation::isOk);
+        && isTruncated()
+        && (run.history().stream().allMatch(Operation::isOk)
+            || !hasFinalPhase() && run.isDisturbed());
   }
 
   private void check(String name, Checker checker) {

@@ -3,13 +3,17 @@ package glomers.bench.shrink;
 import static glomers.bench.fixture.BuggyNodes.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.bench.client.Invocation;
 import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.CorrectNodes;
 import glomers.bench.fixture.Runs;
 import glomers.bench.fixture.SmallNode;
+import glomers.bench.json.Json;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.Validity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,60 @@ final class FixedProgramTest {
 
     assertThat(validity(plan.withOperations(additions).withoutFinalPhase(), acknowledging))
         .isEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void a_read_that_lags_fails_no_plan_without_final_reads() {
+    Plan plan = lastReadLags();
+
+    assertThat(validity(plan, CorrectNodes::gossipsEverySecond)).isEqualTo(Validity.VALID);
+    assertThat(validity(plan.withFinalPhase(), CorrectNodes::gossipsEverySecond))
+        .isEqualTo(Validity.VALID);
+    assertThat(validity(plan.withFinalPhase(), BuggyNodes::neverResends))
+        .isEqualTo(Validity.INVALID);
+  }
+
+  @Test
+  void a_value_that_disappears_from_a_node_fails_a_plan_without_final_reads() {
+    Consumer<SmallNode> forgetful =
+        node -> {
+          List<Integer> values = new ArrayList<>(List.of(7));
+          node.on(
+              "read",
+              read -> {
+                read.reply("messages", values);
+                values.clear();
+              });
+        };
+
+    assertThat(Runs.summary(RunSpec.of(lastReadLags(), SmallNode.program(forgetful))).findings())
+        .containsExactly("vanished");
+  }
+
+  /** Returns a plan in which n0 acknowledges a value during a partition, and n1 is read twice. */
+  private static Plan lastReadLags() {
+    Invocation read = new Invocation("read", Json.nothing());
+    Plan plan =
+        test("broadcast", 2, "--rate 0", _ -> {})
+            .toPlan()
+            .withOperations(
+                List.of(
+                    new PlannedOperation(0, 0, new Invocation("broadcast", Json.number(7))),
+                    new PlannedOperation(1_000_000, 1, read),
+                    new PlannedOperation(2_000_000, 1, read)))
+            .withEnd(3_000_000);
+    return Simplifications.isolating(plan, "n0").withoutFinalPhase();
+  }
+
+  @Test
+  void a_node_may_be_unavailable_during_the_only_fault_of_a_short_plan() {
+    Consumer<SmallNode> consistent =
+        node -> {
+          CorrectNodes.gossipsEverySecond(node);
+          node.on("broadcast", request -> node.ask("n1", _ -> request.reply(), "ping"));
+        };
+
+    assertThat(validity(lastReadLags(), consistent)).isEqualTo(Validity.VALID);
   }
 
   @Test

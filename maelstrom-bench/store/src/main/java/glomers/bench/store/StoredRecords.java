@@ -98,6 +98,7 @@ final class StoredRecords {
   /** Adds the components that earlier releases did not record. */
   private static void upgrade(ObjectNode record) {
     record.putIfAbsent("origins", Json.tree(Origins.NONE));
+    record.putIfAbsent("length", Json.tree(RunRecord.Length.COMPLETE));
     record.withObjectProperty("logs").putIfAbsent("races", record.arrayNode());
     for (JsonNode threads : record.withObjectProperty("blockedThreads")) {
       threads.forEach(

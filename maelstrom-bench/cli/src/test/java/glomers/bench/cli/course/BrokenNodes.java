@@ -3,6 +3,7 @@ package glomers.bench.cli.course;
 import glomers.bench.explain.PlantedBugsTest;
 import glomers.bench.fixture.BroadcastFixtures;
 import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.CorrectNodes;
 import glomers.bench.fixture.CounterFixtures;
 import glomers.bench.fixture.Fixtures;
 import glomers.bench.fixture.KafkaFixtures;
@@ -23,6 +24,7 @@ import glomers.txn.HalfWriteSetApplied;
 import glomers.txn.LastWriterByArrival;
 import glomers.txn.LostUpdateWithinNode;
 import glomers.txn.ReplicationOutOfCausalOrder;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -72,6 +74,8 @@ final class BrokenNodes {
     addSmall("never resends", BuggyNodes::neverResends);
     addSmall("forwards forever", BuggyNodes::forwardsForever);
     addSmall("keeps duplicates", BuggyNodes::keepsDuplicates);
+    addSmall("returns duplicates", BuggyNodes::returnsDuplicates);
+    addDeadlocks(CorrectNodes::gossipsEverySecond, "broadcast", "gossip", "read");
     addCrashes(BuggyNodes::neverResends, "broadcast", "gossip", "read");
     addSmall(
         "crashes in a read after gossip",
@@ -86,6 +90,7 @@ final class BrokenNodes {
     add("recounts", new RecountingProgram());
     add("stale read", StaleReadProgram.program());
     addSmall("adds totals again", BuggyNodes::addsTotalsAgain);
+    addDeadlocks(CorrectNodes::countsEverySecond, "add", "total");
     addCrashes(BuggyNodes::addsTotalsAgain, "add", "total", "read");
   }
 
@@ -93,6 +98,7 @@ final class BrokenNodes {
     Stream.of(KafkaFixtures.values()).forEach(one -> add(one.name(), one));
     addSmall("shares slots", BuggyNodes::sharesSlotsBetweenLogs);
     addSmall("refuses commits", BuggyNodes.logThatRefuses("commit_offsets"));
+    addDeadlocks(BuggyNodes.log(List::of), "send");
     addCrashes(BuggyNodes::sharesSlotsBetweenLogs, "send", "poll", "commit_offsets");
   }
 
@@ -106,12 +112,19 @@ final class BrokenNodes {
             new ReplicationOutOfCausalOrder())
         .forEach(one -> add(one.getClass().getSimpleName(), one));
     addSmall("keeps writes to itself", BuggyNodes::keepsWritesToItself);
+    addDeadlocks(BuggyNodes::keepsWritesToItself, "txn");
     addCrashes(_ -> {}, "txn");
   }
 
   private void addCrashes(Consumer<SmallNode> rules, String... types) {
     for (String type : types) {
       addSmall("crashes at " + type, rules.andThen(node -> node.on(type, _ -> node.exit("panic"))));
+    }
+  }
+
+  private void addDeadlocks(Consumer<SmallNode> rules, String... types) {
+    for (String type : types) {
+      addSmall("deadlocks after " + type, rules.andThen(BuggyNodes.deadlocksAfter(type)));
     }
   }
 
