@@ -151,13 +151,21 @@ final class CheckOutputTest {
   }
 
   @Test
-  void a_pass_shows_a_request_without_a_reply_unless_a_fault_may_explain_it() throws IOException {
+  void a_pass_shows_a_request_that_never_got_a_reply() throws IOException {
     String bug = "if (message === 3) return";
 
     assertThat(check("3b" + SMALL, bug).out())
         .contains("\nVALID", "without faults", "sent broadcast 3 to");
     assertThat(check("3b --nemesis pause --nemesis-interval 0.2" + SMALL, bug).out())
-        .contains("\nVALID", "timed out")
+        .contains("\nVALID", "sent broadcast 3 to", "not even after all faults had ended")
         .doesNotContain("without faults");
+  }
+
+  @Test
+  void a_pass_shows_the_line_at_which_a_handler_waits_for_ever() throws IOException {
+    String bug = "if (message === 3) return (async () => { await new Promise(() => {}); })()";
+
+    assertThat(check("3b" + SMALL, bug).out())
+        .containsPattern("sent broadcast 3 to .*1 task was waiting in an await at node.js:8");
   }
 }

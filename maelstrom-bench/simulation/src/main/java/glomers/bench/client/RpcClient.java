@@ -197,6 +197,13 @@ public final class RpcClient implements Receiver {
     onResult.accept(result);
   }
 
+  /**
+   * Returns the nodes that were sent the latest request and have not refused it, sorted by name.
+   */
+  public List<String> silentNodes() {
+    return unanswered.stream().sorted().toList();
+  }
+
   /** Returns whether this client sent its latest request to the given node. */
   public boolean hasAsked(String node) {
     return asked.contains(node);

@@ -27,7 +27,6 @@ public final class Explainer {
           run -> Storm.find(run).map(Explanation::sentence),
           Storm::resentAfterReply,
           Causality::valueWithoutPath,
-          ProtocolErrors::typeNeverAnswered,
           ProtocolErrors::unrequestedKeys);
 
   private Explainer() {}
@@ -36,12 +35,14 @@ public final class Explainer {
   public static RunVerdict explained(RunVerdict verdict, RunRecord record) {
     RecordQueries run = new RecordQueries(record);
     if (verdict.validity() == Validity.VALID) {
+      RunVerdict located =
+          verdict.extendingWarning(Diagnostic.NO_REPLY, Obstacles.ofHungRequest(run));
       return WARNINGS.stream()
           .map(warning -> warning.apply(run))
           .filter(Optional::isPresent)
           .findFirst()
-          .map(text -> verdict.with(new Diagnostic(Diagnostic.Kind.HINT, text.orElseThrow())))
-          .orElse(verdict);
+          .map(text -> located.with(new Diagnostic(Diagnostic.Kind.HINT, text.orElseThrow())))
+          .orElse(located);
     }
     FailureQueries failed = new FailureQueries(run, verdict.anomalies());
     return explained(verdict, failed, Optional.empty(), Facts.untested(failed), List.of());
@@ -87,6 +88,17 @@ public final class Explainer {
     return new FailureQueries(new RecordQueries(record), verdict.anomalies()).anomalyBeforeAbort();
   }
 
+  /**
+   * Describes the request that never got a reply, unless the given fact already describes a hang.
+   */
+  private static Optional<Explanation> hang(FailureQueries failed, Optional<Explanation> fact) {
+    return UnansweredRequest.hung(failed)
+        .map(hang ->
+            fact.filter(
+                    one -> one.topic() == Explanation.Topic.NO_REPLY || one.topic() == hang.topic())
+                .orElse(hang));
+  }
+
   private static RunVerdict explained(
       RunVerdict verdict,
       FailureQueries failed,
@@ -97,7 +109,10 @@ public final class Explainer {
     Optional<Explanation> wrongReply = Facts.wrongReplyBeforeAbort(failed);
     Optional<Explanation> fact = wrongReply.isPresent() ? Facts.ofAbort(failed.recorded()) : found;
     List<Explanation> explanations =
-        Stream.of(cause, wrongReply, fact).flatMap(Optional::stream).toList();
+        Stream.of(hang(failed, fact), cause, wrongReply, fact)
+            .flatMap(Optional::stream)
+            .distinct()
+            .toList();
     List<String> exception = LogExcerpt.exception(failed, explanations);
     List<String> table = cause.isPresent() ? List.of() : MessageTable.lines(failed.recorded());
     List<String> log = LogExcerpt.of(failed, wrongReply.or(() -> fact));

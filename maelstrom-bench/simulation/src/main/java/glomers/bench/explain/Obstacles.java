@@ -59,6 +59,17 @@ final class Obstacles {
         all.stream().filter(isSuspect.or(one -> !one.reason().isNormalWhenIdle())).toList());
   }
 
+  /** Describes where the node of a request that never got a reply was waiting at the end. */
+  static List<String> ofHungRequest(RecordQueries run) {
+    return run.record()
+        .finalState()
+        .unanswered()
+        .request()
+        .map(hung ->
+            BlockedThread.describe(at(run, hung.node(), false).threads, "In " + hung.node()))
+        .orElse(List.of());
+  }
+
   private static Map<List<String>, Long> countByLocation(List<BlockedThread> threads) {
     return threads.stream()
         .collect(Collectors.groupingBy(BlockedThread::location, Collectors.counting()));

@@ -7,9 +7,7 @@ import glomers.bench.network.Packet;
 import glomers.bench.recording.RunRecord.Failure;
 import glomers.bench.verdict.Explanation;
 import glomers.bench.verdict.Explanation.Topic;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,26 +131,6 @@ final class ProtocolErrors {
       }
     }
     return Optional.empty();
-  }
-
-  /** Finds a type of request that always timed out, which the checkers may tolerate. */
-  static Optional<String> typeNeverAnswered(RecordQueries run) {
-    if (!run.isComplete()
-        || run.record().isDisturbed()
-        || run.operations().noneMatch(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER)) {
-      return Optional.empty();
-    }
-    Map<String, List<Message>> byType = new LinkedHashMap<>();
-    run.messages()
-        .filter(one -> one.isFromClient() && one.hasArrived())
-        .forEach(one -> byType.computeIfAbsent(one.type(), _ -> new ArrayList<>()).add(one));
-    return byType.values().stream()
-        .filter(requests -> requests.stream().allMatch(one -> one.reply().isEmpty()))
-        .findFirst()
-        .map(requests ->
-            format(
-                "No %s request got a reply (%,d sent). %s.",
-                requests.getFirst().type(), requests.size(), requests.getFirst().asSent()));
   }
 
   /** Finds polls that return messages of keys which the client did not request. */

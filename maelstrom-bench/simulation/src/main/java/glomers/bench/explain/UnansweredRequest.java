@@ -4,6 +4,7 @@ import static glomers.bench.text.PlainText.format;
 
 import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.TracedMessage;
+import glomers.bench.recording.Unanswered;
 import glomers.bench.text.Seconds;
 import glomers.bench.verdict.Event;
 import glomers.bench.verdict.Explanation;
@@ -48,10 +49,8 @@ final class UnansweredRequest {
    */
   static Optional<Onset> find(FailureQueries failed, boolean countsDuringFaults) {
     RecordQueries run = failed.recorded();
-    // Skip a run that failed with an exception, because that anomaly already names the request and
-    // the source line.
-    if (!run.isComplete()
-        || failed.anomalies().stream().limit(1).anyMatch(one -> one.type().equals("exception"))) {
+
+    if (!run.isComplete() || isAboutException(failed)) {
       return Optional.empty();
     }
     boolean isAboutAvailability = failed.isAboutAvailability();
@@ -69,6 +68,28 @@ final class UnansweredRequest {
             .or(() -> startOfStreak(run));
     return (run.record().isDisturbed() ? lasting.or(() -> first) : first.or(() -> lasting))
         .map(request -> new UnansweredRequest(run, request).describe());
+  }
+
+  /** Describes the request that the run has recorded as {@link Unanswered}. */
+  static Optional<Explanation> hung(FailureQueries failed) {
+    RecordQueries run = failed.recorded();
+    return run.record()
+        .finalState()
+        .unanswered()
+        .request()
+        .filter(_ -> !isAboutException(failed))
+        .flatMap(hung ->
+            run.sentBy("c" + run.record().operation(hung.operation()).process()).stream()
+                .filter(
+                    one -> one.dest().equals(hung.node()) && one.sentNanos() >= hung.sentNanos())
+                .filter(one -> one.type().equals(hung.type()) && one.reply().isEmpty())
+                .findFirst())
+        .map(request -> new UnansweredRequest(run, request).describe().explanation());
+  }
+
+  /** The anomaly of an exception already names the request and the source line. */
+  private static boolean isAboutException(FailureQueries failed) {
+    return failed.anomalies().stream().limit(1).anyMatch(one -> one.type().equals("exception"));
   }
 
   private static boolean isOverdue(RecordQueries run, Message message) {

@@ -35,6 +35,11 @@ public record Traffic(
     return missed.getOrDefault(fate, 0L);
   }
 
+  /** Returns whether a partition or random loss dropped any message. */
+  public boolean hasDrops() {
+    return missedCount(Fate.LOST) > 0 || missedCount(Fate.CUT) > 0;
+  }
+
   public Optional<ProtocolError> error(ProtocolError.Kind kind) {
     return Optional.ofNullable(errors.get(kind));
   }

@@ -105,12 +105,14 @@ public record RunRecord(
    *     by node name. They are recorded only if a request got no reply
    * @param unresolved the operation that a client retried without success until the recovery
    *     deadline
+   * @param unanswered the requests that never got a reply
    */
   public record FinalState(
       Map<String, String> waiting,
       Map<String, String> exceptions,
       Map<String, List<BlockedThread>> blockedThreads,
-      Optional<Unresolved> unresolved) {}
+      Optional<Unresolved> unresolved,
+      Unanswered unanswered) {}
 
   /**
    * Creates the record of a run of which only the events are known, such as an imported history.
@@ -148,7 +150,7 @@ public record RunRecord(
             List.of(),
             memoryLosses,
             Length.COMPLETE),
-        new FinalState(Map.of(), Map.of(), Map.of(), Optional.empty()),
+        new FinalState(Map.of(), Map.of(), Map.of(), Optional.empty(), Unanswered.NONE),
         failure,
         Optional.empty(),
         NodeLogs.NONE,
@@ -197,7 +199,11 @@ public record RunRecord(
         network,
         timing,
         new FinalState(
-            finalState.waiting, finalState.exceptions, otherThreads, finalState.unresolved),
+            finalState.waiting,
+            finalState.exceptions,
+            otherThreads,
+            finalState.unresolved,
+            finalState.unanswered),
         failure,
         plan,
         logs,
@@ -242,9 +248,7 @@ public record RunRecord(
   /** Returns whether the run had a fault or lost a message. */
   @JsonIgnore
   public boolean isDisturbed() {
-    return !faults.isEmpty()
-        || network.missedCount(TracedMessage.Fate.LOST) > 0
-        || network.missedCount(TracedMessage.Fate.CUT) > 0;
+    return !faults.isEmpty() || network.hasDrops();
   }
 
   /**
@@ -277,6 +281,16 @@ public record RunRecord(
     }
     int lastAttempt = finalState.unresolved.map(Unresolved::operation).orElse(-1);
     return history.stream().filter(one -> !one.isRecovery() || one.index() == lastAttempt).toList();
+  }
+
+  /** Returns the operation with the given {@link Operation#index}. */
+  public Operation operation(int index) {
+    return history.stream().filter(one -> one.index() == index).findFirst().orElseThrow();
+  }
+
+  /** Returns whether a client's request never got a reply; see {@link Unanswered}. */
+  public boolean hasHungRequest() {
+    return finalState.unanswered.request().isPresent();
   }
 
   /** How a run exceeded its budget of work. */

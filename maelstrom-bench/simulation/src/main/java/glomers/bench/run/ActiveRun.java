@@ -22,6 +22,7 @@ import glomers.bench.plan.DecisionName;
 import glomers.bench.plan.Plan;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.recording.Unanswered;
 import glomers.bench.text.PlainText;
 import glomers.bench.workload.FinalPhase;
 import glomers.bench.workload.Workload;
@@ -75,6 +76,15 @@ public final class ActiveRun {
   Map<String, String> waiting = Map.of();
   Optional<RunRecord.Unresolved> unresolved = Optional.empty();
   final List<RunRecord.Violation> violations = new ArrayList<>();
+  final UnansweredRequests unansweredRequests;
+  private Optional<UnansweredCalls> unansweredCalls = Optional.empty();
+
+  /**
+   * When the nodes have had a client's timeout to catch up after the main phase, on the loop's
+   * clock.
+   */
+  private long settledNanos = Long.MAX_VALUE;
+
   private OptionalDouble busyPart = OptionalDouble.empty();
   private Optional<RunRecord.Failure> failure = Optional.empty();
 
@@ -130,6 +140,8 @@ public final class ActiveRun {
     this.workload = Workloads.create(options);
     network.observe(observer);
     network.observe(journal);
+    this.unansweredRequests = new UnansweredRequests(this);
+    network.observe(unansweredRequests);
     this.cluster = new Cluster(this);
     this.clients = new Clients(this);
     this.nemesis =
@@ -181,12 +193,23 @@ public final class ActiveRun {
             nemesis.sides(),
             List.copyOf(cluster.memoryLosses),
             length()),
-        new RunRecord.FinalState(waiting, exceptions, blockedThreads, unresolved),
+        new RunRecord.FinalState(waiting, exceptions, blockedThreads, unresolved, unanswered()),
         failure,
         plan,
         cluster.logs(beganNanos),
         List.copyOf(violations),
         origins.map(log -> quote(log, blockedThreads)).orElse(Origins.NONE));
+  }
+
+  /** Returns what still waits for a reply, unless a fault or an abort may be the reason. */
+  private Unanswered unanswered() {
+    boolean hasSettled =
+        loop.nowNanos() >= settledNanos
+            || nemesis.events().isEmpty() && !network.statistics().toTraffic().hasDrops();
+    return hasSettled && failure.isEmpty()
+        ? new Unanswered(
+            unansweredRequests.first(), unansweredCalls.flatMap(UnansweredCalls::first))
+        : Unanswered.NONE;
   }
 
   /** Makes the nodes record origins. Call it before they start. */
@@ -314,6 +337,9 @@ public final class ActiveRun {
       network.statistics().endCounting();
     }
     endFaults();
+    settledNanos = loop.nowNanos() + workload.callTimeout().toNanos();
+    unansweredCalls = Optional.of(new UnansweredCalls(options.nodes(), settledNanos));
+    network.observe(unansweredCalls.get());
     Runnable finish = () -> startFinalPhase(finalPhase, requiresRecovery);
     if (hasLateRetries) {
       // A retry may be the first attempt to take effect, so a second recovery time follows.

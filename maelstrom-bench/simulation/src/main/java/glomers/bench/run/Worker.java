@@ -12,6 +12,7 @@ import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import glomers.bench.plan.PlanFormatException;
 import glomers.bench.recording.HistoryWriter;
+import glomers.bench.recording.Unanswered;
 import glomers.bench.text.PlainText;
 import glomers.bench.text.Seconds;
 import java.util.ArrayDeque;
@@ -190,7 +191,26 @@ final class Worker {
               : HistoryWriter.laterRequestPrefix(request.path("type").asString(""));
       long patienceNanos = (long) (run.options.load().patienceSeconds().orElse(0) * 1e9);
       List<String> nodes = finalRound == 0 ? asked : List.of(node);
-      rpc.call(nodes, request, patienceNanos, timeoutNanos, result -> take(result, shape, onReply));
+      long sentNanos = run.elapsedNanos();
+      rpc.call(
+          nodes,
+          request,
+          patienceNanos,
+          timeoutNanos,
+          result -> {
+            if (result instanceof Result.TimedOut(String stray) && stray.isEmpty()) {
+              awaitLateReply(request, sentNanos);
+            }
+            take(result, shape, onReply);
+          });
+    }
+
+    private void awaitLateReply(ObjectNode request, long sentNanos) {
+      String type = request.path("type").asString("");
+      run.unansweredRequests.timedOut(
+          rpc.name(),
+          request.get("msg_id").asLong(),
+          new Unanswered.Request(index, type, rpc.silentNodes().getFirst(), sentNanos));
     }
 
     private void take(Result result, ReplyShape shape, Consumer<ObjectNode> onReply) {

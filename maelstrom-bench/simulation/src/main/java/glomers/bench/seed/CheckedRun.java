@@ -18,6 +18,7 @@ import glomers.bench.run.RunSpec;
 import glomers.bench.verdict.RunChecker;
 import glomers.bench.verdict.RunVerdict;
 import glomers.bench.verdict.SmallMachine;
+import glomers.bench.verdict.Validity;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -129,6 +130,11 @@ public record CheckedRun(RunRecord record, RunVerdict verdict) {
     if (record.isRunaway() && record.messages().isEmpty() && record.isRepeatable()) {
       // Run the test again with its messages recorded, which are needed to explain a message storm.
       return replayed(spec, record);
+    }
+    if (!isBrief && record.hasHungRequest() && verdict.validity() == Validity.VALID) {
+      // Only a replay records which handlers wait. A failure gets that replay when it is reported.
+      record = OriginReplay.addOrigins(record, spec);
+      return new CheckedRun(record, Explainer.explained(verdict, record));
     }
     boolean isExplained = detail == Detail.FULL || record.isRunaway();
     return new CheckedRun(record, isExplained ? Explainer.explained(verdict, record) : verdict);

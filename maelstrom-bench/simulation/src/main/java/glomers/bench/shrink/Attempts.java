@@ -261,8 +261,13 @@ sealed class Attempts permits ProcessAttempts {
    */
   Validity verdictOf(Plan plan, long endNanos) {
     return run(RunSpec.of(plan, program), false, RunObserver.NONE, endNanos)
-        .map(run -> run.verdict().validity())
+        .map(Attempts::validityOfControl)
         .orElse(Validity.UNKNOWN);
+  }
+
+  /** A control in which a request still hangs has only hidden the failure from the checkers. */
+  static Validity validityOfControl(CheckedRun control) {
+    return control.record().hasHungRequest() ? Validity.INVALID : control.verdict().validity();
   }
 
   /** Returns a run's record with its messages. Reruns the test if they were not recorded. */

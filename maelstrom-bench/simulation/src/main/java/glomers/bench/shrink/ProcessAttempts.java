@@ -273,7 +273,7 @@ final class ProcessAttempts extends Attempts {
     }
     if (runs.size() == candidate.runs()) {
       verdicts.put(
-          candidate, Collections.max(runs.stream().map(run -> run.verdict().validity()).toList()));
+          candidate, Collections.max(runs.stream().map(Attempts::validityOfControl).toList()));
     }
     return runs;
   }

@@ -3,7 +3,6 @@ package glomers.bench.shrink;
 import glomers.bench.checker.Anomaly;
 import glomers.bench.checker.Subject;
 import glomers.bench.history.Operation;
-import glomers.bench.network.TracedMessage;
 import glomers.bench.plan.Plan;
 import glomers.bench.plan.PlannedOperation;
 import glomers.bench.recording.RunRecord;
@@ -131,7 +130,7 @@ final class Slices {
             plan.options().nodes().stream().filter(involved::contains).toList(),
             plan.options().nodes())) {
       candidates.add(calm.withNodes(nodes));
-      if (hasDroppedMessages()
+      if (run.network().hasDrops()
           && nodes.size() > 1
           && Simplifications.mayPartition(plan.options())) {
         Plan longer = calm.withEnd(calm.endNanos() + ISOLATION_NANOS);
@@ -142,12 +141,6 @@ final class Slices {
       }
     }
     return candidates.stream().distinct().toList();
-  }
-
-  private boolean hasDroppedMessages() {
-    return run.network().missedCount(TracedMessage.Fate.CUT)
-            + run.network().missedCount(TracedMessage.Fate.LOST)
-        > 0;
   }
 
   /** Returns the truncated plan with only the operations whose recorded results match a filter. */

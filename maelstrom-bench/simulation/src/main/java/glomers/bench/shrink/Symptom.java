@@ -73,6 +73,13 @@ record Symptom(AnomalyType type, String variant, boolean needsFinalPhase) {
               .replaceAll("0x\\p{XDigit}+|\\d+", "")
           + Explainer.anomalyBeforeAbort(failed.verdict(), run).map(Anomaly::type).orElse("");
     }
+    // Nodes that hang do not converge either, but for another reason than nodes that lose updates.
+    if (anomaly.operations().stream().anyMatch(Operation::isOk)
+        && endNanos(anomaly, run).isEmpty()
+        && run.checkedHistory().stream()
+            .anyMatch(one -> one.isFinal() && one.errorKind() == Operation.ErrorKind.NO_ANSWER)) {
+      return "hang";
+    }
     if (anomaly.type().equals("wrong-sum") && !anomaly.operations().isEmpty()) {
       long acknowledged =
           run.checkedHistory().stream()

@@ -17,6 +17,9 @@ public record Diagnostic(Kind kind, String sentence, String type) {
   /** Qualifies the headline of a pass; see {@link #mayFailOnMaelstrom}. */
   public static final String MAELSTROM_MAY_FAIL = ", but Maelstrom may fail this program";
 
+  /** The type of the warning about a client's request that never got a reply. */
+  public static final String NO_REPLY = "no-reply";
+
   /** Makes the text printable, because it may quote a node's output. */
   public Diagnostic {
     sentence = PlainText.lines(sentence);

@@ -37,7 +37,9 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.options.TestOptions.Demands;
 import glomers.bench.options.TestOptions.NemesisKind;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.recording.Unanswered;
 import glomers.bench.text.PlainText;
+import glomers.bench.text.Seconds;
 import glomers.bench.workload.Workload;
 import glomers.bench.workload.Workloads;
 import glomers.core.node.Promises.Durability;
@@ -200,8 +202,7 @@ public final class RunChecker {
   }
 
   private Operation lastAttempt() {
-    int index = run.finalState().unresolved().orElseThrow().operation();
-    return history.stream().filter(one -> one.index() == index).findFirst().orElseThrow();
+    return run.operation(run.finalState().unresolved().orElseThrow().operation());
   }
 
   private Verdict missedRecovery() {
@@ -333,8 +334,9 @@ public final class RunChecker {
               : validity);
     }
     smallMachine.ifPresent(diagnostics::add);
-    if (validities.get(options.demands().rules()) == Validity.VALID && isKnownToBeFaultFree()) {
-      reportTimeout();
+    if (validities.get(options.demands().rules()) == Validity.VALID) {
+      run.finalState().unanswered().request().ifPresent(this::reportUnanswered);
+      run.finalState().unanswered().call().ifPresent(this::reportUnanswered);
     }
     run.violations().stream()
         .filter(RunChecker::isNondeterminism)
@@ -376,21 +378,27 @@ public final class RunChecker {
     diagnostics.add(new Diagnostic(kind, sentence));
   }
 
-  /** Shows the first request that timed out, which the rules allow but no fault explains. */
-  private void reportTimeout() {
-    history.stream()
-        .filter(one -> one.errorKind() == Operation.ErrorKind.NO_ANSWER)
-        .findFirst()
-        .map(first ->
-            PlainText.format(
-                "in a run without faults, c%d sent %s%s to %s at %s: %s",
-                first.process(),
-                first.name(),
-                first.input().isNull() ? "" : " " + JsonSummary.brief(first.input()),
-                first.node(),
-                first.began(),
-                first.error()))
-        .ifPresent(description -> diagnostics.add(Diagnostic.warning("no-reply", description)));
+  private void reportUnanswered(Unanswered.Request request) {
+    Operation operation = run.operation(request.operation());
+    boolean showsInput = request.type().equals(operation.name()) && !operation.input().isNull();
+    String description =
+        PlainText.format(
+            "c%d sent %s%s to %s at %s, and it never got a reply, %s",
+            operation.process(),
+            request.type(),
+            showsInput ? " " + JsonSummary.brief(operation.input()) : "",
+            request.node(),
+            Seconds.of(request.sentNanos()),
+            run.isDisturbed() ? "not even after all faults had ended" : "in a run without faults");
+    diagnostics.add(Diagnostic.warning(Diagnostic.NO_REPLY, description));
+  }
+
+  private void reportUnanswered(Unanswered.Call call) {
+    String description =
+        PlainText.format(
+            "at the end of the run, %s was still resending %,d different %s requests to %s. They arrived, but no reply named one in in_reply_to",
+            call.src(), call.count(), call.type().isEmpty() ? "untyped" : call.type(), call.dest());
+    diagnostics.add(Diagnostic.warning("unanswered-call", description));
   }
 
   private void reportDataRaces() {

@@ -184,6 +184,19 @@ public record RunVerdict(
     return new RunVerdict(rules, validities, others, anomalies, anomalyCounts, results, evidence);
   }
 
+  /** Returns a copy in which further sentences follow the warning of the given type. */
+  public RunVerdict extendingWarning(String type, List<String> sentences) {
+    String more = sentences.isEmpty() ? "" : ". " + String.join(" ", sentences);
+    List<Diagnostic> extended =
+        diagnostics.stream()
+            .map(one ->
+                one.type().equals(type)
+                    ? new Diagnostic(one.kind(), one.sentence() + more, type)
+                    : one)
+            .toList();
+    return new RunVerdict(rules, validities, extended, anomalies, anomalyCounts, results, evidence);
+  }
+
   /** Returns the sentences of the explanations. */
   public List<String> causes() {
     return evidence.explanations().stream().map(Explanation::sentence).toList();

@@ -395,17 +395,6 @@ final class FactsTest {
     assertThat(scenes.warnings()).isEmpty();
   }
 
-  @Test
-  void a_request_type_that_is_never_answered_causes_a_warning() {
-    scenes.unanswered(1, 0, "n0", "assign", "{}");
-    sent(1, "c0", "n0", "{'type':'list','msg_id':1}");
-    assertThat(scenes.warnings().getFirst()).startsWith("No list request got a reply (1 sent).");
-
-    sent(2, "c1", "n0", "{'type':'list','msg_id':1}");
-    sent(3, "n0", "c1", "{'type':'error','code':11,'in_reply_to':1}");
-    assertThat(scenes.warnings()).isEmpty();
-  }
-
   // -------------------------------------------------------------------------------------- services
 
   private List<String> factsAfterTwoWrites(int first, int second) {

@@ -99,10 +99,7 @@ final class MaelstromParityTest {
                       isThird(count) ? TOO_LONG : Duration.ZERO,
                       () -> context.reply(request, new GenerateOk("" + count[0]++)));
             });
-    assertThat(RunAssertions.of(options("unique-ids"), late).assertValid().reasons())
-        .singleElement()
-        .asString()
-        .startsWith("no-reply (warning)");
+    assertThat(RunAssertions.of(options("unique-ids"), late).assertValid().reasons()).isEmpty();
   }
 
   private static void beat(Context context, KeyValueStore<Long> store) {

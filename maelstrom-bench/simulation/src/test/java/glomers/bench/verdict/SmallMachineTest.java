@@ -12,6 +12,7 @@ import glomers.bench.options.TestOptions;
 import glomers.bench.recording.NodeLogs;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
+import glomers.bench.recording.Unanswered;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,8 @@ final class SmallMachineTest {
                 List.of(),
                 List.of(),
                 RunRecord.Length.COMPLETE),
-            new RunRecord.FinalState(Map.of(), Map.of(), Map.of(), Optional.empty()),
+            new RunRecord.FinalState(
+                Map.of(), Map.of(), Map.of(), Optional.empty(), Unanswered.NONE),
             Optional.empty(),
             Optional.empty(),
             NodeLogs.NONE,
@@ -106,7 +108,7 @@ final class SmallMachineTest {
             List.of(),
             List.of(),
             RunRecord.Length.COMPLETE),
-        new RunRecord.FinalState(Map.of(), Map.of(), Map.of(), Optional.empty()),
+        new RunRecord.FinalState(Map.of(), Map.of(), Map.of(), Optional.empty(), Unanswered.NONE),
         Optional.of(new RunRecord.Failure(true, "n0 did not reply to init")),
         Optional.empty(),
         new NodeLogs(log, log.size()),

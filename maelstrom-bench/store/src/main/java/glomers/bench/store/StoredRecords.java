@@ -12,6 +12,7 @@ import glomers.bench.recording.NodeLogs;
 import glomers.bench.recording.Origins;
 import glomers.bench.recording.RunRecord;
 import glomers.bench.recording.RunRecord.Violation;
+import glomers.bench.recording.Unanswered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,7 @@ final class StoredRecords {
   /** Adds the components that earlier releases did not record. */
   private static void upgrade(ObjectNode record) {
     record.putIfAbsent("origins", Json.tree(Origins.NONE));
+    record.putIfAbsent("unanswered", Json.tree(Unanswered.NONE));
     record.putIfAbsent("length", Json.tree(RunRecord.Length.COMPLETE));
     record.withObjectProperty("logs").putIfAbsent("races", record.arrayNode());
     for (JsonNode threads : record.withObjectProperty("blockedThreads")) {

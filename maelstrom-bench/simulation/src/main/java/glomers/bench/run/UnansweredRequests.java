@@ -1,0 +1,55 @@
+package glomers.bench.run;
+
+import glomers.bench.history.MemoryLoss;
+import glomers.bench.network.Network;
+import glomers.bench.network.Packet;
+import glomers.bench.network.TracedMessage.Fate;
+import glomers.bench.recording.Unanswered;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Follows the clients' requests beyond their timeouts, because the history does not show whether a
+ * reply was late or never came.
+ */
+final class UnansweredRequests implements Network.Observer {
+
+  private final ActiveRun run;
+
+  /** The requests that have timed out and still have no reply, by client and {@code msg_id}. */
+  private final Map<String, Map<Long, Unanswered.Request>> byClient = new HashMap<>();
+
+  /** When a client's request last failed to reach each node, because the node was down. */
+  private final Map<String, Long> undeliveredNanos = new HashMap<>();
+
+  UnansweredRequests(ActiveRun run) {
+    this.run = run;
+  }
+
+  void timedOut(String client, long msgId, Unanswered.Request request) {
+    byClient.computeIfAbsent(client, _ -> new HashMap<>()).put(msgId, request);
+  }
+
+  @Override
+  public void saw(Packet packet, Fate fate, long nowNanos) {
+    if (fate == Fate.PENDING && byClient.containsKey(packet.dest())) {
+      byClient.get(packet.dest()).remove(packet.body().path("in_reply_to").asLong(0));
+    } else if (fate == Fate.GONE && Packet.isClient(packet.src())) {
+      undeliveredNanos.put(packet.dest(), run.elapsedNanos());
+    }
+  }
+
+  /** Returns the first request without a reply that no crash of its node can have lost. */
+  Optional<Unanswered.Request> first() {
+    Map<String, Long> lossNanos = new HashMap<>(undeliveredNanos);
+    for (MemoryLoss loss : run.memoryLosses()) {
+      lossNanos.merge(loss.node(), loss.nanos(), Math::max);
+    }
+    return byClient.values().stream()
+        .flatMap(requests -> requests.values().stream())
+        .filter(one -> one.sentNanos() > lossNanos.getOrDefault(one.node(), Long.MIN_VALUE))
+        .min(Comparator.comparingInt(Unanswered.Request::operation));
+  }
+}

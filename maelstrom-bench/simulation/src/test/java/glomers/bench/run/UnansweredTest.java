@@ -1,0 +1,190 @@
+package glomers.bench.run;
+
+import static glomers.bench.fixture.BuggyNodes.screen;
+import static glomers.bench.fixture.BuggyNodes.test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.bench.fixture.BuggyNodes;
+import glomers.bench.fixture.CorrectNodes;
+import glomers.bench.fixture.Runs;
+import glomers.bench.fixture.SmallNode;
+import glomers.bench.runner.RunSummary;
+import glomers.bench.shrink.Shrunk;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** Tests what a run says about the requests that still wait for a reply at its end. */
+final class UnansweredTest {
+
+  private static final String LOAD = "--time-limit 6 --rate 20 --recovery 10";
+  private static final String PARTITIONS = LOAD + " --nemesis partition --nemesis-interval 1";
+
+  private static Map<String, String> warnings(
+      String workload, String options, Consumer<SmallNode> node) {
+    RunSummary summary = Runs.summary(test(workload, 3, options, node));
+    assertThat(summary.isValid()).as(summary.reason()).isTrue();
+    return summary.details().orElseThrow().warnings();
+  }
+
+  /** Replies to a read only after a peer has replied, and waits for that without a timeout. */
+  private static void asksBeforeReading(SmallNode node) {
+    CorrectNodes.gossipsEverySecond(node);
+    Consumer<SmallNode.Incoming> read = node.handler("read");
+    node.on("read", request -> node.ask(node.others.getFirst(), _ -> read.accept(request), "ping"));
+  }
+
+  @Test
+  void a_read_that_a_partition_leaves_waiting_for_ever_is_shown() {
+    assertThat(warnings("broadcast", PARTITIONS, UnansweredTest::asksBeforeReading).get("no-reply"))
+        .matches(
+            ".*c\\d sent read to n\\d at .* never got a reply, not even after all faults had ended");
+    assertThat(warnings("broadcast", LOAD, UnansweredTest::asksBeforeReading)).isEmpty();
+  }
+
+  @Test
+  void a_request_is_not_shown_if_the_nodes_had_too_little_time_to_recover() {
+    assertThat(
+            warnings("broadcast", PARTITIONS + " --recovery 2", UnansweredTest::asksBeforeReading))
+        .isEmpty();
+  }
+
+  @Test
+  void a_later_request_of_an_operation_is_named_by_its_own_type() {
+    Consumer<SmallNode> log = BuggyNodes.log(List::of);
+    int[] commits = {0};
+    Consumer<SmallNode> ignoresOneCommit =
+        log.andThen(node ->
+            node.on(
+                "commit_offsets",
+                commit -> {
+                  if (++commits[0] != 2) {
+                    commit.reply();
+                  }
+                }));
+
+    assertThat(
+            Runs.summary(test("kafka", 1, LOAD + " --generator strict", ignoresOneCommit))
+                .details()
+                .orElseThrow()
+                .warnings()
+                .get("no-reply"))
+        .contains("sent commit_offsets to n0", "in a run without faults");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill", "pause", "kill --patience 1", "pause --retry 0.3"})
+  void a_request_that_a_crash_loses_or_a_pause_delays_is_not_shown(String fault) {
+    Consumer<SmallNode> slow =
+        node ->
+            node.on("echo", echo -> node.after(300, () -> echo.reply("echo", echo.get("echo"))));
+    String options =
+        "--time-limit 60 --recovery-deadline 30 --late-retries 1 --recovery 10 --nemesis-interval 8 --nemesis "
+            + fault;
+    var record = test("echo", 3, options, slow).run(RunObserver.NONE);
+
+    assertThat(record.isDisturbed()).isTrue();
+    assertThat(record.hasHungRequest()).isFalse();
+  }
+
+  /** Resends each value to each peer until the peer acknowledges it. */
+  private static Consumer<SmallNode> retries(boolean acknowledges) {
+    return node -> {
+      Set<JsonNode> values = new LinkedHashSet<>();
+      node.on("read", read -> read.reply("messages", values));
+      node.on(
+          "share",
+          share -> {
+            values.add(share.get("value"));
+            if (acknowledges) {
+              share.reply();
+            }
+          });
+      node.on(
+          "broadcast",
+          request -> {
+            JsonNode value = request.get("message");
+            values.add(value);
+            request.reply();
+            Set<String> missing = new LinkedHashSet<>(node.others);
+            node.every(
+                1_000,
+                () ->
+                    missing.forEach(peer ->
+                        node.ask(peer, _ -> missing.remove(peer), "share", "value", value)));
+          });
+    };
+  }
+
+  @Test
+  void a_forgotten_acknowledgement_is_shown() {
+    assertThat(warnings("broadcast", PARTITIONS, retries(false)).get("unanswered-call"))
+        .containsPattern("n\\d was still resending \\d+ different share requests to n\\d");
+    assertThat(warnings("broadcast", PARTITIONS, retries(true))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {LOAD, PARTITIONS + " --latency 300", "--time-limit 1 --rate 6 --recovery 10"})
+  void one_way_gossip_is_not_shown_even_if_it_is_numbered_and_unordered(String options) {
+    Consumer<SmallNode> numbered =
+        node -> {
+          Set<JsonNode> values = new HashSet<>();
+          var random = new Random(1);
+          node.on("read", read -> read.reply("messages", values));
+          node.on("gossip", gossip -> gossip.get("values").forEach(values::add));
+          node.on(
+              "broadcast",
+              request -> {
+                values.add(request.get("message"));
+                request.reply();
+              });
+          node.every(
+              200,
+              () -> {
+                List<JsonNode> shuffled = new ArrayList<>(values);
+                Collections.shuffle(shuffled, random);
+                node.others.forEach(peer -> node.ask(peer, _ -> {}, "gossip", "values", shuffled));
+              });
+        };
+
+    assertThat(warnings("broadcast", options, numbered)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--recovery 10",
+        "--recovery-deadline 10",
+        "--recovery 10 --nemesis partition --nemesis-interval 0.2"
+      })
+  void a_deadlock_is_shrunk_to_a_deadlock_and_named_first(String options) {
+    Consumer<SmallNode> gossiping = CorrectNodes::gossipsEverySecond;
+    Shrunk shrunk =
+        Runs.shrink(
+                test(
+                    "broadcast",
+                    3,
+                    "--rules maelstrom --rate 20 " + options,
+                    gossiping.andThen(BuggyNodes.deadlocksAfter("broadcast"))),
+                Integer.MAX_VALUE)
+            .orElseThrow();
+
+    assertThat(shrunk.plan().hasFinalPhase()).isTrue();
+    assertThat(screen(shrunk.run()).lines().findFirst().orElseThrow())
+        .containsPattern("fell silent|no matching reply");
+    assertThat(screen(shrunk.run())).doesNotContain("the same run passes", "no node has it");
+    assertThat(Runs.summary(RunSpec.of(shrunk.plan(), SmallNode.program(gossiping))).isValid())
+        .isTrue();
+  }
+}
