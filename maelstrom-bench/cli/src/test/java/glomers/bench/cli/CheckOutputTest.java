@@ -151,6 +151,17 @@ final class CheckOutputTest {
   }
 
   @Test
+  void a_write_during_init_gets_one_remark_and_a_plain_pass() throws IOException {
+    String write =
+        "if (src === 'seq-kv') return; if (type === 'init') send('seq-kv', {type: 'write', key: me, value: 0, msg_id: 1})";
+
+    assertThat(check("3b" + SMALL, write).out())
+        .contains("\nVALID  3b passes its run (", "challenge 3c")
+        .containsOnlyOnce("before all nodes had answered init")
+        .doesNotContain("Maelstrom may");
+  }
+
+  @Test
   void a_pass_shows_a_request_that_never_got_a_reply() throws IOException {
     String bug = "if (message === 3) return";
 

@@ -37,9 +37,13 @@ public record Diagnostic(Kind kind, String sentence, String type) {
     return "maelstrom-" + PlainText.label(kind);
   }
 
-  /** Returns whether one of the types is a risk that can make Maelstrom stop reading a node. */
+  /**
+   * Returns whether one of the types is a reply to a closed client, after which Maelstrom stops
+   * reading a node. A message during {@code init} is only remarked on, because Maelstrom has
+   * usually started its receiver by then.
+   */
   public static boolean mayFailOnMaelstrom(Set<String> types) {
-    return Stream.of(ProtocolError.Kind.EARLY, ProtocolError.Kind.LATE, ProtocolError.Kind.TWICE)
+    return Stream.of(ProtocolError.Kind.LATE, ProtocolError.Kind.TWICE)
         .map(Diagnostic::typeOfRisk)
         .anyMatch(types::contains);
   }

@@ -459,10 +459,9 @@ public final class RunChecker {
       case EARLY ->
           String.format(
               Locale.ROOT,
-              "%s sent %s a message before all nodes had answered init. Maelstrom may then stop reading the output of %s. Send nothing until the first request or message arrives",
+              "%s sent %s a message before all nodes had answered init. Maelstrom accepts that, unless it has not started the receiver yet",
               node,
-              error.object(),
-              node);
+              error.object());
       case LATE -> {
         String count = error.count() == 1 ? "" : " (" + error.count() + " late replies)";
         String advice = causeOfLateTimers().orElse("Reply within 5 s or not at all");
