@@ -16,6 +16,7 @@ import glomers.bench.fixture.Runs;
 import glomers.bench.junit.Seeds;
 import glomers.bench.node.ProgramSource;
 import glomers.bench.options.Settings;
+import glomers.bench.runner.RunSummary;
 import glomers.bench.swarm.Configuration;
 import glomers.bench.swarm.Probe;
 import glomers.bench.swarm.SearchSpace;
@@ -98,13 +99,20 @@ final class GuaranteesTest {
                 LongStream.range(0, Seeds.times(12))
                     .mapToObj(seed -> space.sampleDeep(seed, probe)),
                 LongStream.range(0, Seeds.times(4)).mapToObj(space::sampleBroad))
-            .filter(sampled -> !Runs.summary(sampled.toSpec(program)).findings().isEmpty());
+            .filter(sampled -> failsOrHangs(Runs.summary(sampled.toSpec(program))));
 
     if (!row(solution).tolerates().equals(NAIVE)) {
       assertThat(failures).isEmpty();
     } else {
       assertThat(failures.findFirst()).isPresent();
     }
+  }
+
+  private static boolean failsOrHangs(RunSummary run) {
+    Set<String> warnings = run.details().orElseThrow().warnings().keySet();
+    return !run.findings().isEmpty()
+        || warnings.contains("no-reply")
+        || warnings.contains("unanswered-call");
   }
 
   static Stream<Solution> toleratingCrashes() {
