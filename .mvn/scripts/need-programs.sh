@@ -1,5 +1,6 @@
 #!/bin/sh
-# Says how to install the programs that Maelstrom starts, if any is missing. Fails if the test would then reject a correct solution.
+# Fails if the test tool is missing. Also says how to install the missing programs that Maelstrom starts, and fails if Maelstrom
+# would reject a correct solution without them.
 #
 #   git       Maelstrom logs the current commit before every test.
 #   gnuplot   It draws its plots as part of its checks.
@@ -8,7 +9,11 @@
 # Usage:  need-programs.sh TOOL [FLAG...]
 #
 # TOOL is the test tool that will run, and the FLAGs are those of its test. Without flags, the check covers all scenarios.
-tool=$(command -v "$1")
+if ! tool=$(command -v "$1"); then
+  echo "Cannot find $1. Set MAELSTROM to the path of Maelstrom's script, unset it to use the test bench," \
+    "or download Maelstrom with: make maelstrom" >&2
+  exit 1
+fi
 shift
 # The bench needs none of them. Its archive installs it under the name maelstrom.
 head -n 200 "$tool" | grep -aq "^main_class='glomers.bench" && exit 0

@@ -7,6 +7,7 @@ import glomers.bench.project.Repository;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,9 @@ final class DownloadTargetTest {
       throws IOException, InterruptedException {
     assumeInstalled("make");
     Repository clone = Repository.in(directory);
-    clone.link("maelstrom-core", Path.of("../../maelstrom-core").toRealPath());
+    for (String path : List.of(".mvn", "maelstrom-core", "maelstrom-bench")) {
+      clone.link(path, Path.of("../..", path).toRealPath());
+    }
     clone.writeExecutable(
         "stubs/curl", "#!/bin/sh\nprintf '" + download + "' > target/maelstrom.tar.bz2\n");
     clone.writeExecutable("stubs/tar", "#!/bin/sh\ntouch unpacked\n");

@@ -120,6 +120,7 @@ final class PracticeTest {
         }
       }
     }
+    Files.createSymbolicLink(folder.resolve(".mvn"), ROOT.resolve(".mvn"));
     Files.copy(ROOT.resolve("pom.xml"), folder.resolve("pom.xml"));
     Path practice = Files.createDirectory(folder.resolve("practice"));
     Files.writeString(practice.resolve("MyLog.java"), "mine");

@@ -1,0 +1,101 @@
+# The targets that run Maven, and the installation of the bench.
+
+.PHONY: build install uninstall test format format-check javadoc sbom bundle artifacts site clean need-jdk
+
+need-jdk:
+	@sh .mvn/scripts/need-jdk.sh
+
+# Runs Maven, and prints only its progress, its errors and the compiler's warnings.
+build-with = @$(MVN) $(1) | sh .mvn/scripts/maven-progress.sh
+
+# A scenario depends on these files, which record when the bench and a module were last built.
+built = target/built-bench target/built-$(1)
+
+# Lists the POMs and main sources below the given folders. Directories are listed too, because deleting a file changes only
+# its directory.
+sources-in = $(shell find $(1) \( -path maelstrom-bench/web -o -path '*/src/test' -o -name target \) -prune \
+	-o \( -path '*/src/main*' -o -name pom.xml \) -print)
+CORE_SOURCES := pom.xml .mvn/scripts/train.sh $(call sources-in,maelstrom-core)
+# The playground includes the lessons.
+BENCH_SOURCES := $(CORE_SOURCES) $(call sources-in,maelstrom-bench) $(COURSE) $(MODULES:%=%/README.md) kafka-log/raft.md
+BUILT_MODULES := $(MODULES:%=target/built-%)
+
+# Only this complete build trains the bench's ahead-of-time cache, so it runs again if another build replaced the bench's jar.
+target/built: $(BENCH_SOURCES) $(wildcard $(BENCH)) | need-jdk
+	@echo "Building all programs. This takes about a minute, or up to three minutes the first time."
+	$(call build-with,package -DskipTests)
+	@mkdir -p target && touch target/built-bench $(BUILT_MODULES) $@
+
+target/built-bench: $(BENCH_SOURCES) | need-jdk
+	@echo "Building the bench. This takes about 30 seconds, or up to two minutes the first time."
+	$(call build-with,package -Dmaven.test.skip --projects maelstrom-bench/cli --also-make)
+	@mkdir -p target && touch $@
+
+$(foreach module,$(MODULES),$(eval target/built-$(module): $$(call sources-in,$(module))))
+$(BUILT_MODULES): target/built-%: $(CORE_SOURCES) | need-jdk
+	@echo "Building $*."
+	$(call build-with,package -Dmaven.test.skip --projects $* --also-make)
+	@mkdir -p target && touch $@
+
+build: target/built $(BUILT_MODULES)
+
+PREFIX ?= $(HOME)/.local
+install: build
+	@sh maelstrom-bench/cli/src/main/packaging/install.sh $(call quoted,$(PREFIX)) $(BENCH)
+
+uninstall:
+	@sh maelstrom-bench/cli/src/main/packaging/install.sh --remove $(call quoted,$(PREFIX))
+
+# MODULE limits the tests to one Maven module, such as kafka-log. Its dependencies are compiled but not tested.
+classes-of = $(shell cd $(1)/src/test/java && find . -name '*Test.java' | sed 's,^\./,,' | paste -s -d , -)
+test: need-jdk
+	$(MVN) test $(if $(MODULE),--projects $(MODULE) --also-make -DexcludedGroups=integration -Dsimulated.maxSeeds=1 \
+		-Dtest=$(call classes-of,$(MODULE)),-Pstrict spotless:check forbiddenapis:check)
+
+# Limits Javadoc to the types that maelstrom-bench/docs/api.md lists. The phase before the goal builds the jars, without
+# which the goal would compile everything again.
+only-api = "-Dapi.sources=$$(paste -s -d , .mvn/api-sources.txt)"
+javadoc: need-jdk
+	$(MVN) --quiet process-test-classes javadoc:aggregate $(only-api)
+	@echo "See target/reports/apidocs/index.html"
+
+# Writes the bench's software bill of materials to maelstrom-bench/target/sbom.
+sbom: need-jdk
+	$(MVN) --quiet package -DskipTests cyclonedx:makeBom --projects maelstrom-bench/cli --also-make
+
+# The bundle includes the course's scenarios as a list for `suite`. Each scenario starts the user's ./run.sh with the
+# challenge number, such as 3a.
+course-entry = $(call name-of,$(1)) | $(call with-time-limit,$(call flags-of,$(1))) \
+	--bin ./run.sh -- $(call challenge-of,$(1))$(call limits-column,$(1))
+bundle: build
+	@{ $(foreach s,$(SCENARIOS),printf '%s\n' $(call quoted,$(call course-entry,$(s)));) } > target/course.txt
+	@maelstrom-bench/cli/src/main/packaging/bundle.sh
+
+# Writes the libraries, with sources, Javadoc and POMs, as a Maven repository. For a release, set REPOSITORY to the
+# GitHub <owner>/<name>, which is recorded in the POMs.
+ARTIFACTS := $(CURDIR)/target/artifacts
+REPOSITORY := local/gossip-glomers
+artifacts: need-jdk
+	$(MVN) --quiet deploy -Prelease $(only-api) -Dmaven.test.skip -Dmaven.install.skip -Drepository=$(call quoted,$(REPOSITORY)) \
+		-DaltDeploymentRepository=$(call quoted,libraries::file:$(ARTIFACTS)) \
+		--projects maelstrom-bench/cli,:maelstrom-wasm --also-make
+	@echo "The libraries are in $(ARTIFACTS). To use them, add the following to your POM:"
+	@echo "  <repositories><repository><id>glomers</id><url>file://$(ARTIFACTS)</url></repository></repositories>"
+	@echo "  <dependency><groupId>glomers</groupId><artifactId>maelstrom-core</artifactId><version>$$(.ci/version)</version></dependency>"
+
+format: need-jdk
+	$(MVN) --quiet -Psite spotless:apply
+
+format-check: need-jdk
+	$(MVN) --quiet -Psite spotless:check
+
+# Compiles the solutions and the playground to JavaScript, and generates the website.
+SITE := maelstrom-bench/web/target/site
+site: need-jdk
+	@command -v npm >/dev/null || { echo "The website needs Node.js 20 or later, with npm. Install it, and try again." >&2; exit 1; }
+	@echo "Building the website. This takes a few minutes."
+	$(MVN) --quiet process-test-classes -Psite -Dmaven.test.skip --projects maelstrom-bench/web --also-make
+	@echo "See $(SITE)/index.html"
+
+clean:
+	rm -rf target */target maelstrom-core/*/target maelstrom-bench/*/target .mvn/javac.jsa

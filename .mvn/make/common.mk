@@ -1,0 +1,51 @@
+# Settings and functions that all other files use. All these files must work with GNU make 3.81, which macOS has.
+
+# Ignore -j: parallel Maven builds would overwrite each other's files, and parallel scenarios would skew each other's
+# measurements.
+.NOTPARALLEL:
+
+comma := ,
+
+# Quotes any string as a single shell word.
+quoted = '$(subst ','\'',$(1))'
+# Quotes a string only if it contains a space or shell syntax, so that printed commands stay readable.
+shell-syntax := ' " ` ( ) & ; | < > \ $$
+word-of-shell = $(if $(strip $(foreach c,$(shell-syntax),$(findstring $(c),$(1))))$(word 2,$(1)),$(quoted),$(1))
+
+# Finds a program on the PATH. The semicolon makes GNU make 4.2 start a shell, which `command` needs.
+on-path = $(shell command -v $(1);)
+
+# Java needs a suitable locale to handle paths that contain non-ASCII characters.
+export LC_ALL := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh; set_locale; echo "$$LC_ALL")
+
+# Search for JDK 25 or later to run Maven, because the first Java on the PATH may be older.
+JDK := $(shell . ./maelstrom-core/src/main/packaging/find-jdk.sh && find_jdk javac && echo "$$jdk")
+MVN := JAVA_HOME=$(call quoted,$(JDK)) mvn --batch-mode --no-transfer-progress --threads 2
+
+BENCH := maelstrom-bench/target/maelstrom-bench.jar
+
+# The bench's list of scenarios. The targets that cover all scenarios, such as all and help, read it too.
+COURSE := maelstrom-bench/course/course.txt
+SCENARIOS := $(shell awk -F'|' '/^[0-9]/ { split($$7, words, " "); print words[1] }' $(COURSE))
+CHALLENGES := $(shell awk '/^[0-9][a-z]? / { print $$1 }' $(COURSE))
+MODULES := $(sort $(shell awk -F'|' '/^[0-9]/ { split($$7, words, " "); print words[2] }' $(COURSE)))
+
+# These functions look up a scenario by its target, such as mnb. The list's header describes the columns.
+column = $(strip $(shell awk -F'|' '/^[0-9]/ && $$7 ~ /^ $(1) / { print $$$(2) }' $(COURSE)))
+name-of = $(call column,$(1),1)
+challenge-of = $(firstword $(subst -, ,$(call name-of,$(1))))
+flags-of = $(call column,$(1),2)
+limits-of = $(call column,$(1),3)
+module-of = $(word 2,$(call column,$(1),7))
+simpler-step-of = $(word 3,$(call column,$(1),7))
+node-options-of = $(call column,$(1),8)
+
+jar-of = $(1)/target/$(1).jar
+
+.PHONY: $(SCENARIOS) $(CHALLENGES) $(MODULES) scenarios modules
+
+scenarios:
+	@echo $(SCENARIOS)
+
+modules:
+	@echo $(MODULES)

@@ -1,0 +1,92 @@
+# Runs the Makefile's scenarios: chooses the test tool, and applies TIME_LIMIT, DISK, STEP and ARGS to the course's flags.
+
+# ---- The test tool
+
+# The test tool that runs a scenario, in order of preference: the program named by MAELSTROM, the downloaded Maelstrom,
+# Maelstrom on the PATH, and the bench. A scenario that simulates, kills or pauses nodes needs the bench, because Maelstrom's
+# releases cannot do that. A target that is not a scenario, such as all, needs the bench if any scenario does.
+INSTALLED_MAELSTROM := $(or $(wildcard maelstrom/maelstrom),$(call on-path,maelstrom))
+argument-words = $(subst =, ,$(subst $(comma), ,$(ARGS)))
+needs-bench = $(filter --simulate kill pause,$(argument-words))$(if $(filter $@,$(SCENARIOS)),$(call has-disk,$@),$(DISK))
+HARNESS = $(or $(MAELSTROM),$(if $(needs-bench),$(BENCH)),$(INSTALLED_MAELSTROM),$(BENCH))
+HARNESS_NAME = $(if $(filter $(BENCH),$(HARNESS)),the test bench,Maelstrom at $(HARNESS))
+
+# Stops if the test tool is missing, or a program that the tool needs for the given flags.
+need-harness = @sh .mvn/scripts/need-programs.sh $(call quoted,$(HARNESS)) $(1)
+
+# ---- The arguments of a test
+
+with-time-limit = $(if $(TIME_LIMIT),$(shell echo '$(1)' | sed 's/--time-limit [0-9]*/--time-limit $(TIME_LIMIT)/'),$(1))
+
+# DISK=1 enables persistence and kills nodes, sometimes all at once. It drops --availability total, because a killed
+# node cannot reply. Each run stores its data in a new folder inside the nodes' working directory, which is the
+# system's temporary directory.
+DISK :=
+STORING := broadcast g-counter kafka-log txn-rw-register
+has-disk = $(and $(DISK),$(filter $(STORING),$(call module-of,$(1))))
+kills = --nemesis $(if $(findstring partition,$(1)),partition$(comma))kill --nemesis-interval 4 \
+	$(if $(findstring $(notdir $(BENCH)),$(HARNESS)),--max-down all)
+with-kills = $(subst --nemesis partition,,$(subst --availability total,,$(1))) $(call kills,$(1))
+data-option = --data glomers/$(1)-$(shell date +%Y%m%dT%H%M%S)
+
+# STEP selects an earlier solution. The scenario's node options apply only to the final solution.
+STEP :=
+
+# These two functions take a scenario's target, and then its flags or its node options.
+test-flags = $(call with-time-limit,$(if $(call has-disk,$(1)),$(call with-kills,$(2)),$(2)))
+node-options = $(strip $(if $(STEP),--step $(STEP),$(2)) $(if $(call has-disk,$(1)),$(call data-option,$(1))))
+
+# Joins the arguments that test our solution, given a scenario's target, its flags, its jar and its node options. ARGS appends
+# options for the test tool, for example ARGS='--simulate --seed 7'.
+arguments = $(strip $(call test-flags,$(1),$(2)) --bin $(3) $(ARGS) \
+	$(if $(call node-options,$(1),$(4)),-- $(call node-options,$(1),$(4))))
+
+# ---- One scenario
+
+# Describes the step that a scenario runs. The simpler steps do not survive the crashes of DISK=1.
+describe-step = sh .mvn/scripts/describe-step.sh $(call module-of,$@) $(call quoted,$(STEP)) \
+	'$(if $(call has-disk,$@),,$(call simpler-step-of,$@))'
+describe-program = $(if $(filter --bin --bin=%,$(ARGS)),echo the program that --bin names in ARGS,$(describe-step))
+
+# Runs the test tool with the given arguments. The file target/latest remembers the run before this one.
+define run-test
+@readlink store/latest > target/latest || true
+$(call word-of-shell,$(HARNESS)) test $(1)
+endef
+
+without-program = $(filter-out --bin %.jar,$(1))
+
+define maelstrom-test
+$(call need-harness,$(call without-program,$(1)))
+@echo "$(call challenge-of,$@) ($@) on $(HARNESS_NAME): $$($(describe-program))"
+$(call run-test,$(call arguments,$@,$(call without-program,$(1)),$(filter %.jar,$(1)),$(2)))
+endef
+
+# Runs a command only if the scenario saved a run. A simulation with --runs may save none, and store/latest then still
+# points to an earlier run.
+if-it-left-a-run = test "$$(readlink store/latest)" = "$$(cat target/latest)" || $(1)
+
+# The course's limits do not apply to a run in which nodes are killed.
+check-limits = $(if $(call has-disk,$@),,$(call if-it-left-a-run,$(BENCH) limits store/latest $(1)))
+
+# ---- All scenarios
+
+# The list of all scenarios, in the format that `maelstrom-bench suite` reads.
+LIST := target/scenarios.txt
+limits-column = $(if $(call limits-of,$(1)), | $(call limits-of,$(1)))
+listed-arguments = $(call arguments,$(1),$(call flags-of,$(1)),$(call jar-of,$(call module-of,$(1))),$(call node-options-of,$(1)))
+entry = $(1) | $(call listed-arguments,$(1))$(if $(call has-disk,$(1)),,$(call limits-column,$(1)))
+
+.PHONY: list all simulate
+list: build
+	@{ echo '# name | options of test | options of limits'; \
+	$(foreach s,$(SCENARIOS),printf '%s\n' $(call quoted,$(call entry,$(s)));) } > $(LIST)
+
+all: list
+	$(call need-harness)
+	@echo "Running all 15 scenarios on $(HARNESS_NAME). This takes up to 15 minutes."
+	$(BENCH) suite $(LIST) --harness $(call word-of-shell,$(HARNESS))
+
+SEEDS := 20
+simulate: list
+	$(BENCH) suite $(LIST) --simulate --runs $(SEEDS)
