@@ -14,9 +14,7 @@ enum LogAnomaly {
   /**
    * No poll returned the message, not even in the final phase, which reads every log to its end.
    */
-  UNSEEN(
-      "unseen",
-      "message %s was acknowledged at offset %d, but no poll returned that offset or a later one"),
+  UNSEEN("unseen", "message %s was acknowledged at offset %d, but no poll returned that message"),
   INCONSISTENT_OFFSETS("inconsistent-offsets", "offset %d holds different messages: %s"),
   DUPLICATE("duplicate", "message %s appears at more than one offset: %s"),
   INT_NONMONOTONIC_POLL("int-nonmonotonic-poll", "one poll returned offset %d and then offset %d"),

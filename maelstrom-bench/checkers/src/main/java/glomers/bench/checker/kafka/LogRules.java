@@ -164,9 +164,26 @@ final class LogRules {
         Operation reader = highest.get().earliestReader.orElseThrow();
         anomalies.add(LogAnomaly.LOST_WRITE.type, send, () -> lostWrite(message, passed, reader));
       } else if (hasFinalPhase) {
-        add(LogAnomaly.UNSEEN, send, message, offset, send);
+        anomalies.add(LogAnomaly.UNSEEN.type, send, () -> unseen(message));
       }
     }
+  }
+
+  /** Describes an unseen message, and the first poll that returned another one at its offset. */
+  private Anomaly unseen(Message message) {
+    long offset = message.acknowledged.getAsLong();
+    String words = String.format(Locale.ROOT, LogAnomaly.UNSEEN.words, message.value, offset);
+    Operation send = message.send.orElseThrow();
+    for (Batch batch : log.batches) {
+      for (Entry entry : batch.entries()) {
+        if (entry.offset() == offset) {
+          words += "; a poll returned message " + entry.message().value + " at that offset";
+          return log.anomaly(
+              LogAnomaly.UNSEEN, List.of(message), words, List.of(send, batch.poll()));
+        }
+      }
+    }
+    return log.anomaly(LogAnomaly.UNSEEN, List.of(message), words, List.of(send));
   }
 
   /**

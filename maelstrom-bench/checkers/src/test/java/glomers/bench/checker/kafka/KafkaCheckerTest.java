@@ -85,8 +85,24 @@ class KafkaCheckerTest {
         3-4  p2 final poll k@0 -> k:0=a
         """,
         "unseen",
-        "key k: message \"b\" was acknowledged at offset 1, but no poll returned that offset or a later one",
+        "key k: message \"b\" was acknowledged at offset 1, but no poll returned that message",
         1);
+  }
+
+  @Test
+  void an_unseen_message_is_not_described_as_an_offset_that_no_poll_returned() {
+    String history =
+        """
+        0-1  p1 send k a -> 0
+        1-2  p1 send k b -> 1
+        3-4  p2 final poll k@0 -> k:0=a,1=a
+        """;
+
+    assertThat(new KafkaChecker().check(HistoryText.parse(history)).anomalies())
+        .extracting(Anomaly::description)
+        .anyMatch(text -> text.contains("offset 1 holds different messages"))
+        .anyMatch(text -> text.contains("; a poll returned message \"a\" at that offset"))
+        .noneMatch(text -> text.contains("no poll returned that offset"));
   }
 
   @Test
