@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,5 +147,23 @@ final class AnalyzeMaelstromTest {
         """
             .formatted(entries));
     assertThat(analyze("").status()).isEqualTo(status);
+  }
+
+  @Test
+  void a_poll_whose_request_was_not_recorded_is_not_said_to_return_other_keys() throws IOException {
+    String sendAndPoll =
+        """
+        {:type :invoke, :process 0, :f :send, :value [[:send "7" %1$d]]}
+        {:type :ok, :process 0, :f :send, :value [[:send "7" [%1$d %1$d]]]}
+        {:type :invoke, :process 0, :f :poll, :value [[:poll]]}
+        {:type :ok, :process 0, :f :poll, :value [[:poll {"7" [[%1$d %1$d]]}]]}
+        """;
+    write(
+        IntStream.range(0, 6).mapToObj(sendAndPoll::formatted).collect(Collectors.joining()),
+        "-w kafka --node-count 1");
+
+    assertThat(analyze("").out())
+        .contains("VALID  kafka")
+        .doesNotContain("INVALID", "not requested");
   }
 }

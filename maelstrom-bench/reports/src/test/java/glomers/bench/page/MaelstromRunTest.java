@@ -222,4 +222,14 @@ final class MaelstromRunTest {
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is not the folder of a finished run");
   }
+
+  @Test
+  void an_undelivered_message_is_not_blamed_on_a_partition_that_never_happened()
+      throws IOException {
+    writeJournal();
+    Path history = folder.resolve("history.edn");
+    Files.writeString(history, Files.readString(history).replaceAll(".*start-partition.*", ""));
+
+    assertThat(StoredRun.read(folder).messages().get(1).fate()).isEqualTo(Fate.PENDING);
+  }
 }

@@ -133,10 +133,16 @@ final class ProtocolErrors {
     return Optional.empty();
   }
 
-  /** Finds polls that return messages of keys which the client did not request. */
+  /**
+   * Finds polls that return messages of keys which the client did not request. Maelstrom's
+   * histories record no requested keys, so a poll without any proves nothing.
+   */
   static Optional<String> unrequestedKeys(RecordQueries run) {
     List<Operation> polls =
-        run.succeeded("poll").filter(poll -> unrequestedKey(poll).isPresent()).toList();
+        run.succeeded("poll")
+            .filter(poll -> !poll.input().path("offsets").isEmpty())
+            .filter(poll -> unrequestedKey(poll).isPresent())
+            .toList();
     return polls.stream()
         .findFirst()
         .filter(_ -> polls.size() >= MIN_UNREQUESTED_POLLS)

@@ -2,7 +2,9 @@ package glomers.bench.exchange;
 
 import glomers.bench.history.Operation;
 import glomers.bench.json.Json;
+import glomers.bench.nemesis.FaultEvent;
 import glomers.bench.network.Packet;
+import glomers.bench.network.Services;
 import glomers.bench.network.TracedMessage;
 import glomers.bench.network.TracedMessage.Fate;
 import java.io.BufferedInputStream;
@@ -59,8 +61,10 @@ public final class NetJournal {
    * Reads a journal. A missing journal is empty.
    *
    * @param history the operations, in the order of invocation
+   * @param faults the starts and ends of partitions, in chronological order
    */
-  public static List<TracedMessage> read(Path folder, List<Operation> history) throws IOException {
+  public static List<TracedMessage> read(
+      Path folder, List<Operation> history, List<FaultEvent> faults) throws IOException {
     List<Event> events = new ArrayList<>();
     if (Files.isDirectory(folder)) {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.fressian")) {
@@ -79,19 +83,37 @@ public final class NetJournal {
     for (Event event : events.stream().filter(one -> !one.isReceipt).toList()) {
       Message message = event.message;
       Long receipt = receipts.get(message.id);
-      boolean isPending =
-          Packet.isClient(message.src)
-              || Packet.isClient(message.dest)
-              || event.nanos > events.getLast().nanos - PENDING_NANOS;
-      // Attribute any other undelivered message to a partition, which is Maelstrom's only fault.
-      Fate fate = receipt != null ? Fate.DELIVERED : isPending ? Fate.PENDING : Fate.CUT;
       long sent = event.nanos - offset;
+      // The journal does not record drops. Only a partition drops a message, and only between
+      // nodes.
+      boolean isDropped =
+          isNode(message.src)
+              && isNode(message.dest)
+              && isPartitionedAfter(sent, faults)
+              && event.nanos <= events.getLast().nanos - PENDING_NANOS;
+      Fate fate = receipt != null ? Fate.DELIVERED : isDropped ? Fate.CUT : Fate.PENDING;
       long ended = receipt == null ? sent : Math.max(receipt - offset, sent);
       messages.add(
           new TracedMessage(
               message.id, message.src, message.dest, sent, fate, ended, false, message.json()));
     }
     return messages;
+  }
+
+  private static boolean isNode(String name) {
+    return !Packet.isClient(name) && !Services.NAMES.contains(name);
+  }
+
+  /** Returns whether a partition was in effect at the given time or later. */
+  private static boolean isPartitionedAfter(long nanos, List<FaultEvent> faults) {
+    boolean isPartitioned = false;
+    for (FaultEvent fault : faults) {
+      if (isPartitioned && fault.timeNanos() >= nanos) {
+        return true;
+      }
+      isPartitioned = fault.isStart();
+    }
+    return isPartitioned;
   }
 
   private static void readFile(Path file, List<Event> events) throws IOException {

@@ -74,7 +74,7 @@ final class MaelstromRun {
         HistoryReader.readEvents(file, nodes, concurrency(command, nodes.size()));
     List<Operation> operations = history.operations();
     List<TracedMessage> messages =
-        NetJournal.read(folder.path().resolve("net-journal"), operations);
+        NetJournal.read(folder.path().resolve("net-journal"), operations, history.faults());
     // These options are used only to explain the verdict, because Maelstrom has already checked the
     // run.
     TestOptions options = TestOptions.defaults("", 1).withNodes(nodes);
