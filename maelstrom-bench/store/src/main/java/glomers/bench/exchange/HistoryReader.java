@@ -36,6 +36,12 @@ public final class HistoryReader {
   private static final Pattern TYPE = Pattern.compile(":(?:invoke|ok|fail|info)");
   private static final Pattern CLIENT = Pattern.compile("\\d{1,18}|:nemesis");
 
+  /** Matches a part of every supported format. */
+  private static final Pattern SIGN_OF_EVENT = Pattern.compile("invoke|[:\"]ok\\b");
+
+  /** A log may describe a long setup before its first event. */
+  private static final int MAX_CHARS_BEFORE_EVENT = 30_000_000;
+
   private static final int MAX_SHOWN = 100;
 
   private final Edn text;
@@ -55,7 +61,7 @@ public final class HistoryReader {
   private HistoryReader(Reader reader, String name, Consumer<String> notes) throws IOException {
     this.notes = notes;
     try {
-      String content = reader.readAllAsString();
+      String content = readUnlessForeign(reader);
       text = new Edn(content);
       readText(content);
       events.forEach(Vocabulary::makePlain);
@@ -66,6 +72,26 @@ public final class HistoryReader {
     } catch (IOException e) {
       throw new IOException("cannot read " + name + ": " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Reads all text, but refuses a long input whose beginning has no event, before it fills the
+   * heap.
+   */
+  private static String readUnlessForeign(Reader reader) throws IOException {
+    var content = new StringBuilder();
+    char[] buffer = new char[1 << 16];
+    while (content.length() < MAX_CHARS_BEFORE_EVENT) {
+      int count = reader.read(buffer);
+      if (count < 0) {
+        return content.toString();
+      }
+      content.append(buffer, 0, count);
+    }
+    if (!SIGN_OF_EVENT.matcher(content).find()) {
+      throw new IOException("its beginning contains no events; " + FORMS);
+    }
+    return content.toString().concat(reader.readAllAsString());
   }
 
   /**

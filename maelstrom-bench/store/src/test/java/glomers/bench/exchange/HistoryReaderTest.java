@@ -12,9 +12,11 @@ import glomers.bench.history.Operation.Outcome;
 import glomers.bench.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -320,5 +322,24 @@ final class HistoryReaderTest {
         .hasMessage(
             "jepsen.log is a Maelstrom log without any operations, so there is nothing to check."
                 + " Its first error is:\n  Expected node n0 to respond to an init message");
+  }
+
+  @ParameterizedTest
+  @ValueSource(chars = {0, 'x', '\n'})
+  void an_endless_input_without_events_is_refused(char filler) {
+    Reader endless =
+        new Reader() {
+          @Override
+          public int read(char[] buffer, int offset, int length) {
+            Arrays.fill(buffer, offset, offset + length, filler);
+            return length;
+          }
+
+          @Override
+          public void close() {}
+        };
+
+    assertThatThrownBy(() -> HistoryReader.read(endless, "zeros", List.of(), 1, _ -> {}))
+        .hasMessageStartingWith("cannot read zeros: its beginning contains no events");
   }
 }
