@@ -158,6 +158,19 @@ final class CourseCommandTest {
   }
 
   @Test
+  void a_replayed_failure_is_not_intermittent_if_every_run_of_the_scenario_fails()
+      throws IOException {
+    // The counter ignores its 100th addition. Some quick runs get that far, and every scenario.
+    writeCounter(0, 100);
+    String check = "4 --simulate --node-count 1 --no-shrink";
+    assertThat(run(check).out()).contains("\nINVALID");
+
+    assertThat(run(check).out())
+        .contains("fails in the replay of an earlier failure")
+        .doesNotContain("intermittent");
+  }
+
+  @Test
   void a_failure_that_only_some_seeds_of_the_scenario_show_is_called_intermittent()
       throws IOException {
     writeCounter(0, 34);

@@ -22,7 +22,6 @@ import java.util.Optional;
  *
  * @param result the verdict, and the failed runs
  * @param last the run at which the check ended
- * @param lastStage the course's scenario, unless the replay of a saved failure ended the check
  * @param metrics the metrics of the last scenario that ran; none if a quick run failed
  * @param hasEndedUnavailable whether a run ended with a node that no longer served its clients,
  *     without a fault
@@ -31,7 +30,6 @@ record CheckOutcome(
     Solution solution,
     CombinedResult result,
     RunAttempt last,
-    Series lastStage,
     RunMetrics metrics,
     boolean hasEndedUnavailable) {
 
@@ -118,8 +116,9 @@ record CheckOutcome(
     if (!isSimulated() || last.run().filter(run -> run.record().isRunaway()).isPresent()) {
       return untried;
     }
-    RunSpec scenario =
-        (failed.series().isExploratory() ? lastStage : failed.series()).specs().apply(0);
+    Series course =
+        failed.series().isExploratory() ? solution.stages(false).getLast() : failed.series();
+    RunSpec scenario = course.specs().apply(0);
     Series seeds =
         Series.ofSeeds("", scenario, Math.max(FREQUENCY_SEEDS, failed.index() + 1), Limits.NONE);
     Tally tally = Runner.sample(seeds, FREQUENCY_SECONDS);

@@ -57,7 +57,7 @@ final class CheckProgress implements Runner.Listener, AutoCloseable {
   }
 
   CheckOutcome outcomeOf(CombinedResult result) {
-    return new CheckOutcome(solution, result, last, stages.getLast(), metrics, hasEndedUnavailable);
+    return new CheckOutcome(solution, result, last, metrics, hasEndedUnavailable);
   }
 
   private void begin(Series stage) {
