@@ -130,7 +130,10 @@ public final class NodeFiles {
     try {
       List<Path> files = all().stream().filter(NodeFiles::isPlainFile).toList();
       for (Path file : files) {
-        world.output().wrote(folder.relativize(file).toString(), file.getFileName().toString());
+        Path path = folder.relativize(file);
+        if (!Caches.contain(path)) {
+          world.output().wrote(path.toString(), file.getFileName().toString());
+        }
       }
       if (areKept) {
         for (int number = 0; number < files.size(); number++) {
