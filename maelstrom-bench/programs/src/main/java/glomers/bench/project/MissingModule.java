@@ -1,8 +1,8 @@
 package glomers.bench.project;
 
 import glomers.bench.node.log.LogLine;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,18 +27,26 @@ public enum MissingModule {
     this.remedy = remedy;
   }
 
-  /** Returns the remedy for the first missing module in the nodes' logs. */
-  public static Optional<String> remedy(List<LogLine> log) {
+  /**
+   * Returns the remedy for the first missing module in the nodes' logs.
+   *
+   * @param program the file or directory of the nodes' program
+   */
+  public static Optional<String> remedy(List<LogLine> log, Path program) {
     for (LogLine line : log) {
       for (MissingModule language : values()) {
         Matcher error = language.error.matcher(line.text());
         if (error.find()) {
-          return Optional.of(
-              String.format(
-                  Locale.ROOT, "The module %s is missing. %s", error.group(1), language.remedy));
+          return Optional.of(language.remedy(error.group(1), program));
         }
       }
     }
     return Optional.empty();
+  }
+
+  private String remedy(String module, Path program) {
+    Optional<String> ofOwnModule =
+        this == PYTHON ? new PythonImports(program).explainMissing(module) : Optional.empty();
+    return ofOwnModule.orElse("The module " + module + " is missing. " + remedy);
   }
 }

@@ -1,5 +1,7 @@
 package glomers.bench.project;
 
+import static glomers.bench.text.PlainText.format;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,8 +83,6 @@ record PythonImports(Path file) {
 
   /** Returns the nearest directory in the repository that holds each of the imported modules. */
   private Map<String, Path> modulesAbove(String source) {
-    Path own = file.getParent();
-    Path root = Project.rootOf(own).orElse(own);
     Map<String, Path> directories = new TreeMap<>();
     ABSOLUTE_IMPORT
         .matcher(source)
@@ -91,14 +91,39 @@ record PythonImports(Path file) {
         .map(name -> name.strip().replaceFirst("\\W.*", ""))
         .filter(name -> !name.isEmpty())
         .forEach(name ->
-            SourceTree.ancestors(own)
-                .takeWhile(directory -> directory.startsWith(root))
-                .filter(directory ->
-                    Files.exists(directory.resolve(name + ".py"))
-                        || Files.isDirectory(directory.resolve(name)))
-                .findFirst()
-                .filter(directory -> !directory.equals(own))
+            directoryOf(name)
+                .filter(directory -> !directory.equals(file.getParent()))
                 .ifPresent(directory -> directories.put(name, directory)));
     return directories;
+  }
+
+  /** Returns the nearest directory in the repository that holds a top-level module. */
+  private Optional<Path> directoryOf(String module) {
+    Path own = file.getParent();
+    Path root = Project.rootOf(own).orElse(own);
+    return SourceTree.ancestors(own)
+        .takeWhile(directory -> directory.startsWith(root))
+        .filter(directory ->
+            Files.exists(directory.resolve(module + ".py"))
+                || Files.isDirectory(directory.resolve(module)))
+        .findFirst();
+  }
+
+  /** Explains why Python did not find a module of the repository; empty for any other module. */
+  Optional<String> explainMissing(String module) {
+    Optional<Path> directory = directoryOf(module);
+    if (directory.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!RELATIVE_IMPORT.matcher(SourceTree.text(file)).find()) {
+      return Optional.of(
+          format(
+              "Your module %s is in %s, which is not on Python's search path. Set PYTHONPATH to that directory.",
+              module, directory.get()));
+    }
+    return Optional.of(
+        format(
+            "%s has a relative import, so it was started with python -m, which does not find your module %s. Started as a file, as by Maelstrom, it would stop with \"attempted relative import with no known parent package\". Make that import absolute.",
+            file.getFileName(), module));
   }
 }

@@ -295,8 +295,26 @@ final class OtherToolchainsTest {
         "in `require': cannot load such file -- wire (LoadError) | RUBYLIB"
       })
   void a_missing_module_has_a_remedy(String error, String remedy) {
-    assertThat(MissingModule.remedy(List.of(new LogLine(0, "n0", error))).orElseThrow())
+    assertThat(remedy(error, repository.write("node", "")))
         .contains("The module wire is missing", remedy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "from ..wire.names import REPLY, attempted relative import with no known parent package",
+    "import wire, Set PYTHONPATH to that directory"
+  })
+  void a_package_of_the_repository_is_not_called_a_dependency(String source, String remedy) {
+    repository.write("wire/__init__.py", "from wire.names import REPLY");
+    Path script = repository.write("echo/main.py", source);
+
+    assertThat(remedy("ModuleNotFoundError: No module named 'wire'", script))
+        .contains(remedy)
+        .doesNotContain("dependencies");
+  }
+
+  private static String remedy(String error, Path program) {
+    return MissingModule.remedy(List.of(new LogLine(0, "n0", error)), program).orElseThrow();
   }
 
   @ParameterizedTest

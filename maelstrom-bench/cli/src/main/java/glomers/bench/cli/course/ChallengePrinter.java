@@ -138,7 +138,8 @@ final class ChallengePrinter {
     }
     recorded
         .filter(record -> record.failure().isPresent())
-        .flatMap(record -> MissingModule.remedy(record.logs().lines()))
+        .flatMap(record ->
+            MissingModule.remedy(record.logs().lines(), solution.choice().program().path()))
         .ifPresent(remedy -> remarks.add("  " + remedy));
     return remarks;
   }
