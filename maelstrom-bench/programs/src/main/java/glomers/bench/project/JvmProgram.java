@@ -69,6 +69,12 @@ record JvmProgram(Path path, Path module, Path main, List<Path> sources, List<Pa
     return programs;
   }
 
+  /** The library of a module's only program also has the classes that the program never uses. */
+  @Override
+  public List<Path> importedSources() {
+    return sources();
+  }
+
   /** Returns the Maven or Gradle module that a source file belongs to. */
   static Optional<Path> moduleOf(Path file) {
     if (!EXTENSIONS.contains(SourceTree.extension(file))) {

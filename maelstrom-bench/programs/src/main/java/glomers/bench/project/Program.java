@@ -60,6 +60,11 @@ public sealed interface Program
     return List.of();
   }
 
+  /** Returns those library sources that the program uses, as far as the bench can tell. */
+  default List<Path> importedSources() {
+    return librarySources();
+  }
+
   /** Returns the name that a manifest gives the program, in addition to its path. */
   default Optional<String> declaredName() {
     return Optional.empty();

@@ -215,12 +215,22 @@ public final class Project {
     List<Choice> choices = find(challenge);
     if (choices.isEmpty() && problems.isEmpty()) {
       List<Candidate> here = mainPrograms(candidatesIn(workingDirectory));
-      if (here.size() == 1 && maySolve(here.getFirst(), challenge)) {
+      if (here.size() == 1
+          && (maySolve(here.getFirst(), challenge)
+              || here.getFirst().hasLibraryFor(challenge)
+                  && ownsLibrary(here.getFirst(), candidatesIn(root)))) {
         return withAdvice(
             new Choice(here.getFirst().program(), "the only program here"), challenge);
       }
     }
     return only(challenge, choices, root);
+  }
+
+  /** Returns whether a program is the only one of its repository, and may solve the course. */
+  private boolean ownsLibrary(Candidate candidate, List<Candidate> all) {
+    Program program = candidate.program();
+    return !Label.namesOtherWorkload(name(program))
+        && mainPrograms(all).stream().allMatch(it -> it.program().path().equals(program.path()));
   }
 
   /** Leaves out the helpers of a build, and the retired programs unless there are no others. */
@@ -309,7 +319,10 @@ public final class Project {
     }
     List<String> programs =
         choices.isEmpty()
-            ? candidatesIn(directory).stream().map(it -> display(it.program().path())).toList()
+            ? candidatesIn(directory).stream()
+                .map(it -> display(it.program().path()))
+                .distinct()
+                .toList()
             : choices.stream().map(this::describe).toList();
     if (programs.isEmpty()) {
       throw new ProjectException(
@@ -381,18 +394,23 @@ public final class Project {
             .filter(module -> !module.startsWith(directory))
             .map(SourceTree::files)
             .orElse(files);
-    return Stream.of(
-            JvmProgram.findAll(moduleFiles),
-            UnbuiltProgram.findAll(files),
-            GoProgram.findAll(files, builder),
-            CargoProgram.findAll(files, builder, problems),
-            FileProgram.findAll(files))
-        .flatMap(List::stream)
-        .filter(program ->
-            program.sources().stream().anyMatch(it -> it.startsWith(directory))
-                || program.path().startsWith(directory))
-        .sorted(Comparator.comparing(Program::path))
-        .map(this::candidate)
+    List<Candidate> candidates =
+        Stream.of(
+                JvmProgram.findAll(moduleFiles),
+                UnbuiltProgram.findAll(files),
+                GoProgram.findAll(files, builder),
+                CargoProgram.findAll(files, builder, problems),
+                FileProgram.findAll(files))
+            .flatMap(List::stream)
+            .filter(program ->
+                program.sources().stream().anyMatch(it -> it.startsWith(directory))
+                    || program.path().startsWith(directory))
+            .sorted(Comparator.comparing(Program::path))
+            .map(this::candidate)
+            .toList();
+    return candidates.stream()
+        .map(it ->
+            directory.equals(root) && ownsLibrary(it, candidates) ? it.withTopicsOfLibrary() : it)
         .toList();
   }
 

@@ -100,4 +100,29 @@ final class CandidateRankingTest {
     assertThat(choice.reason()).endsWith("which adds -- gossip");
     assertThat(choice.arguments()).isEmpty();
   }
+
+  private void writeEchoThatImportsLibrary() {
+    repository.write("go.mod", "module example.com/node\n\ngo 1.19\n");
+    repository.write(
+        "main.go",
+        "package main\n\nimport _ \"example.com/node/lib\"\n\nfunc main() { print(\"echo_ok\") }\n");
+  }
+
+  @Test
+  void the_only_program_solves_a_challenge_that_has_its_own_file_in_a_library() {
+    writeEchoThatImportsLibrary();
+    repository.write("lib/broadcast.go", "package lib\n\nvar types = " + BROADCAST);
+
+    assertThat(repository.find("3a")).containsExactly(".");
+    assertThat(repository.find("4")).isEmpty();
+  }
+
+  @Test
+  void a_library_file_with_several_topics_counts_only_if_the_user_names_a_challenge() {
+    writeEchoThatImportsLibrary();
+    repository.write("lib/all.go", "package lib\n\nvar types = \"txn_ok\" + " + BROADCAST);
+
+    assertThat(repository.find("3a")).isEmpty();
+    assertThat(repository.open("").choose("3a").reason()).isEqualTo("the only program here");
+  }
 }
