@@ -238,6 +238,9 @@ public final class TestCommand extends Subcommand {
     }
 
     Validity validity = summarize(title, run, result.validity());
+    if (!isSimulated && verdict.validity() == Validity.VALID) {
+      print(RunWatch.WEAK_EVIDENCE);
+    }
     path.ifPresent(where -> print("  files         " + where));
     path.map(where -> where.resolve(PageWriter.NAME))
         .filter(Files::exists)
@@ -245,8 +248,6 @@ public final class TestCommand extends Subcommand {
     if (isSimulated) {
       print("  reproduce     " + command);
       print("  history hash  " + historyHash);
-    } else if (verdict.validity() == Validity.VALID) {
-      print(RunWatch.WEAK_EVIDENCE);
     }
     if (failure.isEmpty()) {
       recommendSearch(options, program);
