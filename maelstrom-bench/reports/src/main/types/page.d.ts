@@ -92,6 +92,8 @@ interface Way {
   to: string;
   endNanos?: number;
   answerNanos?: number;
+  /** Whether the reply is drawn even if it arrived before the next event. */
+  hasReply?: boolean;
   isMissed?: boolean;
   isFlying?: boolean;
 }

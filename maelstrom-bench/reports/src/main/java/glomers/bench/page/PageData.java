@@ -43,6 +43,7 @@ import tools.jackson.databind.JsonNode;
 final class PageData {
 
   private static final int MAX_VALUE_CHARS = 160;
+  private static final int MAX_ID_CHARS = 6;
   private static final int MAX_BODY_CHARS = 240;
   private static final int MAX_LOG_LINES = 40;
   private static final int MAX_LOG_LINE_CHARS = 300;
@@ -282,8 +283,17 @@ final class PageData {
   private static String idLabel(JsonNode body) {
     return Stream.of("msg_id", "in_reply_to")
         .filter(body::hasNonNull)
-        .map(name -> ", " + name + " " + JsonSummary.brief(body.path(name)))
+        .map(name -> ", " + name + " " + shortId(body.path(name)))
         .collect(Collectors.joining());
+  }
+
+  /** Keeps only the end of a long ID, where counters and timestamps differ. */
+  private static String shortId(JsonNode id) {
+    String text = id.isString() ? id.asString() : id.toString();
+    int length = text.codePointCount(0, text.length());
+    return length <= MAX_ID_CHARS
+        ? JsonSummary.brief(id)
+        : "…" + text.substring(text.offsetByCodePoints(0, length - MAX_ID_CHARS));
   }
 
   /** The last lines of a node's log, and its total number of lines. */

@@ -20,7 +20,7 @@ class Timeline {
    * - look: further classes of the line and of its arrows
    * - more: elements behind the words
    */
-  constructor(lines, gap = matchMedia("(max-width: 40rem)").matches ? 24 : 72) {
+  constructor(lines, gap = matchMedia("(max-width: 40rem)").matches ? 20 : 72) {
     this.lines = lines;
     this.placeColumns(gap);
     this.graph = svgElement("svg", { role: "img", "aria-label": "The same lines as arrows, time running down" });
@@ -151,7 +151,7 @@ class Timeline {
   }
 
   /** An arrow, and what became of it. */
-  way(line, { to, endNanos, isMissed, answerNanos, isFlying }, i, x, y) {
+  way(line, { to, endNanos, isMissed, answerNanos, hasReply, isFlying }, i, x, y) {
     const end = this.x(to, line);
     if (isMissed) {
       const tip = x + (end - x) * 0.75;
@@ -171,7 +171,7 @@ class Timeline {
       arrows.push(svgElement("path", { d: arrowPath(end, below, x, y) }));
     }
     // An answer before anything else happened goes without saying.
-    if (answerNanos >= this.lines[i + 1]?.["time-nanos"]) {
+    if (hasReply || answerNanos >= this.lines[i + 1]?.["time-nanos"]) {
       const answerY = this.yAfter(i, answerNanos);
       arrows.push(svgElement("path", { class: "answer", d: arrowPath(end, answerY - 5, x, answerY) }));
     }

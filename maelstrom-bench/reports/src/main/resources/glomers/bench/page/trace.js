@@ -21,6 +21,19 @@ function wayOf(to, messages) {
 }
 
 /**
+ * Adds the arrow of a reply that shares the line of its request. The request points below that line only if it arrived after the
+ * next event, which leaves room for the reply.
+ * @param {Way} request
+ * @param {number} answerNanos
+ * @param {TimelineLine | undefined} next
+ * @returns {Way}
+ */
+function withReply(request, answerNanos, next) {
+  const isDelayed = request.endNanos !== undefined && next !== undefined && request.endNanos >= next["time-nanos"];
+  return { ...request, endNanos: isDelayed ? request.endNanos : undefined, answerNanos, hasReply: true };
+}
+
+/**
  * Adds to each line of a trace when its messages arrived, or when its client got a reply.
  * @param {TimelineLine[]} lines
  * @param {(index: number) => { outcome: string, completedNanos: number } | undefined} operationAt
@@ -28,13 +41,17 @@ function wayOf(to, messages) {
  * @returns {TimelineLine[]}
  */
 function traceLines(lines, operationAt, copiesOf) {
-  return lines.map((line) => {
+  return lines.map((line, index) => {
     const operation = line.operation === undefined ? undefined : operationAt(line.operation);
     if (operation) {
       return { ...line, ways: [{ to: line.whom, answerNanos: operation.outcome === "ok" ? operation.completedNanos : undefined }] };
     }
     const messages = (line.messages ?? []).flatMap((id) => copiesOf(id));
-    const ways = line.whom.split(" ").map((to) => wayOf(to, messages.filter(({ dest }) => dest === to)));
+    const reply = messages.find(({ dest, fate }) => dest === line.who && dest !== line.whom && fate.toLowerCase() === "delivered");
+    const ways = line.whom.split(" ").map((to) => {
+      const way = wayOf(to, messages.filter(({ dest }) => dest === to));
+      return reply && to === line.whom ? withReply(way, reply.endNanos, lines[index + 1]) : way;
+    });
     return { ...line, ways, amiss: line.amiss && !ways.every((way) => way.isFlying), body: messages.length === 1 ? messages[0].body : "" };
   });
 }

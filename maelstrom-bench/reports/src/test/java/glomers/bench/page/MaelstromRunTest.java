@@ -232,4 +232,16 @@ final class MaelstromRunTest {
 
     assertThat(StoredRun.read(folder).messages().get(1).fate()).isEqualTo(Fate.PENDING);
   }
+
+  @Test
+  void the_timeline_shows_only_the_end_of_a_long_message_id() throws IOException {
+    Path journal = Files.createDirectory(folder.resolve("net-journal"));
+    try (OutputStream out = Files.newOutputStream(journal.resolve("0.fressian"))) {
+      Map<String, Object> body = Map.of("type", "gossip", "msg_id", 1_700_000_000_123_456_789L);
+      event(new FressianWriter(out), 0, MILLI, "send", 0, "n0", "n1", body);
+    }
+
+    assertThat(Json.line(PageData.of(StoredRun.read(folder), List.of(), OptionalDouble.empty())))
+        .contains(", msg_id …456789");
+  }
 }

@@ -511,6 +511,42 @@ final class PageInBrowserTest {
     }
   }
 
+  /** Adds a trace to the report, in which each node reads from seq-kv and gets a reply at once. */
+  private static void showReadsOfService(int nodeCount) {
+    evaluate(
+        """
+        (() => {
+          const nodes = Array.from({ length: %d }, (_, i) => `n${i}`);
+          const lines = nodes.map((who, i) => (
+            { "time-nanos": 10 * i, who, arrow: "to", whom: "seq-kv", what: "read sum → read_ok 3", messages: [i] }));
+          const copiesOf = (i) => ["seq-kv", nodes[i]].map((dest) => ({ dest, fate: "delivered", endNanos: 10 * i + 1 }));
+          const { box } = new Timeline(traceLines(lines, () => undefined, copiesOf));
+          box.id = "reads";
+          document.querySelector(".anomaly").append(box);
+        })()\
+        """
+            .formatted(nodeCount));
+    browser.awaitFrame();
+  }
+
+  @Test
+  void a_reply_that_shares_the_line_of_its_request_has_an_arrow()
+      throws IOException, InterruptedException {
+    onDesktop();
+    open(Pages.withTextEverywhere(directory, "hello"));
+    showReadsOfService(3);
+    assertThat(browser.page().locator("#reads .answer").count()).isEqualTo(3);
+  }
+
+  @Test
+  void a_trace_of_five_nodes_and_a_service_fits_on_a_phone()
+      throws IOException, InterruptedException {
+    browser.emulate(390, 844, true, false);
+    open(Pages.withTextEverywhere(directory, "hello"));
+    showReadsOfService(5);
+    assertThat(evaluate("reads.scrollWidth - reads.clientWidth").asInt()).isZero();
+  }
+
   @Test
   void a_pass_opens_with_its_metrics_and_plots_and_a_failure_with_its_events()
       throws IOException, InterruptedException {
