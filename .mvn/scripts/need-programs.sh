@@ -3,8 +3,8 @@
 # would reject a correct solution without them.
 #
 #   git       Maelstrom logs the current commit before every test.
-#   gnuplot   It draws its plots as part of its checks.
-#   dot       Its checker of transactions draws every dependency cycle, also one that the consistency model allows.
+#   gnuplot   Maelstrom draws its plots as part of its checks.
+#   dot       Maelstrom's checker of transactions draws every dependency cycle, also one that the consistency model allows.
 #
 # Usage:  need-programs.sh TOOL [FLAG...]
 #
@@ -39,7 +39,7 @@ for command in 'apt-get install' 'dnf install' 'zypper install' 'pacman -S' 'apk
   fi
 done
 cat >&2 << END
-Maelstrom needs packages whose programs are not on your PATH:$missing. Without them, it can fail even a correct solution.
+Maelstrom needs these packages, which are missing:$missing. Without them, it can fail even a correct solution.
   Install them with:              $(echo "$how" | sed '/^apt-get/s/gnuplot/gnuplot-nox/')
   Or use the test bench instead:  add MAELSTROM=maelstrom-bench/target/maelstrom-bench.jar to your make command
 END
