@@ -16,6 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -155,6 +158,28 @@ final class JavaMainTest {
         }
         onRequest = Lazy::use;
         run();
+        """,
+        """
+        class Late {
+          static { System.getProperty("late").length(); }
+          static void use() {}
+        }
+        onRequest = () -> { System.setProperty("late", "1"); Late.use(); };
+        run();
+        """,
+        """
+        class Unused {
+          static { Thread.ofPlatform().daemon().start(() -> {}); }
+          static void use() {}
+        }
+        if (Boolean.getBoolean("never.set")) Unused.use();
+        run();
+        """,
+        """
+        System.setProperties(new java.util.Properties(System.getProperties()));
+        System.setProperty("after.replacement", "1");
+        System.class.getMethod("getProperty", String.class).invoke(null, "after.replacement").hashCode();
+        run();
         """
       })
   void every_node_sees_the_global_state_that_its_own_code_has_set_up(String main)
@@ -181,6 +206,24 @@ final class JavaMainTest {
     String log = TestResult.of(load(main), OPTIONS.replace("count 2", "count 1")).log().toString();
 
     assertThat(log).contains("own started").containsOnlyOnce("started");
+  }
+
+  @Test
+  void a_test_can_still_remove_its_handler_from_a_logger_that_nodes_have_used() throws IOException {
+    Logger logger = Logger.getLogger("captured");
+    Handler capture = new StreamHandler();
+    logger.addHandler(capture);
+    String main =
+        """
+        Logger log = Logger.getLogger("captured");
+        log.getHandlers()[0].setLevel(Level.INFO);
+        log.addHandler(new ConsoleHandler());
+        run();
+        """;
+
+    TestResult.of(load(main), OPTIONS).assertValid();
+
+    assertThat(logger.getHandlers()).contains(capture);
   }
 
   @Test

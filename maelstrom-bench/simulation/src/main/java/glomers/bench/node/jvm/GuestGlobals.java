@@ -47,6 +47,9 @@ public final class GuestGlobals {
 
   public static void setProperties(Properties replacement) {
     changingEnvironment().setProperties(replacement);
+    if (replacement != null) {
+      replacement.forEach(JavaProperties::setInJvm);
+    }
   }
 
   public static String getProperty(String key) {
@@ -58,7 +61,9 @@ public final class GuestGlobals {
   }
 
   public static String setProperty(String key, String value) {
-    return (String) getProperties().setProperty(key, value);
+    String previous = (String) getProperties().setProperty(key, value);
+    JavaProperties.setInJvm(key, value); // the node may have replaced its properties
+    return previous;
   }
 
   public static String clearProperty(String key) {
@@ -113,7 +118,7 @@ public final class GuestGlobals {
   }
 
   public static void removeHandler(Logger logger, Handler handler) {
-    changingEnvironment().logHandlers.of(logger).remove(handler);
+    changingEnvironment().logHandlers.remove(logger, handler);
   }
 
   /** Removes the node's handlers from all loggers. */
@@ -122,7 +127,7 @@ public final class GuestGlobals {
     Collections.list(manager.getLoggerNames()).stream()
         .map(manager::getLogger)
         .filter(Objects::nonNull)
-        .forEach(logger -> handlers.of(logger).clear());
+        .forEach(logger -> handlers.of(logger).forEach(it -> handlers.remove(logger, it)));
   }
 
   private static JavaEnvironment changingEnvironment() {

@@ -2,34 +2,56 @@ package glomers.bench.node.jvm;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.FileHandler;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /**
- * The {@code java.util.logging} handlers of one simulated Java node. All nodes share the loggers,
- * but each node has its own list of handlers for a logger, which begins as a copy of the JVM's. Not
- * thread-safe.
+ * The {@code java.util.logging} handlers that one simulated Java node has added or removed. All
+ * nodes share the loggers, and the handlers that the JVM has configured. Not thread-safe.
  */
 final class JavaLogHandlers {
-  private final Map<Logger, List<Handler>> byLogger = new HashMap<>();
+  private final Map<Router, List<Handler>> added = new HashMap<>();
+  private final Map<Router, Set<Handler>> removed = new HashMap<>();
   private final List<Handler> files = new ArrayList<>();
 
-  /** Returns the node's modifiable list of a logger's handlers. */
+  /** Returns a logger's handlers, as the node sees them. */
   List<Handler> of(Logger logger) {
-    Router router = Router.install(logger);
-    return byLogger.computeIfAbsent(logger, _ -> new CopyOnWriteArrayList<>(router.shared));
+    return Stream.of(logger.getHandlers())
+        .flatMap(it -> it instanceof Router router ? behind(router) : Stream.of(it))
+        .toList();
+  }
+
+  private Stream<Handler> behind(Router router) {
+    Set<Handler> hidden = removed.getOrDefault(router, Set.of());
+    return Stream.concat(
+        router.shared.stream().filter(handler -> !hidden.contains(handler)),
+        added.getOrDefault(router, List.of()).stream());
   }
 
   void add(Logger logger, Handler handler) {
-    of(logger).add(Objects.requireNonNull(handler));
-    if (handler instanceof FileHandler && !Router.install(logger).shared.contains(handler)) {
+    Objects.requireNonNull(handler);
+    Router router = Router.of(logger);
+    added.computeIfAbsent(router, _ -> new CopyOnWriteArrayList<>()).add(handler);
+    if (handler instanceof FileHandler && !router.shared.contains(handler)) {
       files.add(handler);
+    }
+  }
+
+  void remove(Logger logger, Handler handler) {
+    Router router = Router.of(logger);
+    if (!(added.containsKey(router) && added.get(router).remove(handler))) {
+      Router.takeOver(logger, handler);
+      removed.computeIfAbsent(router, _ -> new HashSet<>()).add(handler);
     }
   }
 
@@ -38,44 +60,39 @@ final class JavaLogHandlers {
     files.forEach(Handler::close);
   }
 
-  /** A logger's only real handler. It passes a record to the handlers of the node that logs it. */
+  /** The real handler that passes a record to the handlers of the node that logs it. */
   private static final class Router extends Handler {
-    private final Logger logger;
 
-    /** The handlers that the JVM has configured, such as the root logger's console handler. */
+    /** The JVM's handlers that some node has removed, and that all other code still needs. */
     private final List<Handler> shared = new CopyOnWriteArrayList<>();
 
-    private Router(Logger logger) {
-      this.logger = logger;
-    }
-
-    /** Returns a logger's router, after moving the logger's other handlers behind it. */
-    static synchronized Router install(Logger logger) {
-      List<Handler> handlers = List.of(logger.getHandlers());
-      Router router =
-          handlers.stream()
-              .filter(Router.class::isInstance)
-              .map(Router.class::cast)
-              .findFirst()
-              .orElseGet(() -> new Router(logger));
-      for (Handler handler : handlers) {
-        if (handler != router) {
-          logger.removeHandler(handler);
-          router.shared.add(handler);
+    /** Returns a logger's router, and adds one if it has none. */
+    static synchronized Router of(Logger logger) {
+      for (Handler handler : logger.getHandlers()) {
+        if (handler instanceof Router router) {
+          return router;
         }
       }
-      if (!handlers.contains(router)) {
-        logger.addHandler(router);
-      }
+      Router router = new Router();
+      logger.addHandler(router);
       return router;
+    }
+
+    /**
+     * Moves one of the JVM's handlers behind the logger's router, which can hide it from a node.
+     */
+    static synchronized void takeOver(Logger logger, Handler handler) {
+      if (handler != null && List.of(logger.getHandlers()).contains(handler)) {
+        logger.removeHandler(handler);
+        of(logger).shared.add(handler);
+      }
     }
 
     @Override
     public void publish(LogRecord record) {
-      JavaEnvironment.current()
-          .map(node -> node.logHandlers.byLogger.get(logger))
-          .orElse(shared)
-          .forEach(handler -> handler.publish(record));
+      Optional<Stream<Handler>> ofNode =
+          JavaEnvironment.current().map(node -> node.logHandlers.behind(this));
+      ofNode.orElseGet(shared::stream).forEach(handler -> handler.publish(record));
     }
 
     @Override

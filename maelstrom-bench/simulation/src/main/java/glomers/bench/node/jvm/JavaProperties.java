@@ -38,11 +38,16 @@ final class JavaProperties extends Properties {
   @Override
   public synchronized Object put(Object key, Object value) {
     Object previous = super.put(key, value);
+    setInJvm(key, value);
+    return previous;
+  }
+
+  /** Shows a node's value to the JDK's own classes, but not to nodes that start later. */
+  static void setInJvm(Object key, Object value) {
     synchronized (CHANGES) {
       CHANGES.put(key, new Change(value, original(key)));
       System.getProperties().put(key, value);
     }
-    return previous;
   }
 
   @Override

@@ -79,7 +79,12 @@ public final class LoadedProgram implements ProgramSource {
           StaticFields.changing(
                   own.usedBy(mainClass), classes.loader(), others.loader(), inspection)
               .findFirst()
-              .map(field -> field + " is a mutable static field");
+              .map(field -> field + " is a mutable static field")
+              .or(() ->
+                  own.usedBy(mainClass).stream()
+                      .filter(own::hasOnlyStaticBlocks)
+                      .findFirst()
+                      .map(name -> name + " has a static block"));
       return new LoadedProgram(classes, others, reloadReason, arguments).tried(inspection);
     } catch (Guest.Breakdown end) {
       throw rejection("a static initializer", end);
@@ -117,9 +122,6 @@ public final class LoadedProgram implements ProgramSource {
       NodeProgram<?, ?> program =
           Watchdog.runWhileLoading(() -> classes.program(arguments, inspection));
       inspection.run(() -> classes.codecFor(program));
-      if (reloadReason.isEmpty()) {
-        Watchdog.runWhileLoading(() -> inspection.call(classes::initializeAll));
-      }
       // The change may come from a static initializer, which must then run for each node.
       Optional<String> reason =
           reloadReason.isEmpty() && inspection.hasChangedGlobals()
@@ -345,18 +347,6 @@ public final class LoadedProgram implements ProgramSource {
       } catch (ClassNotFoundException e) {
         throw new IllegalStateException("the node's main class can no longer be loaded", e);
       }
-    }
-
-    /** Runs the remaining static initializers, which would otherwise run in only one node. */
-    Classes initializeAll() {
-      for (String name : own.usedBy(main.getDeclaringClass().getName())) {
-        try {
-          Class.forName(name, true, loader());
-        } catch (ClassNotFoundException | LinkageError e) {
-          // The program cannot load this class either.
-        }
-      }
-      return this;
     }
 
     /** Returns the program that {@code main} starts. */

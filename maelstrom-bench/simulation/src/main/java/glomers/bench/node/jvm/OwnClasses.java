@@ -13,6 +13,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.reflect.AccessFlag;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -99,6 +100,16 @@ final class OwnClasses {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Returns whether a class has a static initializer but no static field. Such an initializer
+   * exists for its side effects, which each node needs.
+   */
+  boolean hasOnlyStaticBlocks(String name) {
+    ClassModel type = ClassFile.of().parse(file(name).orElseThrow());
+    return type.fields().stream().noneMatch(field -> field.flags().has(AccessFlag.STATIC))
+        && type.methods().stream().anyMatch(it -> it.methodName().equalsString("<clinit>"));
   }
 
   /** Returns a class and the program's classes that it references, transitively. */
