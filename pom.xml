@@ -254,7 +254,7 @@
                     <mainClass>${program.mainClass}</mainClass>
                     <manifestEntries>
                       <Multi-Release>true</Multi-Release>
-                      <Launcher-Agent-Class>glomers.core.runtime.JavaVersionCheck</Launcher-Agent-Class>
+                      <Launcher-Agent-Class>glomers.core.runtime.startup.JavaVersionCheck</Launcher-Agent-Class>
                       <!-- For the bench, to say where a virtual thread runs: each node in another language is one. -->
                       <Add-Opens>java.base/java.lang</Add-Opens>
                       <!-- For the bench, which calls ptrace. -->

@@ -8,11 +8,11 @@ import glomers.core.message.KafkaVerbs.Send;
 import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.message.Message;
 import glomers.core.node.Options;
-import glomers.core.runtime.Disk;
-import glomers.core.runtime.Inbound;
-import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Platform;
+import glomers.core.runtime.disk.Disk;
+import glomers.core.runtime.wire.Inbound;
+import glomers.core.runtime.wire.MessageCodec;
 import glomers.kafka.LeaderNode.Replicate;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class LeaderNodeTest implements Platform {
             batch.msgId().getAsLong(),
             logSize);
     byte[] line = json.getBytes(StandardCharsets.UTF_8);
-    leader.receive(new MessageCodec().decode(line, 0, line.length));
+    leader.receive(MessageCodec.of().decode(line, 0, line.length));
     return (Replicate) batch.body();
   }
 

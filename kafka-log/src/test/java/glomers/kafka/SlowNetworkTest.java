@@ -9,11 +9,11 @@ import glomers.core.message.KafkaVerbs.SendOk;
 import glomers.core.message.Message;
 import glomers.core.message.WireSize;
 import glomers.core.node.Options;
-import glomers.core.runtime.Agenda;
-import glomers.core.runtime.Inbound;
-import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Platform;
+import glomers.core.runtime.TimerQueue;
+import glomers.core.runtime.wire.Inbound;
+import glomers.core.runtime.wire.MessageCodec;
 import glomers.kafka.raft.RaftMessage.AppendEntries;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -41,8 +41,8 @@ class SlowNetworkTest {
 
   private static final long MILLISECOND = 1_000_000;
 
-  private final MessageCodec codec = NodeHost.codecFor(KafkaProgram.raft());
-  private final Agenda inTransit = new Agenda();
+  private final MessageCodec codec = MessageCodec.forProgram(KafkaProgram.raft());
+  private final TimerQueue inTransit = new TimerQueue();
   private final Map<String, NodeHost> hosts = new TreeMap<>();
   private final Map<String, Long> linkFreeAtNanos = new TreeMap<>();
   private final List<Body> replies = new ArrayList<>();

@@ -6,10 +6,9 @@ import glomers.bench.junit.Seeds;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Options;
-import glomers.core.runtime.LineDecoder;
-import glomers.core.runtime.MessageCodec;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Platform;
+import glomers.core.runtime.wire.MessageCodec;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,7 +107,7 @@ final class DamagedMessagesTest {
 
     Cluster(Solution step, long seed) {
       this.step = step;
-      this.codec = NodeHost.codecFor(step.program());
+      this.codec = MessageCodec.forProgram(step.program());
       this.random = new SplittableRandom(seed);
       List<String> arguments =
           Set.of("hub", "raft", "deltas").contains(step.step())
@@ -199,7 +198,7 @@ final class DamagedMessagesTest {
 
     private void deliver(JsonNode message) {
       NodeHost host = hosts.get(message.get("dest").asString());
-      LineDecoder.decode(codec, JSON.writeValueAsBytes(message)).forEach(host::receive);
+      codec.decodeLines(JSON.writeValueAsBytes(message)).forEach(host::receive);
     }
 
     @Override

@@ -9,8 +9,8 @@ import glomers.core.message.Body;
 import glomers.core.message.BroadcastVerbs;
 import glomers.core.message.Init;
 import glomers.core.message.Message;
-import glomers.core.runtime.Inbound;
-import glomers.core.runtime.MessageCodec;
+import glomers.core.runtime.wire.Inbound;
+import glomers.core.runtime.wire.MessageCodec;
 import glomers.core.testing.RandomValues;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ final class PlainMapperTest {
   void a_plain_mapper_and_the_generated_codec_read_each_others_output(Class<? extends Body> type) {
     // Workloads share type names such as "read", so one mapper cannot have all records registered.
     JsonMapper mapper = JsonMapper.builder().registerSubtypes(type).build();
-    MessageCodec codec = type == Init.class ? new MessageCodec() : new MessageCodec(type);
+    MessageCodec codec = type == Init.class ? MessageCodec.of() : MessageCodec.of(type);
     RandomValues values = RandomValues.withinDoublePrecision(new SplittableRandom(1));
     for (int i = 0; i < VALUES; i++) {
       Body body = type.cast(values.of(type));

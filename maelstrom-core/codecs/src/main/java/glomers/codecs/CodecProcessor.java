@@ -18,7 +18,7 @@ import javax.lang.model.util.ElementFilter;
  *
  * <p>The record and its Jackson annotations remain the only definition of the format, and a
  * generated codec interprets them as Databind does. A record that uses an unsupported type or
- * annotation gets no codec, and {@code glomers.core.runtime.MessageCodec} uses Databind for it.
+ * annotation gets no codec, and {@code glomers.core.runtime.wire.MessageCodec} uses Databind for it.
  */
 @SupportedAnnotationTypes("com.fasterxml.jackson.annotation.JsonTypeName")
 public final class CodecProcessor extends AbstractProcessor {

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 /**
  * The payload of a message. Each message type is a record, identified on the wire by the key {@code
  * type}. The record declares its type name with {@code @JsonTypeName}, so any Jackson mapper that
- * has the records registered can read and write them. {@link glomers.core.runtime.MessageCodec} is
- * a faster equivalent.
+ * has the records registered can read and write them. {@link
+ * glomers.core.runtime.wire.MessageCodec} is a faster equivalent.
  *
  * <p>A workload's requests, its replies, and a protocol's peer messages each form a sealed
  * interface. A {@code switch} over one of them must be exhaustive, so the compiler reports any

@@ -8,6 +8,7 @@ import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
 import glomers.core.node.Context;
 import glomers.core.node.RequestFailed;
+import glomers.core.runtime.wire.MessageEncoder;
 import java.io.UncheckedIOException;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ final class HandlerRunner {
   private final String self;
   private final Class<? extends Request> requestType;
   private final Platform platform;
-  private final Agenda timers;
+  private final TimerQueue timers;
   private final RecentRequests recent = new RecentRequests();
 
   /** The peer's call that the running handler has not answered yet, or null. */
@@ -37,7 +38,7 @@ final class HandlerRunner {
   private long unansweredCount;
 
   HandlerRunner(
-      String self, Class<? extends Request> requestType, Platform platform, Agenda timers) {
+      String self, Class<? extends Request> requestType, Platform platform, TimerQueue timers) {
     this.self = self;
     this.requestType = requestType;
     this.platform = platform;

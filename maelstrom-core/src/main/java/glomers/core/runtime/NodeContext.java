@@ -11,9 +11,14 @@ import glomers.core.node.Journal;
 import glomers.core.node.Options;
 import glomers.core.node.RetryPolicy;
 import glomers.core.runtime.disk.ArchiveFile;
+import glomers.core.runtime.disk.BlockFile;
+import glomers.core.runtime.disk.Disk;
 import glomers.core.runtime.disk.JournalFile;
+import glomers.core.runtime.disk.MemoryBlockFile;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.BodyMeter;
+import glomers.core.runtime.wire.MessageCodec;
+import glomers.core.runtime.wire.PeerBodies;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -53,8 +58,8 @@ final class NodeContext implements Context {
     this.options = options;
     MessageCodec codec = platform.codec();
     this.peerBodies =
-        new PeerBodies(codec, loss -> handlers.logTrace("lost data in a message", loss));
-    this.bodies = codec.bodies;
+        codec.newPeerBodies(loss -> handlers.logTrace("lost data in a message", loss));
+    this.bodies = codec.bodies();
     this.platform = platform;
     this.handlers = handlers;
     this.calls = new PendingCalls(this, platform, handlers);

@@ -14,8 +14,8 @@ import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.RequestFailed;
+import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.MessageTypes;
-import glomers.core.runtime.wire.Validation;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class NodeHost {
   private final NodeProgram<Request, PeerMessage> program;
   private final Options options;
   private final Platform platform;
-  private final Agenda timers = new Agenda();
+  private final TimerQueue timers = new TimerQueue();
 
   /** The work for lines that arrived before {@code init}, in order. */
   private final List<Runnable> deferred = new ArrayList<>();
@@ -61,12 +61,6 @@ public final class NodeHost {
     this.program = (NodeProgram<Request, PeerMessage>) program;
     this.options = options;
     this.platform = platform;
-  }
-
-  /** Returns a codec for the program's message types. */
-  public static MessageCodec codecFor(NodeProgram<?, ?> program) {
-    Validation ofPeers = program.hasStrictMessages() ? Validation.STRICT : Validation.NONE;
-    return new MessageCodec(ofPeers, program.requestType(), program.peerMessageType());
   }
 
   /**
@@ -144,8 +138,7 @@ public final class NodeHost {
   }
 
   private boolean isClient(String name) {
-    return MessageCodec.isClientName(name)
-        && (context == null || !context.members().contains(name));
+    return Inbound.isClientName(name) && (context == null || !context.members().contains(name));
   }
 
   private void deliver(Inbound.Delivered delivered) {
@@ -230,11 +223,7 @@ public final class NodeHost {
       throw e;
     } catch (RuntimeException e) {
       Class<? extends Body> type = message.body().getClass();
-      String key =
-          delivered
-              .line()
-              .flatMap(line -> platform.codec().bodies.missingKey(line, type))
-              .orElseThrow(() -> e);
+      String key = platform.codec().missingKey(delivered).orElseThrow(() -> e);
       String reason =
           "'" + key + "' is missing, and the handler threw " + RequestFailed.describe(e);
       var rejection = new Rejection(MessageTypes.nameOf(type), message.src(), reason);

@@ -5,6 +5,7 @@ import glomers.core.message.Request;
 import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
+import glomers.core.runtime.startup.Help;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,6 +8,7 @@ import glomers.core.message.Reply;
 import glomers.core.node.CallResult;
 import glomers.core.node.Context;
 import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.wire.Inbound;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,6 +1,8 @@
 package glomers.core.runtime;
 
 import glomers.core.message.Message;
+import glomers.core.runtime.disk.Disk;
+import glomers.core.runtime.wire.MessageCodec;
 import java.util.random.RandomGenerator;
 
 /**
@@ -50,7 +52,7 @@ public interface Platform {
    * Returns a codec. Sharing the one that encodes the messages saves inspecting each record twice.
    */
   default MessageCodec codec() {
-    return new MessageCodec();
+    return MessageCodec.of();
   }
 
   /** Returns whether the caller runs on the thread that runs the node's handlers. */

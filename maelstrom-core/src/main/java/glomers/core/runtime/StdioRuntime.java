@@ -4,9 +4,17 @@ import glomers.core.message.Message;
 import glomers.core.message.WireSize;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.runtime.disk.Disk;
 import glomers.core.runtime.disk.FileDisk;
 import glomers.core.runtime.disk.MembersFile;
+import glomers.core.runtime.startup.Entropy;
+import glomers.core.runtime.startup.Help;
+import glomers.core.runtime.startup.StartupGate;
+import glomers.core.runtime.startup.WarmUp;
+import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.LineReader;
+import glomers.core.runtime.wire.MessageCodec;
+import glomers.core.runtime.wire.MessageEncoder;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -113,8 +121,8 @@ public final class StdioRuntime {
       PrintStream err) {
     this.program = program;
     this.arguments = List.copyOf(arguments);
-    this.codec = NodeHost.codecFor(program);
-    this.output = new MessageEncoder(codec, this::release);
+    this.codec = MessageCodec.forProgram(program);
+    this.output = codec.newEncoder(this::release);
     this.in = in;
     this.out = out;
     this.err = err;
@@ -308,8 +316,7 @@ public final class StdioRuntime {
     try {
       var reader = new LineReader(in, WireSize.MAX_LINE_BYTES + 1); // detects an over-long line
       for (byte[] lines = reader.nextLines(); lines != null; lines = reader.nextLines()) {
-        var batch =
-            new Batch(LineDecoder.decode(codec, lines), Math.min(lines.length, MAX_QUEUED_BYTES));
+        var batch = new Batch(codec.decodeLines(lines), Math.min(lines.length, MAX_QUEUED_BYTES));
         room.acquireUninterruptibly(batch.bytes);
         queue.add(batch);
       }

@@ -8,9 +8,12 @@ import glomers.core.json.OtherKeys;
 import glomers.core.message.Body;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
+import glomers.core.runtime.startup.WarmUp;
 import glomers.core.runtime.wire.BodyCodecs;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.Databind;
+import glomers.core.runtime.wire.Inbound;
+import glomers.core.runtime.wire.MessageCodec;
 import glomers.core.runtime.wire.Validation;
 import glomers.core.testing.RandomValues;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +62,7 @@ public final class CodecAgreement {
    * both warm-up phases succeed.
    */
   public static void checkWarmUpScript(NodeProgram<?, ?> program) throws IOException {
-    MessageCodec codec = NodeHost.codecFor(program);
+    MessageCodec codec = MessageCodec.forProgram(program);
     try (InputStream script = WarmUp.class.getResourceAsStream(WarmUp.SCRIPT)) {
       for (String line : new String(script.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);

@@ -16,6 +16,9 @@ import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.RequestFailed;
 import glomers.core.node.RetryPolicy;
+import glomers.core.runtime.wire.Inbound;
+import glomers.core.runtime.wire.MessageCodec;
+import glomers.core.runtime.wire.MessageEncoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -505,7 +508,7 @@ class NodeHostTest {
 
   /** A platform whose clock advances only when the test calls {@code pass}. */
   private static final class World implements Platform {
-    private final MessageCodec codec = new MessageCodec(Request.class, PeerMessage.class);
+    private final MessageCodec codec = MessageCodec.of(Request.class, PeerMessage.class);
     private final List<String> sent = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
     private final RandomGenerator random = new SplittableRandom(1);
@@ -538,7 +541,7 @@ class NodeHostTest {
     @Override
     public void transmit(Message<?> message) {
       var out = new ByteArrayOutputStream();
-      var encoder = new MessageEncoder(codec, out::writeBytes);
+      var encoder = codec.newEncoder(out::writeBytes);
       encoder.write(message);
       encoder.flush();
       sent.add(out.toString(StandardCharsets.UTF_8));

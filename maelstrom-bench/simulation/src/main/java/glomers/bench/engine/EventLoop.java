@@ -1,7 +1,7 @@
 package glomers.bench.engine;
 
 import glomers.core.node.Context;
-import glomers.core.runtime.Agenda;
+import glomers.core.runtime.TimerQueue;
 import java.util.OptionalDouble;
 
 /**
@@ -13,7 +13,7 @@ import java.util.OptionalDouble;
  */
 public abstract class EventLoop {
 
-  final Agenda timers = new Agenda();
+  final TimerQueue timers = new TimerQueue();
   boolean isStopped;
 
   /** Returns the time since the loop was created, in nanoseconds. */

@@ -6,13 +6,12 @@ import glomers.bench.node.origin.Origin;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
-import glomers.core.runtime.Disk;
-import glomers.core.runtime.LineDecoder;
-import glomers.core.runtime.MessageCodec;
-import glomers.core.runtime.MessageEncoder;
 import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.OpenRequest;
 import glomers.core.runtime.Platform;
+import glomers.core.runtime.disk.Disk;
+import glomers.core.runtime.wire.MessageCodec;
+import glomers.core.runtime.wire.MessageEncoder;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,7 @@ public class JavaGuest implements Guest, Platform {
     this.world = world;
     this.codec = codec;
     this.origins = world.output().origins().isPresent() ? new JavaOrigins() : null;
-    this.encoder = new MessageEncoder(codec, encoded::writeBytes);
+    this.encoder = codec.newEncoder(encoded::writeBytes);
     this.host = new NodeHost(program, Options.parse(arguments), this);
   }
 
@@ -54,7 +53,7 @@ public class JavaGuest implements Guest, Platform {
     if (origins != null) {
       origins.receives(packet, host.node().isPresent());
     }
-    LineDecoder.decode(codec, packet.json()).forEach(host::receive);
+    codec.decodeLines(packet.json()).forEach(host::receive);
   }
 
   @Override

@@ -7,8 +7,7 @@ import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Tunable;
-import glomers.core.runtime.MessageCodec;
-import glomers.core.runtime.NodeHost;
+import glomers.core.runtime.wire.MessageCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -140,7 +139,7 @@ public interface ProgramSource {
 
   /** Returns a source whose nodes all share one program object. */
   static ProgramSource of(NodeProgram<?, ?> program) {
-    MessageCodec codec = NodeHost.codecFor(program);
+    MessageCodec codec = MessageCodec.forProgram(program);
     return new ProgramSource() {
       @Override
       public Function<Guest.World, Guest> starter(List<String> arguments) {

@@ -2,7 +2,7 @@ package glomers.bench.script;
 
 import glomers.core.message.Body;
 import glomers.core.message.ErrorReply;
-import glomers.core.runtime.Inbound;
+import glomers.core.runtime.wire.Inbound;
 import java.util.Optional;
 
 /** A client's request and, once it has arrived, the reply. */

@@ -2,7 +2,6 @@ package glomers.core.runtime.disk;
 
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Archive;
-import glomers.core.runtime.BlockFile;
 import glomers.core.runtime.wire.BodyFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

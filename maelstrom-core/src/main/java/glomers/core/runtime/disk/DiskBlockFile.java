@@ -1,7 +1,6 @@
 package glomers.core.runtime.disk;
 
 import glomers.core.node.Archive.Address;
-import glomers.core.runtime.BlockFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,5 @@
 package glomers.core.runtime.disk;
 
-import glomers.core.runtime.BlockFile;
-import glomers.core.runtime.Disk;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,6 @@ package glomers.core.runtime.disk;
 
 import glomers.core.message.PeerMessage;
 import glomers.core.node.Journal;
-import glomers.core.runtime.Disk;
 import glomers.core.runtime.wire.BodyFormat;
 import glomers.core.runtime.wire.LineReader;
 import glomers.core.runtime.wire.MessageTypes;

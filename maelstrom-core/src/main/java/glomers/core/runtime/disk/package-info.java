@@ -1,5 +1,5 @@
 /**
- * The file formats of journals and archives, and the real {@link glomers.core.runtime.Disk} that
- * stores them. This package is not part of the API.
+ * A node's {@link glomers.core.runtime.disk.Disk}, and the file formats of its journal and its
+ * archive. This package is not part of the API.
  */
 package glomers.core.runtime.disk;

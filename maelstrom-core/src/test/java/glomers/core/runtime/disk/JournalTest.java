@@ -17,7 +17,6 @@ import glomers.core.node.Context;
 import glomers.core.node.Journal;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
-import glomers.core.runtime.Disk;
 import glomers.core.runtime.StdioRuntime;
 import glomers.core.runtime.wire.BodyFormat;
 import java.io.ByteArrayInputStream;

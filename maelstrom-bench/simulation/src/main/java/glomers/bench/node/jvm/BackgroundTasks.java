@@ -1,7 +1,7 @@
 package glomers.bench.node.jvm;
 
 import glomers.core.node.Context;
-import glomers.core.runtime.Agenda;
+import glomers.core.runtime.TimerQueue;
 
 /**
  * The work that the JDK would give to threads of its own, such as an asynchronous stage or a
@@ -9,7 +9,7 @@ import glomers.core.runtime.Agenda;
  * thread-safe.
  */
 final class BackgroundTasks {
-  private final Agenda tasks = new Agenda();
+  private final TimerQueue tasks = new TimerQueue();
   private int depth;
 
   /** Schedules a task for a time on the node's monotonic clock. */

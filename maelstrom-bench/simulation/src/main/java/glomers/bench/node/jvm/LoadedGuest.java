@@ -5,7 +5,7 @@ import glomers.bench.node.JavaGuest;
 import glomers.bench.node.log.OutputLines;
 import glomers.bench.node.origin.Origin;
 import glomers.core.node.NodeProgram;
-import glomers.core.runtime.MessageCodec;
+import glomers.core.runtime.wire.MessageCodec;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;

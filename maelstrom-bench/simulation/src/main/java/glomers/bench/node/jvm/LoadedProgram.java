@@ -9,10 +9,9 @@ import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
 import glomers.core.node.Promises;
 import glomers.core.node.Tunable;
-import glomers.core.runtime.MessageCodec;
-import glomers.core.runtime.NodeHost;
 import glomers.core.runtime.Nodes;
 import glomers.core.runtime.Nodes.Main;
+import glomers.core.runtime.wire.MessageCodec;
 import java.io.IOException;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
@@ -396,7 +395,7 @@ public final class LoadedProgram implements ProgramSource {
     MessageCodec codecFor(NodeProgram<?, ?> program) {
       return codecs.computeIfAbsent(
           List.of(program.requestType(), program.peerMessageType()),
-          unused -> NodeHost.codecFor(program));
+          unused -> MessageCodec.forProgram(program));
     }
   }
 }

@@ -1,10 +1,12 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.core.message.EchoVerbs.Request;
 import glomers.core.message.PeerMessage;
 import glomers.core.node.NodeProgram;
+import glomers.core.runtime.Nodes;
+import glomers.core.runtime.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -28,7 +30,7 @@ final class HelpTest {
   private static String help(String... commandLine) {
     assertThat(Help.isRequested(commandLine)).isTrue();
     Step[] steps = {step("first", "--size"), step("last", "--delay")};
-    return Help.text(Step.choose(Help.otherArguments(commandLine), steps), commandLine);
+    return Help.text(Nodes.programOf(words -> Nodes.run(words, steps), commandLine), commandLine);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -37,9 +37,9 @@ import tools.jackson.databind.node.StringNode;
 
 class MessageCodecTest {
 
-  private final MessageCodec echo = new MessageCodec(EchoVerbs.Request.class, PeerMessage.class);
-  private final MessageCodec kafka = new MessageCodec(KafkaVerbs.Request.class);
-  private final MessageCodec txn = new MessageCodec(TxnVerbs.Request.class);
+  private final MessageCodec echo = MessageCodec.of(EchoVerbs.Request.class, PeerMessage.class);
+  private final MessageCodec kafka = MessageCodec.of(KafkaVerbs.Request.class);
+  private final MessageCodec txn = MessageCodec.of(TxnVerbs.Request.class);
 
   private static Inbound decode(MessageCodec codec, String line) {
     // Use a non-zero offset, as for a line in the middle of an input chunk.
@@ -271,7 +271,7 @@ class MessageCodecTest {
 
   @Test
   void a_long_number_that_a_client_may_send_can_also_be_read_by_a_peer() {
-    var peers = new MessageCodec(KafkaVerbs.Request.class, Told.class);
+    var peers = MessageCodec.of(KafkaVerbs.Request.class, Told.class);
     String ones = "1".repeat(997);
     for (String number : List.of(ones + "e99", "-" + ones + "e9", ones + ".1", "0." + ones)) {
       String line =
@@ -363,7 +363,7 @@ class MessageCodecTest {
           }
         }) {
       Class<? extends Body> own = loader.loadClass(Inner.class.getName()).asSubclass(Body.class);
-      var codec = new MessageCodec(own);
+      var codec = MessageCodec.of(own);
       var message = ((Inbound.Delivered) decode(codec, INNER)).message();
       assertThat(own.isInstance(message.body())).isTrue();
       assertThat(encode(codec, message)).contains("\"value\":7");
@@ -436,10 +436,10 @@ class MessageCodecTest {
   @Test
   void an_unsealed_family_or_a_record_without_a_type_name_is_rejected() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new MessageCodec(Unsealed.class))
+        .isThrownBy(() -> MessageCodec.of(Unsealed.class))
         .withMessageEndingWith("Unsealed must be sealed");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new MessageCodec(Nameless.class))
+        .isThrownBy(() -> MessageCodec.of(Nameless.class))
         .withMessageEndingWith("Nameless needs a @JsonTypeName");
   }
 
@@ -447,7 +447,7 @@ class MessageCodecTest {
   void two_families_that_share_a_type_name_are_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(
-            () -> new MessageCodec(KeyValueVerbs.Request.class, BroadcastVerbs.Request.class))
+            () -> MessageCodec.of(KeyValueVerbs.Request.class, BroadcastVerbs.Request.class))
         .withMessage("`Read` and `Read` are both named \"read\"; rename your message type");
   }
 }

@@ -1,10 +1,18 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import glomers.core.message.Init;
 import glomers.core.message.Message;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.runtime.NodeHost;
+import glomers.core.runtime.Platform;
+import glomers.core.runtime.disk.BlockFile;
+import glomers.core.runtime.disk.Disk;
+import glomers.core.runtime.disk.MemoryBlockFile;
+import glomers.core.runtime.wire.Inbound;
 import glomers.core.runtime.wire.LineReader;
+import glomers.core.runtime.wire.MessageCodec;
+import glomers.core.runtime.wire.MessageEncoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,10 +31,10 @@ import java.util.random.RandomGenerator;
  * the JIT compiler works. When 25 JVMs do that at once on two cores, they delay each other's
  * messages by hundreds of milliseconds; {@link #compileCode} moves that work before the load.
  */
-final class WarmUp implements Platform, Disk {
+public final class WarmUp implements Platform, Disk {
 
   /** The warm-up's input lines, starting with {@code init}. They also train the JVM's AOT cache. */
-  static final String SCRIPT = "/META-INF/training.jsonl";
+  public static final String SCRIPT = "/META-INF/training.jsonl";
 
   /** The first node often has a special role, and the other two show how the rest interact. */
   private static final List<String> CLUSTER = List.of("n0", "n1", "n2");
@@ -51,14 +59,15 @@ final class WarmUp implements Platform, Disk {
    *
    * @param codec the real node's codec, which keeps what it caches for each type
    */
-  WarmUp(NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec) throws IOException {
+  public WarmUp(NodeProgram<?, ?> program, List<String> arguments, MessageCodec codec)
+      throws IOException {
     this.program = program;
     this.arguments = arguments;
     this.codec = codec;
     try (InputStream in = WarmUp.class.getResourceAsStream(SCRIPT)) {
       script = in == null ? new byte[0] : readableLines(in, codec);
     }
-    encoder = new MessageEncoder(codec, output::writeBytes);
+    encoder = codec.newEncoder(output::writeBytes);
   }
 
   /**
@@ -70,7 +79,7 @@ final class WarmUp implements Platform, Disk {
     var readable = new ByteArrayOutputStream();
     var reader = new LineReader(script, Integer.MAX_VALUE);
     for (byte[] line = reader.nextLine(); line != null; line = reader.nextLine()) {
-      if (new LineDecoder(codec, line).decodeRestAtOnce()) {
+      if (codec.isRegular(line)) {
         readable.writeBytes(line);
       }
     }
@@ -78,16 +87,16 @@ final class WarmUp implements Platform, Disk {
   }
 
   /** Passes the script, which has one message of each type, to a single node. */
-  void loadCode() {
+  public void loadCode() {
     NodeHost host = newHost();
-    LineDecoder.decode(codec, script).forEach(host::receive);
+    codec.decodeLines(script).forEach(host::receive);
     nowMillis += 1_000;
     host.runTimers();
     takeOutput();
   }
 
   /** Runs small clusters on the script's client requests, for as long as there is time left. */
-  void compileCode(BooleanSupplier hasTimeLeft) {
+  public void compileCode(BooleanSupplier hasTimeLeft) {
     for (int run = 0;
         run < CLUSTER_RUNS && script.length > 0 && hasTimeLeft.getAsBoolean();
         run++) {
@@ -113,7 +122,7 @@ final class WarmUp implements Platform, Disk {
           .receive(new Inbound.Delivered(new Message<>("c0", name, new Init(name, CLUSTER))));
     }
     for (int tick = 0; tick < TICKS_PER_RUN; tick++) {
-      for (Inbound line : LineDecoder.decode(codec, script)) {
+      for (Inbound line : codec.decodeLines(script)) {
         if (line instanceof Inbound.Delivered delivered
             && program.requestType().isInstance(delivered.message().body())) {
           hosts.get(random.nextInt(hosts.size())).receive(line);
@@ -121,7 +130,7 @@ final class WarmUp implements Platform, Disk {
       }
       nowMillis += TICK_MILLIS;
       hosts.forEach(NodeHost::runTimers);
-      for (Inbound line : LineDecoder.decode(codec, takeOutput())) {
+      for (Inbound line : codec.decodeLines(takeOutput())) {
         if (line instanceof Inbound.Delivered delivered
             && CLUSTER.contains(delivered.message().dest())) {
           hosts.get(CLUSTER.indexOf(delivered.message().dest())).receive(line);

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,11 +16,6 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Reply;
 import glomers.core.message.Request;
-import glomers.core.runtime.wire.BodyCodecs;
-import glomers.core.runtime.wire.BodyFormat;
-import glomers.core.runtime.wire.Databind;
-import glomers.core.runtime.wire.MessageTypes;
-import glomers.core.runtime.wire.Validation;
 import glomers.core.testing.RandomValues;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -177,7 +172,7 @@ final class RecordShapesTest {
   @MethodSource("shapes")
   void all_three_write_the_same_json_and_read_the_same_record(Class<? extends Body> type) {
     assertThat(BodyCodecs.of(type).isPresent()).isEqualTo(Generated.class.isAssignableFrom(type));
-    var codec = new MessageCodec(Generated.class, Reflective.class);
+    var codec = MessageCodec.of(Generated.class, Reflective.class);
     for (int seed = 0; seed < SEEDS; seed++) {
       Body sent = type.cast(RandomValues.withNulls(new SplittableRandom(seed)).of(type));
       byte[] plain = PLAIN.writeValueAsBytes(sent);
@@ -207,7 +202,7 @@ final class RecordShapesTest {
     var news =
         new News(
             Optional.empty(), List.of(Optional.empty(), Optional.of(IntNode.valueOf(1))), note);
-    var codec = new MessageCodec(News.class);
+    var codec = MessageCodec.of(News.class);
     assertThat(decode(codec, encode(codec, news))).isEqualTo(news);
   }
 
@@ -222,7 +217,7 @@ final class RecordShapesTest {
   void a_record_is_also_read_under_the_name_that_its_family_gives_it() {
     byte[] line =
         "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"outer\",\"a\":null}}".getBytes(UTF_8);
-    assertThat(decode(new MessageCodec(Listed.class), line)).isEqualTo(new NamedTwice(null));
+    assertThat(decode(MessageCodec.of(Listed.class), line)).isEqualTo(new NamedTwice(null));
   }
 
   @JsonTypeName("run")
@@ -245,7 +240,7 @@ final class RecordShapesTest {
         "{\"src\":\"%s\",\"dest\":\"n1\",\"body\":{\"type\":\"run\",%s}}"
             .formatted(src, keys)
             .getBytes(UTF_8);
-    assertThat(new MessageCodec(Run.class).decode(line, 0, line.length))
+    assertThat(MessageCodec.of(Run.class).decode(line, 0, line.length))
         .isInstanceOf(isDelivered ? Inbound.Delivered.class : Inbound.Rejected.class);
   }
 
@@ -259,7 +254,7 @@ final class RecordShapesTest {
   void a_reply_is_read_whichever_key_its_family_uses_for_the_type() {
     byte[] body =
         PLAIN
-            .readTree(encode(new MessageCodec(), new Granted("n1")))
+            .readTree(encode(MessageCodec.of(), new Granted("n1")))
             .get("body")
             .toString()
             .getBytes(UTF_8);
@@ -295,12 +290,12 @@ final class RecordShapesTest {
   @MethodSource("unreadable")
   void a_body_that_cannot_make_the_round_trip_is_refused(Body body) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> prepare(new MessageCodec(), body))
+        .isThrownBy(() -> prepare(MessageCodec.of(), body))
         .withMessageStartingWith("no node could read this " + body.getClass().getSimpleName());
   }
 
   private static Body prepare(MessageCodec codec, Body body) {
-    return new PeerBodies(codec, Assertions::fail).ofMessage(body);
+    return codec.newPeerBodies(Assertions::fail).ofMessage(body);
   }
 
   private static byte[] encode(MessageCodec codec, Body body) {
@@ -310,7 +305,7 @@ final class RecordShapesTest {
   }
 
   private static Body decode(MessageCodec codec, byte[] line) {
-    Inbound inbound = LineDecoder.decode(codec, line).getFirst();
+    Inbound inbound = codec.decodeLines(line).getFirst();
     assertThat(inbound).isInstanceOf(Inbound.Delivered.class);
     return ((Inbound.Delivered) inbound).message().body();
   }

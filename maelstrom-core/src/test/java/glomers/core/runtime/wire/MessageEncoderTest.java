@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,7 +20,7 @@ class MessageEncoderTest {
   @Test
   void a_message_that_fails_to_encode_leaves_no_partial_output() {
     var out = new ByteArrayOutputStream();
-    var writer = new MessageEncoder(new MessageCodec(EchoOk.class), out::writeBytes);
+    var writer = MessageCodec.of(EchoOk.class).newEncoder(out::writeBytes);
     writer.write(message(IntNode.valueOf(1)));
     writer.endLine();
     assertThatThrownBy(() -> writer.write(message(nested(1_000))))
@@ -35,7 +35,7 @@ class MessageEncoderTest {
   @Test
   void an_encoding_failure_does_not_corrupt_earlier_buffered_messages() {
     var out = new ByteArrayOutputStream();
-    var writer = new MessageEncoder(new MessageCodec(EchoOk.class), out::writeBytes);
+    var writer = MessageCodec.of(EchoOk.class).newEncoder(out::writeBytes);
     for (int i = 0; i < 3_000; i++) {
       writer.write(message(IntNode.valueOf(i)));
       writer.endLine();

@@ -1,12 +1,10 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.core.message.EchoVerbs;
 import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.PeerMessage;
-import glomers.core.runtime.wire.BodyCodecs;
-import glomers.core.runtime.wire.LineReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +23,8 @@ class LineDecoderTest {
   private static final String GOOD =
       "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\",\"msg_id\":%d,\"echo\":\"é%d\"}}";
 
-  private final MessageCodec codec = new MessageCodec(EchoVerbs.Request.class, PeerMessage.class);
+  private final JsonMessageCodec codec =
+      new JsonMessageCodec(Validation.NONE, EchoVerbs.Request.class, PeerMessage.class);
 
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
@@ -36,7 +35,7 @@ class LineDecoderTest {
   }
 
   private List<Inbound> decode(byte[] bytes) {
-    return LineDecoder.decode(codec, bytes);
+    return codec.decodeLines(bytes);
   }
 
   private List<Inbound> decodeOneByOne(byte[] bytes) {

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.json.BodyCodec;
 import glomers.core.message.Body;
@@ -14,31 +14,30 @@ import tools.jackson.core.TokenStreamLocation;
  * body in the same pass as its envelope. A line that the fast path cannot handle is decoded
  * separately.
  */
-public final class LineDecoder {
+final class LineDecoder {
 
-  private static final int MAX_VERB_SEARCH_BYTES = 1 << 10;
+  private static final int MAX_TYPE_SEARCH_BYTES = 1 << 10;
 
-  private final MessageCodec codec;
+  private final JsonMessageCodec codec;
   private final byte[] bytes;
   private final List<Inbound> decoded = new ArrayList<>();
 
   /** The position of the next line. */
   private int start;
 
-  LineDecoder(MessageCodec codec, byte[] bytes) {
+  LineDecoder(JsonMessageCodec codec, byte[] bytes) {
     this.codec = codec;
     this.bytes = bytes;
   }
 
-  /** Decodes the lines in order, skipping blank ones. The last line need not end in a line feed. */
-  public static List<Inbound> decode(MessageCodec codec, byte[] lines) {
-    var decoder = new LineDecoder(codec, lines);
-    while (decoder.start < lines.length) {
-      if (!decoder.decodeRestAtOnce()) {
-        decoder.decodeOneLine();
+  /** Implements {@link MessageCodec#decodeLines}. */
+  List<Inbound> decodeAll() {
+    while (start < bytes.length) {
+      if (!decodeRestAtOnce()) {
+        decodeOneLine();
       }
     }
-    return decoder.decoded;
+    return decoded;
   }
 
   private void decodeOneLine() {
@@ -52,7 +51,7 @@ public final class LineDecoder {
   /** Runs the fast path. Returns false if it stopped at a line that it cannot handle. */
   boolean decodeRestAtOnce() {
     int offset = start;
-    if (bytes[offset] != '{' || bytes.length - offset > MessageCodec.SHORT_LINE_BYTES) {
+    if (bytes[offset] != '{' || bytes.length - offset > JsonMessageCodec.SHORT_LINE_BYTES) {
       return false;
     }
     try (JsonParser in = codec.bodies.requestParser(bytes, offset, bytes.length - offset)) {
@@ -69,7 +68,7 @@ public final class LineDecoder {
           return false;
         } else if (guess == null) {
           decoded.add(codec.open(envelope, bytes, start, end - start));
-        } else if (guess.verb().equals(envelope.verb) && envelope.inReplyTo.isEmpty()) {
+        } else if (guess.verb().equals(envelope.type) && envelope.inReplyTo.isEmpty()) {
           decoded.add(envelope.delivered(envelope.body, bytes, start, end - start));
         } else {
           return false;
@@ -88,9 +87,9 @@ public final class LineDecoder {
    * may also contain a {@code type}.
    */
   BodyCodec<? extends Body> guessCodec() {
-    int verb = find('"', endOfTypeKey());
+    int name = find('"', endOfTypeKey());
     for (BodyCodec<? extends Body> each : codec.bodyCodecs) {
-      if (isQuoted(each.verb(), verb)) {
+      if (isQuoted(each.verb(), name)) {
         return each;
       }
     }
@@ -103,7 +102,7 @@ public final class LineDecoder {
    * nodes run without the optimizing compiler.
    */
   private int endOfTypeKey() {
-    int limit = Math.min(bytes.length, start + MAX_VERB_SEARCH_BYTES);
+    int limit = Math.min(bytes.length, start + MAX_TYPE_SEARCH_BYTES);
     for (int i = start + 4; i < limit; i += 4) {
       int opening =
           switch (bytes[i]) {

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
 import java.util.HashMap;
 import java.util.Map;

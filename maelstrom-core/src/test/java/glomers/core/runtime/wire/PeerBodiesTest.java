@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.Body;
 import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
-import glomers.core.runtime.wire.Validation;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -31,11 +30,11 @@ final class PeerBodiesTest {
   private final List<String> warnings = new ArrayList<>();
 
   private <B extends Body> B roundTrip(B body, Class<B> type) {
-    var codec = new MessageCodec(type);
-    Body prepared = new PeerBodies(codec, loss -> warnings.add(loss.getMessage())).ofMessage(body);
+    var codec = MessageCodec.of(type);
+    Body prepared = codec.newPeerBodies(loss -> warnings.add(loss.getMessage())).ofMessage(body);
     var line = new ByteArrayOutputStream();
     codec.encode(new Message<>("n0", "n1", prepared), line);
-    var delivered = (Inbound.Delivered) LineDecoder.decode(codec, line.toByteArray()).getFirst();
+    var delivered = (Inbound.Delivered) codec.decodeLines(line.toByteArray()).getFirst();
     return type.cast(delivered.message().body());
   }
 
@@ -217,8 +216,8 @@ final class PeerBodiesTest {
           "term":1,"entries":[{"key":null},{}] | key
           """)
   void only_a_strict_program_rejects_a_missing_key_or_null(String keys, String strictReason) {
-    assertDecoding(new MessageCodec(Validation.NONE, Append.class), keys, null);
-    assertDecoding(new MessageCodec(Validation.STRICT, Append.class), keys, strictReason);
+    assertDecoding(new JsonMessageCodec(Validation.NONE, Append.class), keys, null);
+    assertDecoding(new JsonMessageCodec(Validation.STRICT, Append.class), keys, strictReason);
   }
 
   @JsonTypeName("append")
@@ -226,19 +225,19 @@ final class PeerBodiesTest {
 
   @Test
   void a_strict_program_accepts_its_own_narrower_record_of_the_same_name() {
-    var codec = new MessageCodec(Validation.STRICT, Append.class);
-    Body prepared = new PeerBodies(codec, _ -> {}).ofMessage(new ShortAppend(List.of()));
+    var codec = new JsonMessageCodec(Validation.STRICT, Append.class);
+    Body prepared = codec.newPeerBodies(_ -> {}).ofMessage(new ShortAppend(List.of()));
     var line = new ByteArrayOutputStream();
     codec.encode(new Message<>("n0", "n1", prepared), line);
 
-    assertThat(LineDecoder.decode(codec, line.toByteArray()))
+    assertThat(codec.decodeLines(line.toByteArray()))
         .singleElement()
         .isInstanceOf(Inbound.Delivered.class);
   }
 
   private static void assertDecoding(MessageCodec codec, String keys, String reason) {
     String line = "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"append\"," + keys + "}}";
-    Inbound inbound = LineDecoder.decode(codec, line.getBytes(UTF_8)).getFirst();
+    Inbound inbound = codec.decodeLines(line.getBytes(UTF_8)).getFirst();
     if (reason == null) {
       assertThat(inbound).isInstanceOf(Inbound.Delivered.class);
     } else {

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import java.util.Locale;
 

@@ -1,9 +1,10 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.core.message.CounterVerbs;
+import glomers.core.runtime.wire.MessageCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class WarmUpTest {
     String foreign = own.replace("delta", "element");
     var script = new ByteArrayInputStream((own + foreign + own).getBytes(UTF_8));
 
-    assertThat(WarmUp.readableLines(script, new MessageCodec(CounterVerbs.Request.class)))
+    assertThat(WarmUp.readableLines(script, MessageCodec.of(CounterVerbs.Request.class)))
         .asString(UTF_8)
         .isEqualTo(own + own);
   }

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.message.Message;
 import java.io.ByteArrayOutputStream;
@@ -13,12 +13,12 @@ import tools.jackson.core.JsonGenerator;
 public final class MessageEncoder {
 
   /** A longer message could exhaust the default heap while it is being encoded. */
-  static final int MAX_MESSAGE_BYTES = 31 << 20;
+  public static final int MAX_MESSAGE_BYTES = 31 << 20;
 
   private static final int MAX_RETAINED_BYTES = 1 << 21;
 
   /** Thrown for a message that exceeds {@link #MAX_MESSAGE_BYTES}. */
-  static final class TooLarge extends RuntimeException {
+  public static final class TooLarge extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     TooLarge() {
@@ -26,7 +26,7 @@ public final class MessageEncoder {
     }
   }
 
-  private final MessageCodec codec;
+  private final JsonMessageCodec codec;
   private final Consumer<byte[]> out;
   private final Buffer buffer = new Buffer();
   private JsonGenerator json;
@@ -65,8 +65,7 @@ public final class MessageEncoder {
     }
   }
 
-  /** Creates an encoder that passes each batch to {@code out}. */
-  public MessageEncoder(MessageCodec codec, Consumer<byte[]> out) {
+  MessageEncoder(JsonMessageCodec codec, Consumer<byte[]> out) {
     this.codec = codec;
     this.out = out;
     this.json = codec.bodies.generator(buffer);
@@ -88,12 +87,13 @@ public final class MessageEncoder {
     buffer.limit = Long.MAX_VALUE;
   }
 
-  void endLine() {
+  /** Appends a line feed. */
+  public void endLine() {
     json.writeRaw('\n');
   }
 
   /** Returns the number of buffered bytes. */
-  int size() {
+  public int size() {
     return buffer.count() + json.streamWriteOutputBuffered();
   }
 

@@ -1,8 +1,9 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import glomers.core.node.Journal;
 import glomers.core.node.NodeProgram;
 import glomers.core.node.Options;
+import glomers.core.runtime.wire.MessageCodec;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,10 @@ import java.util.Locale;
  * Writes the output of {@code --help}. A node reads its options when it is created, so this class
  * starts a throwaway node to find out which options exist.
  */
-final class Help {
+public final class Help {
+
+  /** The option that selects a step. */
+  public static final String STEP_OPTION = "--step";
 
   private static final List<String> NAMES = List.of("--help", "-h");
 
@@ -26,12 +30,12 @@ final class Help {
 
   private Help() {}
 
-  static boolean isRequested(String[] commandLine) {
+  public static boolean isRequested(String[] commandLine) {
     return Arrays.stream(commandLine).anyMatch(NAMES::contains);
   }
 
   /** Returns a command line without its request for help. */
-  static String[] otherArguments(String[] commandLine) {
+  public static String[] otherArguments(String[] commandLine) {
     return Arrays.stream(commandLine).filter(it -> !NAMES.contains(it)).toArray(String[]::new);
   }
 
@@ -40,7 +44,7 @@ final class Help {
    *
    * @throws IllegalArgumentException if the other arguments are invalid
    */
-  static String text(NodeProgram<?, ?> program, String[] commandLine) {
+  public static String text(NodeProgram<?, ?> program, String[] commandLine) {
     List<String> arguments = List.of(otherArguments(commandLine));
     Options options = optionsOf(program, arguments);
     List<String> rows =
@@ -58,7 +62,7 @@ final class Help {
       text.append("\nSelect a step with --step NAME. The last is the default:\n  ")
           .append(String.join(", ", steps))
           .append("\nFor the options of another step, use --step NAME --help.\n");
-      subject = "The step " + options.text(Step.OPTION, steps.getLast());
+      subject = "The step " + options.text(STEP_OPTION, steps.getLast());
     }
     return text.append('\n')
         .append(subject)
@@ -82,7 +86,7 @@ final class Help {
 
   private static Options optionsOf(NodeProgram<?, ?> program, List<String> arguments) {
     try {
-      return new WarmUp(program, arguments, NodeHost.codecFor(program)).readOptions();
+      return new WarmUp(program, arguments, MessageCodec.forProgram(program)).readOptions();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

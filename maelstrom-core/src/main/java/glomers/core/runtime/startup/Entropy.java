@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import java.io.DataInputStream;
 import java.io.FileInputStream;
@@ -9,14 +9,14 @@ import java.security.SecureRandom;
  * Reads random bits from the operating system. {@link SecureRandom} uses the same source, but first
  * loads every security provider, which takes longer than the rest of handling {@code init}.
  */
-final class Entropy {
+public final class Entropy {
 
   private static final String SOURCE = "/dev/urandom";
 
   private Entropy() {}
 
   /** Returns 64 unpredictable bits. */
-  static long nextLong() {
+  public static long nextLong() {
     try (var source = new DataInputStream(new FileInputStream(SOURCE))) {
       return source.readLong();
     } catch (IOException e) {

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.message.Body;
 import glomers.core.message.ErrorReply;
@@ -9,6 +9,11 @@ import java.util.OptionalLong;
 
 /** The result of decoding one line of a node's input. */
 public sealed interface Inbound {
+
+  /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
+  static boolean isClientName(String name) {
+    return name.startsWith("c");
+  }
 
   /**
    * A request or a peer message.
@@ -39,15 +44,15 @@ public sealed interface Inbound {
       implements Inbound {}
 
   /** An unparsed body: a slice of its input line. */
-  record RawBody(MessageCodec codec, String verb, byte[] bytes, int offset, int length) {
+  record RawBody(JsonMessageCodec codec, String type, byte[] bytes, int offset, int length) {
 
     /**
      * Parses the body as the given type.
      *
      * @throws tools.jackson.core.JacksonException if the body does not match the type
      */
-    public <T extends Body> T as(Class<T> type) {
-      return codec.bind(this, type);
+    public <T extends Body> T as(Class<T> replyType) {
+      return codec.bind(this, replyType);
     }
   }
 }

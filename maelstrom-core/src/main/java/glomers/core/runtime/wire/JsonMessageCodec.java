@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.json.BodyCodec;
 import glomers.core.message.Body;
@@ -8,10 +8,6 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Request;
 import glomers.core.message.WireSize;
-import glomers.core.runtime.wire.BodyCodecs;
-import glomers.core.runtime.wire.BodyFormat;
-import glomers.core.runtime.wire.MessageTypes;
-import glomers.core.runtime.wire.Validation;
 import java.io.DataOutputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -20,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -27,8 +24,7 @@ import tools.jackson.core.SerializableString;
 import tools.jackson.core.io.SerializedString;
 
 /**
- * Converts between lines of JSON and messages. Only this class knows that {@code msg_id} and {@code
- * in_reply_to} are part of the body on the wire.
+ * Implements {@link MessageCodec} with Jackson's streaming parser and generator.
  *
  * <p>Decoding takes two passes. The first reads the {@link Envelope}, so that even a malformed
  * request can get an error reply. The second decodes the body into a record, with {@link
@@ -40,7 +36,7 @@ import tools.jackson.core.io.SerializedString;
  *
  * <p>Thread-safe.
  */
-public final class MessageCodec {
+final class JsonMessageCodec implements MessageCodec {
 
   /**
    * A request up to this length cannot exceed the size limit, because each byte is at most one
@@ -57,7 +53,7 @@ public final class MessageCodec {
   private static final SerializableString IN_REPLY_TO = new SerializedString(Body.IN_REPLY_TO);
 
   final BodyFormat bodies = new BodyFormat();
-  private final Map<String, Class<? extends Body>> bodyByVerb = new LinkedHashMap<>();
+  private final Map<String, Class<? extends Body>> typesByName = new LinkedHashMap<>();
 
   /** The generated codecs of the registered types. */
   final List<BodyCodec<? extends Body>> bodyCodecs = new ArrayList<>();
@@ -65,30 +61,44 @@ public final class MessageCodec {
   /** How to validate what nodes and services send. */
   final Validation ofPeers;
 
-  /** Creates a codec for {@code init} and the message types of the given sealed families. */
   @SafeVarargs
-  @SuppressWarnings("varargs") // the other constructor only reads the array
-  public MessageCodec(Class<? extends Body>... families) {
-    this(Validation.NONE, families);
-  }
-
-  @SafeVarargs
-  MessageCodec(Validation ofPeers, Class<? extends Body>... families) {
+  JsonMessageCodec(Validation ofPeers, Class<? extends Body>... families) {
     this.ofPeers = ofPeers;
-    MessageTypes.register(Init.class, bodyByVerb);
+    MessageTypes.register(Init.class, typesByName);
     for (Class<? extends Body> family : families) {
       if (family != PeerMessage.class) {
-        MessageTypes.register(family, bodyByVerb);
+        MessageTypes.register(family, typesByName);
       }
     }
-    for (Class<? extends Body> type : bodyByVerb.values()) {
+    for (Class<? extends Body> type : typesByName.values()) {
       BodyCodecs.of(type).ifPresent(bodyCodecs::add);
     }
   }
 
+  @Override
+  public BodyFormat bodies() {
+    return bodies;
+  }
+
   // ------------------------------------------------------------------------------- reading
 
-  /** Decodes a line. Never throws: invalid input yields {@link Inbound.Rejected}. */
+  @Override
+  public List<Inbound> decodeLines(byte[] lines) {
+    return new LineDecoder(this, lines).decodeAll();
+  }
+
+  @Override
+  public boolean isRegular(byte[] line) {
+    return new LineDecoder(this, line).decodeRestAtOnce();
+  }
+
+  @Override
+  public Optional<String> missingKey(Inbound.Delivered delivered) {
+    Class<? extends Body> type = delivered.message().body().getClass();
+    return delivered.line().flatMap(line -> bodies.missingKey(line, type));
+  }
+
+  @Override
   public Inbound decode(byte[] bytes, int offset, int length) {
     Envelope envelope = new Envelope();
     Optional<String> flaw;
@@ -112,16 +122,16 @@ public final class MessageCodec {
   /** Runs the second pass on a line with a valid envelope. */
   Inbound open(Envelope envelope, byte[] bytes, int offset, int length) {
     var raw =
-        new Inbound.RawBody(this, envelope.verb, bytes, envelope.bodyOffset, envelope.bodyLength);
+        new Inbound.RawBody(this, envelope.type, bytes, envelope.bodyOffset, envelope.bodyLength);
     if (envelope.inReplyTo.isPresent()) {
-      boolean isError = envelope.verb.equals("error");
+      boolean isError = envelope.type.equals("error");
       return new Inbound.Response(envelope.src, envelope.inReplyTo.getAsLong(), isError, raw);
     }
-    Class<? extends Body> type = bodyByVerb.get(envelope.verb);
+    Class<? extends Body> type = typesByName.get(envelope.type);
     if (type == null) {
       return envelope.rejected(
           ErrorCode.NOT_SUPPORTED,
-          "this node does not support the message type '" + shorten(envelope.verb) + "'");
+          "this node does not support the message type '" + shorten(envelope.type) + "'");
     }
     try {
       long taken =
@@ -136,11 +146,11 @@ public final class MessageCodec {
                 WireSize.TOKEN_BYTES));
       }
       Validation validation =
-          isRequest(type) && isClientName(envelope.src) ? Validation.CLIENT : ofPeers;
+          isRequest(type) && Inbound.isClientName(envelope.src) ? Validation.CLIENT : ofPeers;
       Body body = bodies.bind(bytes, raw.offset(), raw.length(), type, validation);
       return envelope.delivered(body, bytes, offset, length);
     } catch (JacksonException e) {
-      return envelope.malformed("malformed " + envelope.verb + ": " + reason(e));
+      return envelope.malformed("malformed " + envelope.type + ": " + reason(e));
     }
   }
 
@@ -149,15 +159,10 @@ public final class MessageCodec {
     Validation validation = ofPeers;
     if (ofPeers == Validation.NONE
         && !type.isInterface()
-        && !MessageTypes.namesOf(type).contains(body.verb())) {
+        && !MessageTypes.namesOf(type).contains(body.type())) {
       validation = Validation.CLIENT; // a reply of another type must not become a record of nulls
     }
     return bodies.bind(body.bytes(), body.offset(), body.length(), type, validation);
-  }
-
-  /** Recognizes the names that Maelstrom gives to clients: c0, c1 and so on. */
-  static boolean isClientName(String name) {
-    return name.startsWith("c");
   }
 
   private static boolean isRequest(Class<?> type) {
@@ -201,7 +206,17 @@ public final class MessageCodec {
 
   // ------------------------------------------------------------------------------- writing
 
-  /** Writes a message without a line feed. {@link MessageEncoder} is faster for many messages. */
+  @Override
+  public MessageEncoder newEncoder(Consumer<byte[]> out) {
+    return new MessageEncoder(this, out);
+  }
+
+  @Override
+  public PeerBodies newPeerBodies(Consumer<RuntimeException> warnings) {
+    return new PeerBodies(this, warnings);
+  }
+
+  @Override
   public void encode(Message<?> message, OutputStream out) {
     try (JsonGenerator json = bodies.generator(out)) {
       write(message, json);
@@ -210,7 +225,7 @@ public final class MessageCodec {
 
   /** Returns the type as which a node reads the requests or peer messages of a name. */
   Optional<Class<? extends Body>> typeNamed(String name) {
-    return Optional.ofNullable(bodyByVerb.get(name));
+    return Optional.ofNullable(typesByName.get(name));
   }
 
   <B extends Body> void write(Message<B> message, JsonGenerator json) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class AgendaTest {
+final class TimerQueueTest {
 
-  private final Agenda timers = new Agenda();
+  private final TimerQueue timers = new TimerQueue();
   private final List<String> done = new ArrayList<>();
 
   @Test

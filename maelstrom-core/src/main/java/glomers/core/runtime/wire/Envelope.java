@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.json.BodyCodec;
 import glomers.core.json.OtherKeys;
@@ -16,7 +16,7 @@ import tools.jackson.core.JsonToken;
 final class Envelope implements OtherKeys {
   String src = "";
   String dest = "";
-  String verb = "";
+  String type = "";
   OptionalLong msgId = OptionalLong.empty();
   OptionalLong inReplyTo = OptionalLong.empty();
 
@@ -64,7 +64,7 @@ final class Envelope implements OtherKeys {
   @Override
   public void read(String key, JsonParser in) {
     switch (key) {
-      case Body.TYPE -> verb = text(in);
+      case Body.TYPE -> type = text(in);
       case Body.MSG_ID -> msgId = number(in);
       case Body.IN_REPLY_TO -> inReplyTo = number(in);
       default -> in.skipChildren();
@@ -98,7 +98,7 @@ final class Envelope implements OtherKeys {
     if (body == null && bodyOffset < 0) {
       return Optional.of("not a message: the object 'body' is missing");
     }
-    return verb.isEmpty()
+    return type.isEmpty()
         ? Optional.of("the string 'type' is missing from the body")
         : Optional.empty();
   }
@@ -106,7 +106,7 @@ final class Envelope implements OtherKeys {
   Inbound delivered(Body content, byte[] bytes, int offset, int length) {
     return new Inbound.Delivered(
         new Message<>(src, dest, content, msgId, OptionalLong.empty()),
-        MessageCodec.isClientName(src)
+        Inbound.isClientName(src)
             ? Optional.empty()
             : Optional.of(ByteBuffer.wrap(bytes, offset, length)));
   }
@@ -116,6 +116,6 @@ final class Envelope implements OtherKeys {
   }
 
   Inbound rejected(ErrorCode code, String text) {
-    return new Inbound.Rejected(src, verb, msgId, new ErrorReply(code, text));
+    return new Inbound.Rejected(src, type, msgId, new ErrorReply(code, text));
   }
 }

@@ -1,10 +1,10 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
 /** Generates malformed lines that a node must survive. None is a valid echo request. */
-final class HostileLines {
+public final class HostileLines {
 
   private static final String GOOD =
       "{\"src\":\"c9\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\",\"msg_id\":1,\"echo\":\"hello\"}}";
@@ -12,7 +12,7 @@ final class HostileLines {
   private HostileLines() {}
 
   /** Returns a random line without a line terminator. */
-  static byte[] next(Random random) {
+  public static byte[] next(Random random) {
     return switch (random.nextInt(10)) {
       case 0 -> text(GOOD.substring(0, 1 + random.nextInt(GOOD.length() - 1))); // truncated
       case 1 -> binary(random, 200);

@@ -1,10 +1,6 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import glomers.core.message.Body;
-import glomers.core.runtime.wire.BodyCodecs;
-import glomers.core.runtime.wire.EncodedBody;
-import glomers.core.runtime.wire.MessageTypes;
-import glomers.core.runtime.wire.Validation;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,12 +13,12 @@ import tools.jackson.core.JsonParser;
  * map with records as keys. A generated codec exists only for types that always arrive. Not
  * thread-safe.
  */
-final class PeerBodies {
-  private final MessageCodec codec;
+public final class PeerBodies {
+  private final JsonMessageCodec codec;
   private final Consumer<RuntimeException> warnings;
   private final Set<String> reportedLosses = new HashSet<>();
 
-  PeerBodies(MessageCodec codec, Consumer<RuntimeException> warnings) {
+  PeerBodies(JsonMessageCodec codec, Consumer<RuntimeException> warnings) {
     this.codec = codec;
     this.warnings = warnings;
   }
@@ -32,7 +28,7 @@ final class PeerBodies {
    *
    * @throws IllegalArgumentException if the body cannot be written
    */
-  Body ofReply(Body body) {
+  public Body ofReply(Body body) {
     return hasCodec(body) ? body : encode(body, true);
   }
 
@@ -41,7 +37,7 @@ final class PeerBodies {
    *
    * @throws IllegalArgumentException if no node could read the body
    */
-  Body ofMessage(Body body) {
+  public Body ofMessage(Body body) {
     Class<? extends Body> type = body.getClass();
     Class<? extends Body> readAs = codec.typeNamed(MessageTypes.nameOf(body)).orElse(type);
     if (readAs != type) {

@@ -1,7 +1,8 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import glomers.core.message.Init;
 import glomers.core.message.Message;
+import glomers.core.runtime.wire.Inbound;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Not thread-safe.
  */
-final class StartupGate {
+public final class StartupGate {
 
   static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -37,19 +38,19 @@ final class StartupGate {
    * @param clock a monotonic clock in nanoseconds
    * @param network receives the node's messages
    */
-  StartupGate(LongSupplier clock, Consumer<Message<?>> network) {
+  public StartupGate(LongSupplier clock, Consumer<Message<?>> network) {
     this.clock = clock;
     this.network = network;
     this.startNanos = clock.getAsLong();
   }
 
   /** Returns the node's time, which does not advance while the gate is closed. */
-  long nanoTime() {
+  public long nanoTime() {
     return isOpen ? clock.getAsLong() - closedForNanos : startNanos;
   }
 
   /** Sends a message, or holds it back if the gate is closed and the message is not a reply. */
-  void send(Message<?> message) {
+  public void send(Message<?> message) {
     if (isOpen || message.inReplyTo().isPresent()) {
       network.accept(message);
     } else {
@@ -58,7 +59,7 @@ final class StartupGate {
   }
 
   /** Observes an input line before the node handles it. */
-  void onInput(Inbound inbound) {
+  public void onInput(Inbound inbound) {
     if (isOpen) {
       return;
     }
@@ -71,7 +72,7 @@ final class StartupGate {
   }
 
   /** Opens the gate if it has reached its time limit. */
-  void openIfDue() {
+  public void openIfDue() {
     if (!isOpen && clock.getAsLong() >= openAtNanos) {
       open();
     }
@@ -81,7 +82,7 @@ final class StartupGate {
    * Returns the time until the gate opens or, after that, until the node's clock reaches the given
    * time. Returns {@code Long.MAX_VALUE} if there is no such deadline.
    */
-  long nanosUntil(long nodeNanos) {
+  public long nanosUntil(long nodeNanos) {
     long untilNanos = isOpen ? nodeNanos : openAtNanos;
     long nowNanos = isOpen ? nanoTime() : clock.getAsLong();
     return untilNanos == Long.MAX_VALUE ? untilNanos : Math.max(0, untilNanos - nowNanos);

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import glomers.core.message.Message;
 import glomers.core.message.PeerMessage;
 import glomers.core.message.Reply;
 import glomers.core.message.Request;
-import glomers.core.runtime.wire.BodyCodecs;
+import glomers.core.runtime.CodecAgreement;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,13 +123,13 @@ class BodyCodecsTest {
 
   /** Asserts that the body is encoded with the given fields, and decodes to an equal body. */
   private static void assertOnTheWire(PeerMessage body, String keys) {
-    var codec = new MessageCodec(body.getClass());
+    var codec = MessageCodec.of(body.getClass());
     var message = new Message<>("n1", "n2", body);
     var out = new ByteArrayOutputStream();
     codec.encode(message, out);
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(("{'src':'n1','dest':'n2','body':{" + keys + "}}").replace('\'', '"'));
-    assertThat(LineDecoder.decode(codec, out.toByteArray()))
+    assertThat(codec.decodeLines(out.toByteArray()))
         .map(inbound -> (Object) ((Inbound.Delivered) inbound).message())
         .containsExactly(message);
   }

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.disk;
 
 import glomers.core.node.Archive.Address;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package glomers.core.runtime;
+package glomers.core.runtime.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import glomers.core.message.EchoVerbs.Echo;
 import glomers.core.message.Init;
 import glomers.core.message.InitOk;
 import glomers.core.message.Message;
+import glomers.core.runtime.wire.Inbound;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
