@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
 
 /**
  * Checks that nodes are deterministic state machines, and that dependencies between modules and
@@ -72,6 +73,22 @@ class ArchitectureTest {
           List.of("node"),
           List.of("node.log"),
           List.of("node.origin"));
+
+  /**
+   * The packages of core, from the highest layer to the lowest. The package {@code runtime.startup}
+   * is both above and below the event loop, and has a test of its own.
+   */
+  private static final List<List<String>> CORE_LAYERS =
+      List.of(
+          List.of("runtime"),
+          List.of("runtime.disk"),
+          List.of("runtime.wire"),
+          List.of("crdt", "gossip", "log"),
+          List.of("node"),
+          List.of("message"),
+          List.of("json"));
+
+  private static final String STARTUP = "glomers.core.runtime.startup";
 
   private record BenchModule(List<String> packages, List<String> dependencies) {}
 
@@ -140,6 +157,44 @@ class ArchitectureTest {
         .resideInAPackage(below("core"))
         .should()
         .onlyDependOnClassesThat(areOutsideOrIn(below("core")))
+        .check(CLASSES);
+  }
+
+  @Test
+  void each_package_of_core_uses_only_the_layers_below_it() {
+    checkLayers(CORE_LAYERS, name -> "glomers.core." + name);
+    Stream<String> layers =
+        CORE_LAYERS.stream().flatMap(List::stream).map(name -> "glomers.core." + name);
+    classes()
+        .that()
+        .resideInAPackage(below("core"))
+        .should()
+        .resideInAnyPackage(Stream.concat(layers, Stream.of(STARTUP)).toArray(String[]::new))
+        .check(CLASSES);
+  }
+
+  @Test
+  void only_the_entry_points_and_the_event_loop_use_the_startup_code() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(STARTUP)
+        .and()
+        .haveNameNotMatching("glomers\\.core\\.runtime\\.(Nodes|Step|StdioRuntime)(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(STARTUP)
+        .check(CLASSES);
+  }
+
+  @Test
+  void the_event_loop_and_the_dispatch_parse_no_json() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("glomers.core.runtime", STARTUP)
+        .should()
+        .dependOnClassesThat(
+            JavaClass.Predicates.resideInAnyPackage("tools.jackson..", "glomers.core.json")
+                .and(DescribedPredicate.not(JavaClass.Predicates.type(JacksonException.class))))
         .check(CLASSES);
   }
 

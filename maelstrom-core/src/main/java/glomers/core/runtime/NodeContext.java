@@ -24,7 +24,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** The {@link Context} that a {@link NodeHost} gives its node. Not thread-safe. */
+/**
+ * The {@link Context} that a {@link NodeHost} gives its node. It only delegates: replies and timers
+ * go to the {@link HandlerRunner}, calls to {@link PendingCalls}, and the rest to the {@link
+ * Platform}. Not thread-safe.
+ */
 final class NodeContext implements Context {
 
   private static final int RADIX = 36;
@@ -36,6 +40,7 @@ final class NodeContext implements Context {
   private final Options options;
   private final Platform platform;
   private final HandlerRunner handlers;
+  private final NodeLog log;
   private final PendingCalls calls;
   private final PeerBodies peerBodies;
   private final BodyFormat bodies;
@@ -46,9 +51,7 @@ final class NodeContext implements Context {
   /** Null until the node opens its archive. */
   private BlockFile blocks;
 
-  private boolean hasMentionedReleases;
-
-  NodeContext(Init init, Options options, Platform platform, HandlerRunner handlers) {
+  NodeContext(Init init, Options options, Platform platform, HandlerRunner handlers, NodeLog log) {
     this.self = init.nodeId();
     // One sample exposes all 64 bits of the generator's state, so a longer ID would be no more
     // unique.
@@ -57,25 +60,49 @@ final class NodeContext implements Context {
     this.peers = members.stream().filter(member -> !member.equals(self)).toList();
     this.options = options;
     MessageCodec codec = platform.codec();
-    this.peerBodies =
-        codec.newPeerBodies(loss -> handlers.logTrace("lost data in a message", loss));
+    this.peerBodies = codec.newPeerBodies(loss -> log.stackTrace("lost data in a message", loss));
     this.bodies = codec.bodies();
     this.platform = platform;
     this.handlers = handlers;
-    this.calls = new PendingCalls(this, platform, handlers);
+    this.log = log;
+    this.calls = new PendingCalls(this, platform, handlers, log);
+  }
+
+  @Override
+  public void reply(Message<?> request, Body body) {
+    requireNodeThread("context.reply");
+    handlers.reply(request, members.contains(request.src()) ? peerBodies.ofReply(body) : body);
+  }
+
+  @Override
+  public void send(String dest, Body body) {
+    requireNodeThread("context.send");
+    platform.transmit(new Message<>(self, dest, prepare(dest, body)));
+  }
+
+  @Override
+  public <T extends Body> void call(
+      String dest,
+      Body request,
+      Class<T> replyType,
+      RetryPolicy policy,
+      Consumer<CallResult<T>> onResult) {
+    requireNodeThread("context.call");
+    calls.start(dest, request, replyType, policy, onResult);
+  }
+
+  @Override
+  public Timer after(Duration delay, Runnable action) {
+    requireNodeThread("context.after");
+    Timer timer = handlers.setTimer(delay.toNanos(), handlers.currentRequest(), action);
+    return () -> {
+      requireNodeThread("Timer.cancel");
+      timer.cancel();
+    };
   }
 
   PendingCalls calls() {
     return calls;
-  }
-
-  /** Logs that a line was unreadable, and once adds a possible cause if a peer is involved. */
-  void logUnreadable(String party, String problem) {
-    log(problem);
-    if (peers.contains(party) && !hasMentionedReleases) {
-      hasMentionedReleases = true;
-      log("check that " + party + " runs the same release and step as this node");
-    }
   }
 
   /** Logs the exception as well, because an executor or a future would hide it. */
@@ -85,7 +112,7 @@ final class NodeContext implements Context {
           new IllegalStateException(
               method
                   + " was called from another thread. Use the context only in handlers, and in the callbacks of context.after and context.call");
-      handlers.logException("another thread", bug);
+      log.bug("another thread", bug);
       throw bug;
     }
   }
@@ -113,39 +140,6 @@ final class NodeContext implements Context {
   @Override
   public List<String> peers() {
     return peers;
-  }
-
-  @Override
-  public void send(String dest, Body body) {
-    requireNodeThread("context.send");
-    platform.transmit(new Message<>(self, dest, prepare(dest, body)));
-  }
-
-  @Override
-  public void reply(Message<?> request, Body body) {
-    requireNodeThread("context.reply");
-    handlers.reply(request, members.contains(request.src()) ? peerBodies.ofReply(body) : body);
-  }
-
-  @Override
-  public <T extends Body> void call(
-      String dest,
-      Body request,
-      Class<T> replyType,
-      RetryPolicy policy,
-      Consumer<CallResult<T>> onResult) {
-    requireNodeThread("context.call");
-    calls.start(dest, request, replyType, policy, onResult);
-  }
-
-  @Override
-  public Timer after(Duration delay, Runnable action) {
-    requireNodeThread("context.after");
-    Timer timer = handlers.setTimer(delay.toNanos(), handlers.openRequest(), action);
-    return () -> {
-      requireNodeThread("Timer.cancel");
-      timer.cancel();
-    };
   }
 
   @Override

@@ -24,23 +24,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Runs one {@link Node}. The host handles {@code init}, and then dispatches messages and timers to
- * the node through a {@link HandlerRunner}, and responses to its {@link PendingCalls}.
+ * Runs one {@link Node}. The host creates the node when {@code init} arrives, and then dispatches
+ * each message to the right handler.
  *
- * <p>The host is itself a passive state machine. Its driver calls {@link #receive} for every input
- * line, and {@link #runTimers} when {@link #nextTimerNanos} is reached. The stdio runtime and the
- * bench's simulation drive the same class. Not thread-safe.
+ * <p>The host has no thread and does no I/O. Its driver, which is {@link StdioRuntime} or the
+ * bench's simulation, calls {@link #receive} for every input line, and {@link #runTimers} when a
+ * timer is due. Not thread-safe.
  */
 public final class NodeHost {
-
-  private static final String SAMPLE_INIT =
-      """
-      {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}\
-      """;
 
   private final NodeProgram<Request, PeerMessage> program;
   private final Options options;
   private final Platform platform;
+  private final NodeLog log;
   private final TimerQueue timers = new TimerQueue();
 
   /** The work for lines that arrived before {@code init}, in order. */
@@ -61,6 +57,7 @@ public final class NodeHost {
     this.program = (NodeProgram<Request, PeerMessage>) program;
     this.options = options;
     this.platform = platform;
+    this.log = new NodeLog(platform);
   }
 
   /**
@@ -75,9 +72,123 @@ public final class NodeHost {
     if (inbound instanceof Inbound.Delivered delivered) {
       deliver(delivered);
     } else if (inbound instanceof Inbound.Response response) {
-      complete(response);
+      completeCall(response);
     } else if (inbound instanceof Inbound.Rejected rejected) {
       reject(rejected);
+    }
+  }
+
+  private void deliver(Inbound.Delivered delivered) {
+    Message<?> message = delivered.message();
+    if (message.body() instanceof Init init) {
+      start(message, init);
+    } else if (node != null) {
+      dispatch(delivered);
+    } else {
+      if (isRequest(message)) {
+        log.requestBeforeInit(message);
+      }
+      deferred.add(() -> dispatch(delivered));
+    }
+  }
+
+  private void dispatch(Inbound.Delivered delivered) {
+    Message<?> message = delivered.message();
+    boolean isFromNode = context.members().contains(message.src());
+    if (!isFromNode) {
+      log.warnIfNoMsgId(message);
+    }
+    if (isRequest(message)) {
+      handlers.runRequestHandler(message, () -> callNode(delivered));
+    } else if (isFromNode) {
+      handlers.runPeerHandler(message, () -> callNode(delivered));
+    } else {
+      var error = new ErrorReply(ErrorCode.NOT_SUPPORTED, "only nodes may send this message type");
+      reply(context.self(), message.src(), message.msgId(), error);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the codec decodes only requests and peer messages
+  private void callNode(Inbound.Delivered delivered) {
+    Message<?> message = delivered.message();
+    try {
+      if (isRequest(message)) {
+        node.onRequest((Message<Request>) message);
+      } else {
+        node.onPeerMessage((Message<PeerMessage>) message);
+      }
+    } catch (RequestFailed | UncheckedIOException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      String key = platform.codec().missingKey(delivered).orElseThrow(() -> e);
+      rejectIncomplete(message, key, e);
+    }
+  }
+
+  private boolean isRequest(Message<?> message) {
+    return program.requestType().isInstance(message.body());
+  }
+
+  /** Handles {@code init}: creates the node, and then does the work that has waited for it. */
+  private void start(Message<?> message, Init init) {
+    log.warnIfNoMsgId(message);
+    if (!init.nodeIds().contains(init.nodeId())
+        || init.nodeIds().stream().anyMatch(Objects::isNull)) {
+      String text = "malformed init: node_ids must contain this node";
+      var error = new ErrorReply(ErrorCode.MALFORMED_REQUEST, text);
+      reply(message.dest(), message.src(), message.msgId(), error);
+      return;
+    }
+    if (node == null) {
+      log.setCluster(init);
+      handlers = new HandlerRunner(init.nodeId(), program.requestType(), platform, timers, log);
+      context = new NodeContext(init, options, platform, handlers, log);
+      node = program.create(context, options);
+      options.rejectUnknown();
+    }
+    reply(init.nodeId(), message.src(), message.msgId(), new InitOk());
+    deferred.forEach(Runnable::run);
+    deferred.clear();
+  }
+
+  /** Passes a response to the call that waits for it. A memory limit also measures its effect. */
+  private void completeCall(Inbound.Response response) {
+    log.warnIfFromClient(response);
+    if (node instanceof MemoryLimit<?, ?> limit && context.peers().contains(response.src())) {
+      limit.handlePeerInput(() -> context.calls().complete(response));
+    } else if (context != null) {
+      context.calls().complete(response);
+    }
+  }
+
+  /** Replies with an error to a line that could not be decoded. */
+  private void reject(Inbound.Rejected line) {
+    log.rejectedLine(line);
+    if (line.src().isEmpty()) {
+      return;
+    }
+    Runnable replyWithError = () -> reply(context.self(), line.src(), line.msgId(), line.error());
+    if (node == null) {
+      deferred.add(replyWithError); // a reply needs the node's name
+    } else {
+      replyWithError.run();
+    }
+  }
+
+  /**
+   * Rejects a peer's message that lacks a key and has made its handler fail. The peer probably runs
+   * another version of the program, which is no reason to end this node.
+   */
+  private void rejectIncomplete(Message<?> message, String key, RuntimeException e) {
+    String reason = "'" + key + "' is missing, and the handler threw " + RequestFailed.describe(e);
+    log.rejected(new Rejection(MessageTypes.nameOf(message.body()), message.src(), reason));
+    handlers.reply(message, new ErrorReply(ErrorCode.MALFORMED_REQUEST, reason));
+  }
+
+  /** Sends one of the host's own replies, unless the request had no {@code msg_id}. */
+  private void reply(String self, String dest, OptionalLong msgId, Body body) {
+    if (msgId.isPresent()) {
+      platform.transmit(new Message<>(self, dest, body, OptionalLong.empty(), msgId));
     }
   }
 
@@ -115,147 +226,11 @@ public final class NodeHost {
 
   /** Returns the client request that the running handler belongs to, if there is one. */
   public Optional<OpenRequest> currentRequest() {
-    return Optional.ofNullable(handlers).map(HandlerRunner::openRequest);
+    return Optional.ofNullable(handlers).map(HandlerRunner::currentRequest);
   }
 
   /** Returns what the node is still waiting for: see {@link Node#waitsFor}. */
   public Optional<String> waitsFor() {
     return node == null ? Optional.empty() : node.waitsFor();
-  }
-
-  private void complete(Inbound.Response response) {
-    if (isClient(response.src())) {
-      platform.log(
-          "a message from "
-              + response.src()
-              + " gets no reply, because in_reply_to marks it as a reply");
-    }
-    if (node instanceof MemoryLimit<?, ?> limit && context.peers().contains(response.src())) {
-      limit.handlePeerInput(() -> context.calls().complete(response));
-    } else if (context != null) {
-      context.calls().complete(response);
-    }
-  }
-
-  private boolean isClient(String name) {
-    return Inbound.isClientName(name) && (context == null || !context.members().contains(name));
-  }
-
-  private void deliver(Inbound.Delivered delivered) {
-    Message<?> message = delivered.message();
-    if (message.body() instanceof Init init) {
-      logIfNoMsgId(message);
-      start(message, init);
-    } else if (node == null) {
-      if (program.requestType().isInstance(message.body())) {
-        platform.log(
-            HandlerRunner.describe(message)
-                + " gets no reply until the node has received init, such as "
-                + SAMPLE_INIT);
-      }
-      deferred.add(() -> dispatch(delivered));
-    } else {
-      dispatch(delivered);
-    }
-  }
-
-  private void logIfNoMsgId(Message<?> request) {
-    if (request.msgId().isEmpty()) {
-      platform.log(
-          HandlerRunner.describe(request)
-              + " gets no reply, because its body has no msg_id. Add one, such as \"msg_id\":1");
-    }
-  }
-
-  private void start(Message<?> message, Init init) {
-    if (!init.nodeIds().contains(init.nodeId())
-        || init.nodeIds().stream().anyMatch(Objects::isNull)) {
-      String text = "malformed init: node_ids must contain this node";
-      var error = new ErrorReply(ErrorCode.MALFORMED_REQUEST, text);
-      answer(message.dest(), message.src(), message.msgId(), error);
-      return;
-    }
-    if (node == null) {
-      handlers = new HandlerRunner(init.nodeId(), program.requestType(), platform, timers);
-      context = new NodeContext(init, options, platform, handlers);
-      node = program.create(context, options);
-      options.rejectUnknown();
-    }
-    answer(init.nodeId(), message.src(), message.msgId(), new InitOk());
-    deferred.forEach(Runnable::run);
-    deferred.clear();
-  }
-
-  private void dispatch(Inbound.Delivered delivered) {
-    Message<?> message = delivered.message();
-    boolean isFromNode = context.members().contains(message.src());
-    if (!isFromNode) {
-      logIfNoMsgId(message);
-    }
-    if (program.requestType().isInstance(message.body())) {
-      handlers.runRequestHandler(message, () -> callNode(delivered));
-    } else if (isFromNode) {
-      handlers.runPeerHandler(message, () -> callNode(delivered));
-    } else {
-      String text = "only nodes may send this message type";
-      answer(
-          context.self(),
-          message.src(),
-          message.msgId(),
-          new ErrorReply(ErrorCode.NOT_SUPPORTED, text));
-    }
-  }
-
-  /**
-   * Calls the node's handler. If it fails on a peer's message that lacks a key, the peer probably
-   * runs another version of the program, so the message is rejected and the node keeps running.
-   */
-  @SuppressWarnings("unchecked") // the codec decodes only requests and peer messages
-  private void callNode(Inbound.Delivered delivered) {
-    Message<?> message = delivered.message();
-    try {
-      if (program.requestType().isInstance(message.body())) {
-        node.onRequest((Message<Request>) message);
-      } else {
-        node.onPeerMessage((Message<PeerMessage>) message);
-      }
-    } catch (RequestFailed | UncheckedIOException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      Class<? extends Body> type = message.body().getClass();
-      String key = platform.codec().missingKey(delivered).orElseThrow(() -> e);
-      String reason =
-          "'" + key + "' is missing, and the handler threw " + RequestFailed.describe(e);
-      var rejection = new Rejection(MessageTypes.nameOf(type), message.src(), reason);
-      context.logUnreadable(message.src(), rejection.toLogLine());
-      handlers.reply(message, new ErrorReply(ErrorCode.MALFORMED_REQUEST, reason));
-    }
-  }
-
-  private void reject(Inbound.Rejected rejected) {
-    String sender = rejected.src();
-    String reason = rejected.error().text();
-    if (node != null && context.members().contains(sender)) {
-      context.logUnreadable(sender, new Rejection(rejected.type(), sender, reason).toLogLine());
-    } else {
-      platform.log("rejected a line" + (sender.isEmpty() ? "" : " from " + sender) + ": " + reason);
-    }
-    if (sender.isEmpty()) {
-      return;
-    }
-    Runnable replyWithError =
-        () -> answer(context.self(), sender, rejected.msgId(), rejected.error());
-    if (node == null) {
-      deferred.add(replyWithError); // a reply needs the node's name
-    } else {
-      replyWithError.run();
-    }
-  }
-
-  /** Sends one of the host's own replies, unless the request had no {@code msg_id}. */
-  private void answer(String self, String dest, OptionalLong msgId, Body body) {
-    if (msgId.isPresent()) {
-      platform.transmit(new Message<>(self, dest, body, OptionalLong.empty(), msgId));
-    }
   }
 }

@@ -6,10 +6,10 @@ import glomers.core.node.Context;
 import glomers.core.node.Node;
 import glomers.core.node.NodeProgram;
 import glomers.core.runtime.startup.Help;
+import glomers.core.runtime.startup.Launcher;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -22,7 +22,11 @@ import java.util.function.Supplier;
  */
 public final class Nodes {
 
-  private static final ThreadLocal<Consumer<NodeProgram<?, ?>>> TAKER = new ThreadLocal<>();
+  /**
+   * Set only while {@link #programOf} calls a {@code main} on this thread. {@code run} then adds
+   * its program to this list, instead of starting it.
+   */
+  private static final ThreadLocal<List<NodeProgram<?, ?>>> CAPTURED_PROGRAMS = new ThreadLocal<>();
 
   /**
    * A node's {@code main} method. The interface is serializable so that a test can find out which
@@ -50,7 +54,10 @@ public final class Nodes {
     run(commandLine, NodeProgram.of(requestType, node));
   }
 
-  /** Runs a program, and exits with a status that {@link StdioRuntime#main} describes. */
+  /**
+   * Runs a program. The process exits with status 1 if the input, the output or the journal fails,
+   * with 2 if the options are invalid, and with 3 if the node fails.
+   */
   public static void run(String[] commandLine, NodeProgram<?, ?> program) {
     start(commandLine, () -> program);
   }
@@ -66,10 +73,10 @@ public final class Nodes {
   }
 
   private static void start(String[] commandLine, Supplier<NodeProgram<?, ?>> program) {
-    if (TAKER.get() != null) {
-      TAKER.get().accept(program.get());
+    if (CAPTURED_PROGRAMS.get() == null) {
+      Launcher.launch(program, commandLine);
     } else {
-      StdioRuntime.main(program, commandLine);
+      CAPTURED_PROGRAMS.get().add(program.get());
     }
   }
 
@@ -83,12 +90,12 @@ public final class Nodes {
   public static <X extends Exception> NodeProgram<?, ?> programOf(
       Main<X> main, String... commandLine) throws X {
     List<NodeProgram<?, ?>> programs = new ArrayList<>();
-    var outer = TAKER.get();
-    TAKER.set(programs::add);
+    var outer = CAPTURED_PROGRAMS.get();
+    CAPTURED_PROGRAMS.set(programs);
     try {
       main.run(commandLine);
     } finally {
-      TAKER.set(outer);
+      CAPTURED_PROGRAMS.set(outer);
     }
     return switch (programs.size()) {
       case 0 ->

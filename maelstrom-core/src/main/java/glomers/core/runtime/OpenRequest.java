@@ -31,6 +31,10 @@ public final class OpenRequest {
     return owedReplies == 0;
   }
 
+  boolean matches(Message<?> request) {
+    return src.equals(request.src()) && msgId.equals(request.msgId());
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof OpenRequest that && src.equals(that.src) && msgId.equals(that.msgId);

@@ -32,14 +32,16 @@ final class PendingCalls {
   private final NodeContext context;
   private final Platform platform;
   private final HandlerRunner handlers;
+  private final NodeLog log;
   private final Backlog backlog;
   private final Map<Long, Call<?>> callsByMsgId = new HashMap<>();
   private long nextMsgId;
 
-  PendingCalls(NodeContext context, Platform platform, HandlerRunner handlers) {
+  PendingCalls(NodeContext context, Platform platform, HandlerRunner handlers, NodeLog log) {
     this.context = context;
     this.platform = platform;
     this.handlers = handlers;
+    this.log = log;
     this.backlog = new Backlog(context::heapBytes);
     this.nextMsgId = platform.random().nextLong(FIRST_MSG_ID_BOUND);
   }
@@ -56,7 +58,7 @@ final class PendingCalls {
           "no reply can be read as "
               + replyType.getName()
               + "; pass the reply's record, or a sealed interface such as KafkaVerbs.Reply";
-      handlers.logException("a call to " + dest, new IllegalArgumentException(problem));
+      log.bug("a call to " + dest, new IllegalArgumentException(problem));
     }
     Body prepared = context.prepare(dest, request);
     var call = new Call<>(dest, request, replyType, policy, onResult);
@@ -108,7 +110,7 @@ final class PendingCalls {
       this.policy = policy;
       this.onResult = onResult;
       this.isToNode = context.members().contains(dest);
-      this.open = isToNode ? null : handlers.openRequest();
+      this.open = isToNode ? null : handlers.currentRequest();
     }
 
     void attempt(Body prepared) {
@@ -145,13 +147,13 @@ final class PendingCalls {
         String subject = Rejection.replyTo(Long.toString(response.inReplyTo()));
         String reason =
             "cannot read it as " + replyType.getSimpleName() + ": " + e.getOriginalMessage();
-        context.logUnreadable(dest, new Rejection(subject, dest, reason).toLogLine());
+        log.rejected(new Rejection(subject, dest, reason));
         return;
       }
       if (isToNode
           && result instanceof CallResult.Failed<T>(ErrorReply error)
           && (error.is(ErrorCode.MALFORMED_REQUEST) || error.is(ErrorCode.NOT_SUPPORTED))) {
-        context.logUnreadable(dest, dest + " rejected a request: " + error.text());
+        log.unreadable(dest, dest + " rejected a request: " + error.text());
       }
       finish(result);
     }

@@ -1,5 +1,6 @@
 package glomers.core.runtime;
 
+import glomers.core.message.Message;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -27,6 +28,17 @@ final class RecentRequests {
     return unanswered.isEmpty() ? request : unanswered.getOrDefault(request, request);
   }
 
+  /**
+   * Returns the record of a request that is unanswered or is the current one, or else null.
+   *
+   * @param current the request that the running code works for, or null
+   */
+  OpenRequest find(Message<?> request, OpenRequest current) {
+    return current != null && current.matches(request)
+        ? unansweredOr(current)
+        : unanswered.get(new OpenRequest(request));
+  }
+
   void addUnanswered(OpenRequest request) {
     unanswered.put(request, request);
     if (unanswered.size() > CAPACITY) {
@@ -46,8 +58,8 @@ final class RecentRequests {
     nextIndex = (nextIndex + 1) % CAPACITY;
   }
 
-  boolean wasAnswered(OpenRequest request) {
-    long hash = request.longHash();
+  boolean wasAnswered(Message<?> request) {
+    long hash = new OpenRequest(request).longHash();
     for (int i = 0; i < answeredCount; i++) {
       if (answeredHashes[i] == hash) {
         return true;

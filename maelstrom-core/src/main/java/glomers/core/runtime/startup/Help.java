@@ -30,7 +30,7 @@ public final class Help {
 
   private Help() {}
 
-  public static boolean isRequested(String[] commandLine) {
+  static boolean isRequested(String[] commandLine) {
     return Arrays.stream(commandLine).anyMatch(NAMES::contains);
   }
 
@@ -44,7 +44,7 @@ public final class Help {
    *
    * @throws IllegalArgumentException if the other arguments are invalid
    */
-  public static String text(NodeProgram<?, ?> program, String[] commandLine) {
+  static String text(NodeProgram<?, ?> program, String[] commandLine) {
     List<String> arguments = List.of(otherArguments(commandLine));
     Options options = optionsOf(program, arguments);
     List<String> rows =

@@ -16,9 +16,11 @@ import glomers.core.runtime.wire.MessageEncoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
@@ -41,6 +43,12 @@ public final class WarmUp implements Platform, Disk {
 
   /** Enough to compile the hottest code. More runs delay the start and gain little. */
   private static final int CLUSTER_RUNS = 6;
+
+  /** From this size on, the JVMs of a cluster are likely to compete for the processor. */
+  private static final int LARGE_CLUSTER = 10;
+
+  /** Leaves most of the 10 s in which Maelstrom expects {@code init_ok}. */
+  private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int TICKS_PER_RUN = 12;
   private static final long TICK_MILLIS = 100;
@@ -68,6 +76,37 @@ public final class WarmUp implements Platform, Disk {
       script = in == null ? new byte[0] : readableLines(in, codec);
     }
     encoder = codec.newEncoder(output::writeBytes);
+  }
+
+  /**
+   * Warms up a process whose {@code init_ok} is still in its output buffer. Clients start as soon
+   * as all nodes have sent that reply. A node in a large cluster therefore withholds it until the
+   * node is warm; any other node replies first, and starts faster.
+   *
+   * @param startNanos when the process started, on the clock of {@code System.nanoTime}
+   */
+  public static void afterInit(
+      NodeProgram<?, ?> program,
+      List<String> arguments,
+      MessageCodec codec,
+      int clusterSize,
+      long startNanos,
+      Runnable sendInitOk,
+      PrintStream log) {
+    BooleanSupplier hasTimeLeft = () -> System.nanoTime() - startNanos < DEADLINE_NANOS;
+    boolean isThorough = clusterSize >= LARGE_CLUSTER && hasTimeLeft.getAsBoolean();
+    if (!isThorough) {
+      sendInitOk.run();
+    }
+    try {
+      WarmUp warmUp = new WarmUp(program, arguments, codec);
+      warmUp.loadCode();
+      if (isThorough) {
+        warmUp.compileCode(hasTimeLeft);
+      }
+    } catch (IOException | RuntimeException e) {
+      log.println("the warm-up failed: " + e);
+    }
   }
 
   /**

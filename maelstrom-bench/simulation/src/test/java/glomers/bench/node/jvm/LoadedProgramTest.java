@@ -213,13 +213,13 @@ final class LoadedProgramTest {
             "BodyCodecs.BY_BODY",
             "FileDisk.EMPTY_LINE",
             "KeyIndex.NONE",
-            "MessageCodec.SRC",
-            "MessageCodec.DEST",
-            "MessageCodec.BODY",
-            "MessageCodec.TYPE",
-            "MessageCodec.MSG_ID",
-            "MessageCodec.IN_REPLY_TO",
-            "Nodes.TAKER");
+            "JsonMessageCodec.SRC",
+            "JsonMessageCodec.DEST",
+            "JsonMessageCodec.BODY",
+            "JsonMessageCodec.TYPE",
+            "JsonMessageCodec.MSG_ID",
+            "JsonMessageCodec.IN_REPLY_TO",
+            "Nodes.CAPTURED_PROGRAMS");
   }
 
   /** Lists the classes in a jar, as Maven provides them, or in a folder, as an IDE does. */
