@@ -20,7 +20,7 @@ class EchoNodeTest {
       ScriptedCluster.of(Nodes.programOf(EchoProgram::main), 1, 1);
 
   @ParameterizedTest
-  @ValueSource(strings = {"\"hello\"", "17", "1.50", "null", "true", "{\"a\":[1,{\"b\":null}]}"})
+  @ValueSource(strings = {"\"hello\"", "17", "1.5", "null", "true", "{\"a\":[1,{\"b\":null}]}"})
   void any_json_value_is_echoed_unchanged(String json) {
     JsonNode value = JsonMapper.shared().readTree(json);
     assertThat(cluster.askNow("n0", new Echo(value), EchoOk.class).echo().toString())

@@ -100,8 +100,8 @@ public interface NodeProgram<R extends Request, P extends PeerMessage> {
 
   /**
    * Returns a copy of this program that never receives null from a node or a service. The runtime
-   * rejects a message or a reply with a field that is missing, is null or has another JSON type.
-   * Use {@code Optional} for a value that may be absent.
+   * rejects a message or a reply with a record component that is missing, is null or has another
+   * JSON type. Use {@code Optional} for a value that may be absent.
    */
   default NodeProgram<R, P> withStrictMessages() {
     return new SimpleProgram<>(

@@ -1,15 +1,15 @@
 package glomers.core.runtime.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
 
@@ -22,15 +22,29 @@ final class Completeness {
    * counted rather than matched by position, because a set may change its order.
    */
   static Optional<String> missingKey(JsonNode received, JsonNode complete) {
+    return missingKey(received, complete, _ -> true);
+  }
+
+  /** Returns whether a missing key has the value that Java gives to a primitive by default. */
+  static boolean lacksZero(JsonNode received, JsonNode complete) {
+    Predicate<JsonNode> isZero =
+        value ->
+            value.isNumber() ? value.numberValue().doubleValue() == 0 : !value.booleanValue(true);
+    return missingKey(received, complete, isZero).isPresent();
+  }
+
+  private static Optional<String> missingKey(
+      JsonNode received, JsonNode complete, Predicate<JsonNode> isCounted) {
     Map<String, Integer> counts = new LinkedHashMap<>();
-    countKeys(complete, 1, counts);
-    countKeys(received, -1, counts);
+    keys(complete, isCounted).forEach(key -> counts.merge(key, 1, Integer::sum));
+    keys(received, isCounted).forEach(key -> counts.merge(key, -1, Integer::sum));
     return counts.keySet().stream().filter(key -> counts.get(key) > 0).findFirst();
   }
 
-  private static void countKeys(JsonNode json, int weight, Map<String, Integer> counts) {
-    json.propertyNames().forEach(key -> counts.merge(key, weight, Integer::sum));
-    json.forEach(child -> countKeys(child, weight, counts));
+  private static Stream<String> keys(JsonNode json, Predicate<JsonNode> isCounted) {
+    return Stream.concat(
+        json.propertyNames().stream().filter(key -> isCounted.test(json.get(key))),
+        json.valueStream().flatMap(child -> keys(child, isCounted)));
   }
 
   /** Rejects a record that has no value for one of its own required components. */
@@ -68,21 +82,11 @@ final class Completeness {
     return new StreamReadException(null, subject + " is missing or null");
   }
 
-  static boolean isRequiredPrimitive(Class<?> type, String name) {
-    return type.isRecord()
-        && Arrays.stream(type.getRecordComponents())
-            .anyMatch(
-                it -> it.getName().equals(name) && it.getType().isPrimitive() && isRequired(it));
-  }
-
   /** A component is required unless an annotation says that its key may be left out. */
   private static boolean isRequired(RecordComponent component) {
-    Class<?> record = component.getDeclaringRecord();
-    var ignored = record.getAnnotation(JsonIgnoreProperties.class);
     return !component.getAccessor().isAnnotationPresent(JsonIgnore.class)
         && !component.getAccessor().isAnnotationPresent(JsonInclude.class)
-        && !record.isAnnotationPresent(JsonInclude.class)
-        && (ignored == null || !List.of(ignored.value()).contains(component.getName()));
+        && !component.getDeclaringRecord().isAnnotationPresent(JsonInclude.class);
   }
 
   private static Object valueOf(RecordComponent component, Record record) {

@@ -24,6 +24,7 @@ import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.ext.jdk8.Jdk8OptionalDeserializer;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
@@ -53,7 +54,8 @@ public final class Databind {
   /** Accepts whatever a plain mapper accepts, so that a node can read all that another writes. */
   private final JsonMapper binder = builder(JsonLimits.PEERS).build();
 
-  private final JsonMapper strictBinder =
+  private final JsonMapper strictBinder = withoutCoercion(JsonLimits.PEERS).build();
+  private final JsonMapper completeBinder =
       withoutCoercion(JsonLimits.PEERS).annotationIntrospector(new StrictIntrospector()).build();
   private final JsonMapper requestBinder = withoutCoercion(JsonLimits.REQUESTS).build();
 
@@ -124,7 +126,7 @@ public final class Databind {
     return switch (validation) {
       case NONE -> binder.readValue(bytes, offset, length, type);
       case STRICT -> {
-        T body = strictBinder.readValue(bytes, offset, length, type);
+        T body = bindWithPrimitives(bytes, offset, length, type);
         Completeness.requireNoNulls(body, "body");
         yield body;
       }
@@ -136,12 +138,27 @@ public final class Databind {
     };
   }
 
+  /** Requires the key of each primitive, unless a sender omits it or a constructor replaces it. */
+  private <T extends Body> T bindWithPrimitives(
+      byte[] bytes, int offset, int length, Class<T> type) {
+    try {
+      return completeBinder.readValue(bytes, offset, length, type);
+    } catch (MismatchedInputException e) {
+      T body = strictBinder.readValue(bytes, offset, length, type);
+      JsonNode received = binder.readTree(bytes, offset, length);
+      if (Completeness.lacksZero(received, forSameType(body).valueToTree(new Keys(body)))) {
+        throw e;
+      }
+      return body;
+    }
+  }
+
   /** See {@link BodyFormat#missingKey}. */
   Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
     JsonNode received =
         binder.readTree(line.array(), line.position(), line.remaining()).get("body");
-    Body copy = binder.treeToValue(received, type); // the handler may have changed the original
     try {
+      Body copy = binder.treeToValue(received, type); // the handler may have changed the original
       return Completeness.missingKey(received, forSameType(copy).valueToTree(new Keys(copy)));
     } catch (JacksonException e) {
       // A getter has failed, perhaps because it needs the missing field.
@@ -257,8 +274,7 @@ public final class Databind {
 
     @Override
     public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
-      String name = findImplicitPropertyName(config, member);
-      return Completeness.isRequiredPrimitive(member.getDeclaringClass(), name)
+      return member.getDeclaringClass().isRecord() && member.getRawType().isPrimitive()
           ? Boolean.TRUE
           : super.hasRequiredMarker(config, member);
     }

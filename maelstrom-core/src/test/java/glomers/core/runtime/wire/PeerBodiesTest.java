@@ -3,6 +3,8 @@ package glomers.core.runtime.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import glomers.core.message.Body;
 import glomers.core.message.Message;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a message arrives with the value that was sent, and what a strict node rejects. */
 final class PeerBodiesTest {
@@ -218,6 +221,31 @@ final class PeerBodiesTest {
   void only_a_strict_program_rejects_a_missing_key_or_null(String keys, String strictReason) {
     assertDecoding(new JsonMessageCodec(Validation.NONE, Append.class), keys, null);
     assertDecoding(new JsonMessageCodec(Validation.STRICT, Append.class), keys, strictReason);
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  interface OmitsZeros extends PeerMessage {}
+
+  @JsonTypeName("append")
+  record InheritsOmission(long term) implements OmitsZeros {}
+
+  record Cost(long amount) {}
+
+  @JsonTypeName("append")
+  record IgnoresInside(@JsonIgnoreProperties("amount") Cost cost) implements PeerMessage {}
+
+  @JsonTypeName("append")
+  record ReplacesZero(long term) implements PeerMessage {
+    ReplacesZero {
+      term = term == 0 ? 5 : term;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {InheritsOmission.class, IgnoresInside.class, ReplacesZero.class})
+  void a_strict_program_accepts_a_missing_primitive_that_it_omits_or_replaces(
+      Class<? extends Body> type) {
+    assertDecoding(new JsonMessageCodec(Validation.STRICT, type), "\"cost\":{}", null);
   }
 
   @JsonTypeName("append")

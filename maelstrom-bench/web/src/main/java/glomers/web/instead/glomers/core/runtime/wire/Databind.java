@@ -23,6 +23,7 @@ public final class Databind {
     throw noCodec(body);
   }
 
+  /** Finds no key, because all nodes in the browser run the same program. */
   Optional<String> missingKey(ByteBuffer line, Class<? extends Body> type) {
     return Optional.empty();
   }
