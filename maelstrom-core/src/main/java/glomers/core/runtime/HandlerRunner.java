@@ -127,6 +127,13 @@ final class HandlerRunner {
     }
   }
 
+  /** Replies to the message that is being handled, unless its handler has replied already. */
+  void replyIfWaiting(Message<?> message, Body body) {
+    if (message == openPeerCall || requestType.isInstance(message.body())) {
+      reply(message, body);
+    }
+  }
+
   private void replyToRequest(Message<?> message, Body body) {
     OpenRequest request = recent.find(message, current);
     if (request != null) {

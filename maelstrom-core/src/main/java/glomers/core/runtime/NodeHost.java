@@ -182,7 +182,8 @@ public final class NodeHost {
   private void rejectIncomplete(Message<?> message, String key, RuntimeException e) {
     String reason = "'" + key + "' is missing, and the handler threw " + RequestFailed.describe(e);
     log.rejected(new Rejection(MessageTypes.nameOf(message.body()), message.src(), reason));
-    handlers.reply(message, new ErrorReply(ErrorCode.MALFORMED_REQUEST, reason));
+    // The error is indefinite, because the handler may have had an effect.
+    handlers.replyIfWaiting(message, new ErrorReply(ErrorCode.CRASH, reason));
   }
 
   /** Sends one of the host's own replies, unless the request had no {@code msg_id}. */

@@ -150,7 +150,7 @@ final class MissingKeysTest {
         .startsWith("@rejected " + type + " from n1: '" + missing + "' is missing")
         .contains("cannot handle it")
         .doesNotContain("failed on");
-    assertThat(output.toString(UTF_8)).contains("\"in_reply_to\":2,\"code\":12", "echo_ok");
+    assertThat(output.toString(UTF_8)).contains("\"in_reply_to\":2,\"code\":13", "echo_ok");
   }
 
   @ParameterizedTest
